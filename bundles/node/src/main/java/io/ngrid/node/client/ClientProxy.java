@@ -297,6 +297,17 @@ public final class ClientProxy {
     }
 
     /**
+     * Whether a command begins with a write of this proxy's that has no answer yet.
+     *
+     * @param command its bytes
+     * @return true if it does
+     */
+    public boolean awaits(byte[] command) {
+        CommandCodec.Operations operations = CommandCodec.operations(command);
+        return operations != null && writes.inFlight(operations.session(), operations.first()) != null;
+    }
+
+    /**
      * Time has passed.
      *
      * @param nowNanos monotonic time

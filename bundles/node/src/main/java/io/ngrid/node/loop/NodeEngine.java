@@ -751,6 +751,11 @@ public final class NodeEngine implements LoopClient.Inbox {
         }
 
         @Override
+        public boolean await(Applier.AppliedCommand command) {
+            return link != null && link.proxy().awaits(command.entry().payload());
+        }
+
+        @Override
         public void answerable(Applier.AppliedCommand command) {
             if (link != null) {
                 link.proxy().applied(command.entry().payload(), command.outcome(), here.now());

@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicatedGroup {
     /** What the group asks of its node. */
-    interface Host extends OldCopies.Host {
+    interface Host extends OldCopies.Host, FollowerAnswers.Callers {
         /** Voters, W or the feature level changed. */
         void configured(Configuration configuration);
 
@@ -66,9 +66,6 @@ final class ReplicatedGroup {
 
         /** A batch was applied. */
         void applied(GridState state);
-
-        /** A command was applied, and is on as many disks as an answer to it promises [R5]. */
-        void answerable(Applier.AppliedCommand command);
 
         /** A batch was applied, and did this to maps. Where it was applied, which may not be the event loop. */
         void changed(GridState state, List<MapChange> changes);
@@ -106,6 +103,7 @@ final class ReplicatedGroup {
     private final VoteWriting promise;
     private final DiskPace pace;
     private final OldCopies copies;
+    private final FollowerAnswers answers;
     final NGridConfig config;
     final CatchingUp catchingUp = new CatchingUp();
 
@@ -123,7 +121,6 @@ final class ReplicatedGroup {
     private ElectionEvent.DiskChanged toldDisk = new ElectionEvent.DiskChanged(false, false);
     private long toldDeadline = Long.MAX_VALUE;
     private long commitIndex;
-    private long answerableHere;
     private long now;
     private boolean closed;
     private boolean degraded;
@@ -148,6 +145,7 @@ final class ReplicatedGroup {
         this.replication = replication;
         this.host = host;
         this.callers = callers;
+        this.answers = new FollowerAnswers(host);
         this.config = config;
         this.now = now;
         this.commitIndex = state.appliedIndex();
@@ -527,9 +525,10 @@ final class ReplicatedGroup {
                 commitIndex = committed.index();
                 applying.committed(commitIndex);
             } else if (effect instanceof ReplicationEffect.Answerable answerable) {
-                answerableHere = answerable.index();
                 if (role != null) {
                     role.requests.answerable(answerable.index());
+                } else if (answersAsFollower()) {
+                    answers.answerable(answerable.index());
                 }
             } else if (effect instanceof ReplicationEffect.ReadConfirmed read && role != null) {
                 role.requests.readConfirmed(read.read(), read.index());
@@ -654,12 +653,14 @@ final class ReplicatedGroup {
             role.requests.applied(state, outcomes, now);
         }
         host.applied(state);
-        if (role == null && !degraded && agreement.division().isEmpty()) {
-            outcomes.stream()
-                    .filter(command -> command.index() <= answerableHere
-                            && command.outcome().isWhole())
-                    .forEach(host::answerable);
+        if (answersAsFollower()) {
+            answers.applied(outcomes);
         }
+    }
+
+    /** Nobody is answered out of a state that may be wrong [R6]. */
+    private boolean answersAsFollower() {
+        return role == null && !degraded && agreement.division().isEmpty();
     }
 
     /** Has a checkpoint written that holds everything up to an index, for a backup. */

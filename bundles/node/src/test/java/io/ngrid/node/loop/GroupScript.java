@@ -188,7 +188,12 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
     public void configured(Configuration configuration) {}
 
     @Override
-    public void answerable(Applier.AppliedCommand command) {}
+    public boolean await(Applier.AppliedCommand command) {
+            return false;
+        }
+
+        @Override
+        public void answerable(Applier.AppliedCommand command) {}
 
     @Override
     public void applied(GridState state) {}
