@@ -44,6 +44,7 @@ public final class NioDisk implements Disk {
     private final Path root;
     private final boolean posix;
     private final boolean readOnly;
+    private final Set<NioFile> openFiles = ConcurrentHashMap.newKeySet();
     private @Nullable FileChannel lockChannel;
     private @Nullable Path lockedFile;
 
@@ -94,15 +95,17 @@ public final class NioDisk implements Disk {
     public DiskFile open(String path, boolean create) throws IOException {
         if (readOnly && !create) {
             Path file = resolve(path);
-            return new NioFile(file, false, false, FileChannel.open(file, StandardOpenOption.READ));
+            return new NioFile(file, false, FileChannel.open(file, StandardOpenOption.READ));
         }
         checkWritable();
         Set<StandardOpenOption> options = create
                 ? Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE)
                 : Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
         Path file = resolve(path);
-        return new NioFile(
-                file, posix, true, FileChannel.open(file, options, create ? rights("rw-------") : rights(null)));
+        NioFile opened =
+                new NioFile(file, true, FileChannel.open(file, options, create ? rights("rw-------") : rights(null)));
+        openFiles.add(opened);
+        return opened;
     }
 
     @Override
@@ -130,13 +133,25 @@ public final class NioDisk implements Disk {
     @Override
     public void rename(String from, String to) throws IOException {
         checkWritable();
+        loseName(resolve(from));
+        loseName(resolve(to));
         Files.move(resolve(from), resolve(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     @Override
     public void delete(String path) throws IOException {
         checkWritable();
+        loseName(resolve(path));
         Files.deleteIfExists(resolve(path));
+    }
+
+    /** An open file opens its writer by its name, and only when it is needed, to save descriptors. This is the last moment for that. */
+    private void loseName(Path name) throws IOException {
+        for (NioFile file : openFiles) {
+            if (file.path.startsWith(name)) {
+                file.keepWritable();
+            }
+        }
     }
 
     @Override
@@ -260,7 +275,7 @@ public final class NioDisk implements Disk {
         return e.getClass().getSimpleName() + ": " + e.getMessage();
     }
 
-    private static final class NioFile implements DiskFile {
+    private final class NioFile implements DiskFile {
         private static final ByteBuffer ZEROS =
                 ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
 
@@ -268,7 +283,6 @@ public final class NioDisk implements Disk {
         private record Window(MappedByteBuffer bytes, long from) {}
 
         private final Path path;
-        private final boolean posix;
         private final boolean writable;
         private final FileChannel channel;
         private @Nullable CallersWriter writer;
@@ -277,9 +291,8 @@ public final class NioDisk implements Disk {
         private volatile boolean sizeChanged =
                 true; // a new file's, or one that an earlier process left without an fsync
 
-        NioFile(Path path, boolean posix, boolean writable, FileChannel channel) throws IOException {
+        NioFile(Path path, boolean writable, FileChannel channel) throws IOException {
             this.path = path;
-            this.posix = posix;
             this.writable = writable;
             this.channel = channel;
             this.knownSize = channel.size();
@@ -329,11 +342,20 @@ public final class NioDisk implements Disk {
             }
         }
 
-        private CallersWriter writer() throws IOException {
+        synchronized void keepWritable() throws IOException {
+            if (channel.isOpen() && Files.exists(path)) {
+                writer();
+            }
+        }
+
+        private synchronized CallersWriter writer() throws IOException {
             CallersWriter out = writer;
             if (out == null) {
                 if (!writable) {
                     throw new AccessDeniedException(path + " is only read here");
+                }
+                if (!channel.isOpen() || !Files.exists(path)) { // a writer would make a file that gets no fsync
+                    throw new IOException(path + " is closed, or another program has moved or deleted it");
                 }
                 out = CallersWriter.open(path, posix);
                 writer = out;
@@ -357,7 +379,7 @@ public final class NioDisk implements Disk {
         /** The zeros are in the file before it is mapped: a mapped write never needs a block that is not there. */
         @Override
         public void prepare(long from, long to) throws IOException {
-            if (!posix || to - from > Integer.MAX_VALUE) {
+            if (!posix || !writable || to - from > Integer.MAX_VALUE) {
                 return; // elsewhere a mapped file cannot be cut
             }
             long size = channel.size();
@@ -399,7 +421,8 @@ public final class NioDisk implements Disk {
         }
 
         @Override
-        public void close() throws IOException {
+        public synchronized void close() throws IOException {
+            openFiles.remove(this);
             window = null;
             CallersWriter out = writer;
             if (out != null) {

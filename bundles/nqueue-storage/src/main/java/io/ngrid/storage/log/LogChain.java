@@ -12,6 +12,8 @@ import io.ngrid.storage.file.Segments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.Consumer;
 
 /**
@@ -67,17 +69,17 @@ public final class LogChain {
 
     /** Opens all segments; {@link #close} closes them. */
     public void open(Disk disk, String directory) throws IOException {
-        List<Long> numbers = Segments.numbers(disk, directory, LogFiles.SUFFIX);
-        if (numbers.isEmpty()) {
+        NavigableMap<Long, String> paths = new SegmentNames(disk, directory).paths();
+        if (paths.isEmpty()) {
             throw new CorruptionException(directory, 0, "the log has no segment");
         }
-        long expected = numbers.get(0);
-        for (long number : numbers) {
-            if (number != expected) {
+        long expected = paths.firstKey();
+        for (Map.Entry<Long, String> path : paths.entrySet()) {
+            if (path.getKey() != expected) {
                 String missing = Segments.path(directory, Segments.name(expected, LogFiles.SUFFIX));
                 throw new CorruptionException(missing, 0, "it is missing, but later segments are there");
             }
-            openFile(disk, Segments.path(directory, Segments.name(number, LogFiles.SUFFIX)), number);
+            openFile(disk, path.getValue(), expected);
             expected++;
         }
     }

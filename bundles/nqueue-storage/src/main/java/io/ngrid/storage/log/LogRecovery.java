@@ -51,6 +51,8 @@ public final class LogRecovery {
                 disk.delete(Segments.path(directory, name));
             }
         }
+        new SegmentNames(disk, directory)
+                .repair((from, to) -> LOG.info("event=segment_renamed from={} to={}", from, to));
     }
 
     private void settle() throws IOException {

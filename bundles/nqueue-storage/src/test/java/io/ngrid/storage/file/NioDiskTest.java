@@ -149,4 +149,35 @@ class NioDiskTest {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r-xr-xr-x")));
         assertThatThrownBy(() -> new NioDisk(closed)).hasMessageContaining("cannot be written");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"renamed", "moved with its directory", "replaced", "deleted"})
+    void theFirstWriteGoesToTheOpenFileWhateverBecameOfItsName(String fate) throws IOException {
+        disk.createDirectory("x");
+        disk.open("other", true).close();
+        try (DiskFile file = disk.open("x/f", true)) {
+            switch (fate) {
+                case "renamed" -> disk.rename("x/f", "x/g");
+                case "replaced" -> disk.rename("other", "x/f");
+                case "deleted" -> disk.delete("x/f");
+                default -> disk.rename("x", "y");
+            }
+            file.write(new ByteBuffer[] {bytes("one")}, 0);
+
+            assertThat(file.size()).isEqualTo(3);
+            assertThat(disk.exists("x/f")).isEqualTo(fate.equals("replaced"));
+        }
+    }
+
+    @Test
+    void aWriteMakesNoFileInThePlaceOfOneThatAnotherProgramHasDeleted() throws IOException {
+        try (DiskFile file = disk.open("f", true)) {
+            Files.delete(directory.resolve("a/b/f"));
+
+            assertThatThrownBy(() -> file.write(new ByteBuffer[] {bytes("one")}, 0))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("moved or deleted");
+            assertThat(disk.exists("f")).isFalse();
+        }
+    }
 }

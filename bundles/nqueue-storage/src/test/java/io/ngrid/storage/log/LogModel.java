@@ -7,7 +7,6 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Disk;
-import io.ngrid.testkit.MemoryDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,7 @@ public final class LogModel {
     SegmentedLog log;
     long checkpoint = Long.MAX_VALUE;
 
-    static LogModel create(MemoryDisk disk, long seed) throws IOException {
+    static LogModel create(Disk disk, long seed) throws IOException {
         disk.createDirectory(DIRECTORY);
         disk.forceDirectory("");
         SegmentedLog.create(disk, DIRECTORY, seed, SEGMENT, LogPosition.ZERO);

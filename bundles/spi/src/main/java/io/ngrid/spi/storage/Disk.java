@@ -49,7 +49,7 @@ public interface Disk extends AutoCloseable {
     void createDirectory(String directory) throws IOException;
 
     /**
-     * Gives a file another name in one step, replacing a file of that name.
+     * Gives a file another name in one step, replacing a file of that name. An open file stays open, for writes too.
      *
      * @param from the file
      * @param to its new path
