@@ -628,7 +628,7 @@ public final class ClientProxy {
     }
 
     private void sendLine() {
-        int underWay = writes.window().all().size() + reads.underWay();
+        int underWay = writes.window().size() + reads.underWay();
         long bytes = writes.linedBytes() + reads.linedBytes();
         if (gathering.holds(writes.lined() + reads.lined(), bytes, underWay, now)) {
             return;

@@ -2,6 +2,7 @@ package io.ngrid.node.client;
 
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call of this node's callers, from its submission to its end; the caller holds it as a future. What is not final
@@ -69,6 +70,13 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
     long arrival;
     /** When the event loop looks at it next. */
     long due;
+
+    /** Its neighbours in the list of the {@link DeadlineQueue}, if it is there. */
+    @Nullable
+    Pending<?> dueBefore;
+
+    @Nullable
+    Pending<?> dueAfter;
 
     long deadline;
     boolean over;

@@ -32,8 +32,8 @@ record TimeUp(@Nullable NodeId leader, String whyNone, boolean opened, LastRefus
         PendingWrite ahead = window.get(window.floor());
         return ahead != null && ahead.refusal.isSome()
                 ? ahead.refusal.exception()
-                : new OverloadedException("not executed: " + window.all().size()
-                        + " operations of this node wait for the leader's answer");
+                : new OverloadedException(
+                        "not executed: " + window.size() + " operations of this node wait for the leader's answer");
     }
 
     /** A write of which every attempt was refused. */

@@ -35,9 +35,9 @@ final class Writes {
 
     /** A session that has nothing in flight; the line goes on in it. */
     void begin(UUID newSession) {
-        if (!window.all().isEmpty()) {
+        if (window.size() > 0) {
             throw new IllegalStateException(
-                    "session " + session + " ends with " + window.all().size() + " operations in flight");
+                    "session " + session + " ends with " + window.size() + " operations in flight");
         }
         session = newSession;
         window = new Window();

@@ -240,8 +240,8 @@ public sealed interface Action
 
     static long total(List<byte[]> parts) {
         long bytes = 0;
-        for (byte[] part : parts) {
-            bytes += part.length;
+        for (int i = 0, count = parts.size(); i < count; i++) { // every write comes here, so without an iterator
+            bytes += parts.get(i).length;
         }
         return bytes;
     }
