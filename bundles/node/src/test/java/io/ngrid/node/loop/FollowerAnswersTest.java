@@ -1,0 +1,64 @@
+package io.ngrid.node.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.node.loop.apply.Applier.AppliedCommand;
+import io.ngrid.node.state.Outcome;
+import io.ngrid.node.state.Result;
+import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.LogEntry;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** [R5] When a follower answers its own callers. */
+class FollowerAnswersTest implements FollowerAnswers.Callers {
+    private final FollowerAnswers answers = new FollowerAnswers(this);
+    private final List<Long> answered = new ArrayList<>();
+    private long answeredByLeader;
+
+    @Override
+    public boolean await(AppliedCommand command) {
+        return command.index() > answeredByLeader;
+    }
+
+    @Override
+    public void answerable(AppliedCommand command) {
+        answered.add(command.index());
+    }
+
+    private void apply(long index, Result result) {
+        LogEntry entry = new LogEntry(index, 1, 0, EntryKind.COMMAND, new byte[0]);
+        answers.applied(List.of(new AppliedCommand(entry, new Outcome.Executed(result))));
+    }
+
+    @Test
+    void anAnswerWaitsForTheStateAndForTheDisksInEitherOrder() {
+        answers.answerable(1);
+        for (long index = 1; index <= 3; index++) {
+            apply(index, new Result.Done());
+        }
+        assertThat(answered).containsExactly(1L);
+
+        answers.answerable(2);
+        assertThat(answered).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void whatTheLeaderHasAnsweredIsNotKept() {
+        apply(1, new Result.Done());
+        answeredByLeader = 2;
+        apply(2, new Result.Done());
+
+        answers.answerable(2);
+        assertThat(answered).isEmpty();
+    }
+
+    @Test
+    void elementsComeFromTheLeader() {
+        apply(1, new Result.Polled(1, List.of(1L)));
+
+        answers.answerable(1);
+        assertThat(answered).isEmpty();
+    }
+}

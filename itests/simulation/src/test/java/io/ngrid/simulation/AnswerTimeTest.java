@@ -1,0 +1,50 @@
+package io.ngrid.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.state.Action;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** [R5] The leader leaves answers to a follower. No caller waits for that, whichever disk is the faster one. */
+@Timeout(60)
+class AnswerTimeTest {
+    private static final long MILLI = 1_000_000L;
+    private static final long TIMEOUT = 20 * SimulatedCluster.SECOND;
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3}) // in some runs the leader chooses the other follower
+    void noCallWaitsForTheLateAnswerOfTheLeader(long seed) {
+        SimulatedCluster cluster =
+                new SimulatedCluster(3, 0, seed, Duration.ofSeconds(1), 32 << 20, Parts.real(), null);
+        for (int i = 0; i < 3; i++) {
+            SimulatedNode.Machine machine = new SimulatedNode.Machine();
+            machine.segmentBytes = 4 << 20;
+            machine.maxWakeNanos = i == 2 ? MILLI : MILLI / 50; // a busy leader applies later than its followers
+            machine.maxForceNanos = i == 2 ? MILLI / 10 : 2 * MILLI;
+            cluster.add(machine, 20_000, 50_000);
+        }
+        cluster.startAll();
+        cluster.time().runUntil(() -> cluster.node(3).leads(), TIMEOUT);
+        GridClient client = cluster.node(1).client();
+        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+
+        List<CompletableFuture<Long>> nanos = new ArrayList<>();
+        for (int i = 0; i < 1_000; i++) {
+            long sent = cluster.time().now();
+            nanos.add(client.write(new Action.Offer("orders", List.of(new byte[40 << 10])), TIMEOUT)
+                    .thenApply(done -> cluster.time().now() - sent));
+            cluster.time().runFor(MILLI);
+        }
+
+        assertThat(nanos.stream().map(cluster::await).filter(took -> took >= 20 * MILLI))
+                .isEmpty();
+    }
+}
