@@ -35,7 +35,7 @@ public interface Codec<T> {
     /**
      * Encodes an object for readers that know a feature level of the cluster. The level is a number that only rises; it
      * says what every node of the cluster understands. NGrid itself calls this method: for elements and values with the
-     * cluster's level, for keys with the level at which the map was created, so that the bytes of a key never change
+     * cluster's level, for keys with the level at which the map was created (4 at most), so that the bytes of a key never change
      * during the life of a map.
      *
      * <p>A codec with one format has nothing to do here. A codec that has gained a format writes it from the level on at

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Queues and maps of every codec go out of one cluster and into another, by each of the ways there are. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
@@ -150,6 +152,21 @@ class ExportImportTest {
         for (int start = 0; start < 2; start++) {
             try (NGridNode restored = NGridNodes.start(fourth)) {
                 assertFilled(restored);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kryo,1", "kryo,4", "own,4"})
+    void keysOfAnEarlierLevelAreTakenIfTheirFormatIsTheSame(String codec, int level) throws IOException {
+        Path file = Files.writeString(directory.resolve("lines"), """
+                {"map":"m","keyCodec":"%s","valueCodec":"string","level":%d,"entries":1}
+                {"map":"m","keyBase64":"AQ==","value":"one"}
+                """.formatted(codec, level));
+        try (NGridNode node = NGridNodes.start(config("first"))) {
+            for (boolean append : List.of(false, true)) { // into a new map, and into one that exists
+                assertThat(((NodeView) node).importLines(file, append, line -> {}))
+                        .isEqualTo("put here: map m = 1");
             }
         }
     }

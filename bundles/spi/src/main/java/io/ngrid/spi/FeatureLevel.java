@@ -13,6 +13,7 @@ package io.ngrid.spi;
  * <tr><td>2</td><td>learners, changes of voters and of W: joint configurations, removed nodes, votes that name a storage</td></tr>
  * <tr><td>3</td><td>batches: many operations of one session in one request, one entry and one response</td></tr>
  * <tr><td>4</td><td>deliveries: leases, dead letters that share their queue's elements, times, steps of several parts</td></tr>
+ * <tr><td>5</td><td>many reads in one message, and many answers to reads</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -28,8 +29,21 @@ public final class FeatureLevel {
     /** From this level on elements are handed out for a time, and come back unless they are acknowledged. */
     public static final int DELIVERIES = 4;
 
+    /** From this level on reads that follow each other share a message, and so do their answers. */
+    public static final int JOINED_READS = 5;
+
     /** The highest level that this version knows. */
-    public static final int LATEST = DELIVERIES;
+    public static final int LATEST = JOINED_READS;
 
     private FeatureLevel() {}
+
+    /**
+     * The level for which the keys of a new map are encoded. Level 5 changes only messages, so backups of level 4 fit its maps.
+     *
+     * @param level the cluster's level
+     * @return the level of the keys
+     */
+    public static int ofKeys(int level) {
+        return Math.min(level, DELIVERIES);
+    }
 }

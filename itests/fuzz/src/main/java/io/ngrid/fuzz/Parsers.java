@@ -17,8 +17,10 @@ import io.ngrid.transport.wire.FrameDecoder;
 import io.ngrid.transport.wire.FrameException;
 import io.ngrid.transport.wire.Frames;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /** What reads the bytes of other nodes, without a network: frames with a right checksum, requests, responses, commands. */
@@ -41,15 +43,21 @@ final class Parsers implements Target {
                 case 0 -> read(spoiledFrame(bytes(frame(values.of(Message.class))), random), Parsers::decode);
                 case 1 -> read(spoiledFrame(bytes(frame(values.of(Frame.class))), random), Parsers::decode);
                 case 2 ->
-                    read(Spoiled.of(ClientCodec.encode(values.of(Request.class)), random), ClientCodec::decodeRequest);
+                    read(
+                            spoiledBody(() -> ClientCodec.encode(values.of(Request.class)), random),
+                            ClientCodec::decodeRequests);
                 case 3 ->
                     read(
-                            Spoiled.of(ClientCodec.encode(values.of(Response.class)), random),
-                            ClientCodec::decodeResponse);
+                            spoiledBody(() -> ClientCodec.encode(values.of(Response.class)), random),
+                            ClientCodec::decodeResponses);
                 default ->
                     read(Spoiled.of(CommandCodec.encode(values.of(Command.class)), random), CommandCodec::decode);
             }
         }
+    }
+
+    private static byte[] spoiledBody(Supplier<byte[]> one, SplittableRandom random) {
+        return Spoiled.of(random.nextInt(4) == 0 ? ClientCodec.join(List.of(one.get(), one.get())) : one.get(), random);
     }
 
     /** Gives bytes to a parser, which may refuse them, and may take no more memory than they are worth. */

@@ -14,6 +14,7 @@ import io.ngrid.spi.transport.Refusal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A connection between two starts of two nodes, seen from both ends. */
@@ -307,16 +308,17 @@ final class Connection {
 
     private static String shown(Message message) {
         if (message instanceof ClientRequest request) {
-            return withoutAddresses(ClientCodec.decodeRequest(request.body()).toString());
+            return withoutAddresses(ClientCodec.decodeRequests(request.body()));
         }
         if (message instanceof ClientResponse response) {
-            return withoutAddresses(ClientCodec.decodeResponse(response.body()).toString());
+            return withoutAddresses(ClientCodec.decodeResponses(response.body()));
         }
         return message.toString();
     }
 
     /** Arrays show where they are in memory, and that differs from run to run. */
-    private static String withoutAddresses(String text) {
+    private static String withoutAddresses(List<?> parts) {
+        String text = parts.stream().map(Object::toString).collect(Collectors.joining(", "));
         return text.replaceAll("\\[[BI]@[0-9a-f]+", "bytes");
     }
 

@@ -1,12 +1,16 @@
 package io.ngrid.simulation;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.node.client.ClientCodec;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.message.ClientRequest;
+import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.Message;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -57,6 +61,22 @@ final class LevelWatch {
                     () -> member + " has " + entry.position() + " of level " + configuration.level() + ", which "
                             + voter.node() + " has never known");
         }
+    }
+
+    /** A message is sent to a node. */
+    void sent(NodeId to, Message message) {
+        int level = known.getOrDefault(to, FeatureLevel.FIRST);
+        if (level < FeatureLevel.JOINED_READS && committed < FeatureLevel.JOINED_READS) {
+            watch.require(!isJoined(message), "[U1]", () -> to + " knows level " + level + ", and gets joined reads");
+        }
+    }
+
+    private static boolean isJoined(Message message) {
+        if (message instanceof ClientRequest request) {
+            return ClientCodec.decodeRequests(request.body()).size() > 1;
+        }
+        return message instanceof ClientResponse response
+                && ClientCodec.decodeResponses(response.body()).size() > 1;
     }
 
     /** A node acts by a configuration. */

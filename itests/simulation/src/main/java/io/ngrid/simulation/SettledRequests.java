@@ -31,7 +31,7 @@ final class SettledRequests {
     /** What comes once more behind a request, if something does. */
     @Nullable
     ClientRequest behind(ClientRequest message) {
-        if (!(ClientCodec.decodeRequest(message.body()) instanceof Request.Write write)) {
+        if (!(ClientCodec.decodeRequests(message.body()).get(0) instanceof Request.Write write)) {
             return null;
         }
         List<Seen> seen = sessions.computeIfAbsent(write.session(), session -> new ArrayList<>());

@@ -127,6 +127,7 @@ final class Watch {
     /** A message leaves a node: what it says must be true and durable. */
     void sent(Member from, NodeId to, Message message) {
         messages++;
+        levels.sent(to, message);
         if (message instanceof ElectionRequest
                 || message instanceof ElectionResponse
                 || message instanceof LogFetch

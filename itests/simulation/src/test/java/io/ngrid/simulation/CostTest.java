@@ -2,28 +2,40 @@ package io.ngrid.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.Query;
+import io.ngrid.spi.FeatureLevel;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What writes cost, in things that do not depend on the machine: who makes them dearer has to notice. */
+/** What calls cost, in counts that do not depend on the machine. A change that makes them dearer fails here. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class CostTest {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final int OFFERS = 20_000;
     private static final int CALLERS = 16;
+    private static final int READS = 1_000;
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    private record Cost(long entries, long messages, long fsyncs) {
+    /** @param allocated bytes of heap, by all nodes and by the simulator with its disks */
+    private record Cost(long entries, long messages, long fsyncs, long allocated) {
         Cost since(Cost before) {
-            return new Cost(entries - before.entries, messages - before.messages, fsyncs - before.fsyncs);
+            return new Cost(
+                    entries - before.entries,
+                    messages - before.messages,
+                    fsyncs - before.fsyncs,
+                    allocated - before.allocated);
         }
     }
 
@@ -33,7 +45,11 @@ class CostTest {
         long fsyncs = cluster.nodes().stream()
                 .mapToLong(node -> node.disk().counters().forces())
                 .sum();
-        return new Cost(cluster.watch().logs.committedIndex(), cluster.watch().messages(), fsyncs);
+        return new Cost(
+                cluster.watch().logs.committedIndex(),
+                cluster.watch().messages(),
+                fsyncs,
+                THREADS.getCurrentThreadAllocatedBytes());
     }
 
     /** Of a node that does not lead. */
@@ -66,6 +82,7 @@ class CostTest {
         assertThat(cost.entries()).isLessThanOrEqualTo(25);
         assertThat(cost.messages()).isLessThanOrEqualTo(150);
         assertThat(cost.fsyncs()).isLessThanOrEqualTo(450); // most are for checkpoints
+        assertThat(cost.allocated() / OFFERS).as("bytes an offer").isLessThanOrEqualTo(5_200);
     }
 
     /** Callers that call again as soon as they have an answer. */
@@ -106,6 +123,7 @@ class CostTest {
         assertThat(cost.entries()).isLessThanOrEqualTo(OFFERS / 15);
         assertThat(cost.messages()).isLessThanOrEqualTo(2 * OFFERS / 5);
         assertThat(cost.fsyncs()).isLessThanOrEqualTo(OFFERS / 5);
+        assertThat(cost.allocated() / OFFERS).as("bytes an offer").isLessThanOrEqualTo(10_500);
     }
 
     /** Some of the third node's messages and fsyncs are for several calls [R4]. */
@@ -115,5 +133,39 @@ class CostTest {
         assertThat(cost.entries()).isLessThanOrEqualTo(OFFERS + 10);
         assertThat(cost.messages()).isLessThanOrEqualTo(5 * OFFERS + OFFERS / 3);
         assertThat(cost.fsyncs()).isLessThanOrEqualTo(5 * OFFERS / 2 + OFFERS / 20);
+        assertThat(cost.allocated() / OFFERS).as("bytes an offer").isLessThanOrEqualTo(90_000);
+    }
+
+    /** Reads that are all under way at once. */
+    private Cost reads() {
+        GridClient caller = client();
+        cluster.time().runFor(SECOND / 2); // all disks have the queue
+        Cost before = now();
+        List<CompletableFuture<GridClient.Read>> calls = Stream.generate(
+                        () -> caller.read(new Query.QueueSize("orders"), 20 * SECOND))
+                .limit(READS)
+                .toList();
+        calls.forEach(cluster::await);
+        return now().since(before);
+    }
+
+    @Test
+    void readsShareARequestARoundAndAResponse() {
+        Cost cost = reads();
+
+        assertThat(cost.entries()).isZero();
+        assertThat(cost.fsyncs()).isZero();
+        assertThat(cost.messages())
+                .as("six, and perhaps everybody's heartbeats")
+                .isLessThanOrEqualTo(12);
+        assertThat(cost.allocated() / READS).as("bytes a read").isLessThanOrEqualTo(5_200);
+    }
+
+    /** [U1] */
+    @Test
+    void eachReadHasItsOwnMessagesWhileANodeCannotReadJoinedOnes() {
+        cluster.node(3).version(FeatureLevel.JOINED_READS - 1);
+
+        assertThat(reads().messages()).isGreaterThan(2 * READS);
     }
 }

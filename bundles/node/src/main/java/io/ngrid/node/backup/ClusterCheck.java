@@ -5,6 +5,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 
 /** Finds out whether the cluster can take queues and maps, before {@link ClusterLoad} changes anything. */
@@ -46,7 +47,7 @@ final class ClusterCheck implements Content {
         String what = "map " + asked.name();
         checkLevel(what, asked.valueCodec(), map.level());
         checkLevel(what, asked.keyCodec(), map.level());
-        int keyLevel = client.level();
+        int keyLevel = FeatureLevel.ofKeys(client.level());
         for (MapSettings there : node.maps()) {
             if (there.name().equals(asked.name())) {
                 refuseContent(
@@ -60,7 +61,7 @@ final class ClusterCheck implements Content {
                 keyLevel = client.keyLevel(there.name());
             }
         }
-        if (!isPlain(asked.keyCodec()) && keyLevel != map.keyLevel()) {
+        if (!hasOneFormat(asked.keyCodec(), keyLevel, map.keyLevel())) {
             throw new IllegalArgumentException(
                     what + " would not find its entries: its keys are encoded for feature level "
                             + map.keyLevel() + ", and those of the map here are for " + keyLevel
@@ -96,6 +97,13 @@ final class ClusterCheck implements Content {
             throw new IllegalArgumentException(what + " needs feature level " + level + ", and the cluster is at "
                     + client.level() + ": see ngrid:upgrade");
         }
+    }
+
+    /** Whether a codec is known to write the same bytes for two levels. Kryo's format has changed once, at level 1. */
+    private static boolean hasOneFormat(String codec, int level, int other) {
+        return level == other
+                || isPlain(codec)
+                || (codec.equals("kryo") && Math.min(level, other) > FeatureLevel.FIRST);
     }
 
     /** Whether a codec has one format for all levels. */

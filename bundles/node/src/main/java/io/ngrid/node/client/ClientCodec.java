@@ -9,13 +9,20 @@ import io.ngrid.node.state.QueryCodec;
 import io.ngrid.node.state.ResultCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Bodies of CLIENT_REQUEST and CLIENT_RESPONSE: u8 version 1, u8 code, fields; bytes after the last known field are passed
  * over. The codes are sent; never reuse one.
  */
 public final class ClientCodec {
+    /** Most requests or responses in one body. */
+    public static final int MAX_JOINED = 1_024;
+
     private static final int VERSION = 1;
+
+    /** Of requests and responses alike. */
+    private static final int JOINED = 13;
 
     private static final int OPEN = 1;
     private static final int WRITE = 2;
@@ -38,6 +45,59 @@ public final class ClientCodec {
     private static final int RESULTS = 12;
 
     private ClientCodec() {}
+
+    /**
+     * Makes one body of several. From feature level 5 on.
+     *
+     * @param bodies requests or responses, {@link #MAX_JOINED} at most
+     * @return their bytes
+     */
+    public static byte[] join(List<byte[]> bodies) {
+        return ByteWriter.encode(out -> {
+            out.u8(VERSION);
+            out.u8(JOINED);
+            out.varint(bodies.size());
+            bodies.forEach(out::bytes);
+        });
+    }
+
+    /**
+     * Reads all requests of a message.
+     *
+     * @param body one request, or several that are joined
+     * @return the requests, in order
+     * @throws IllegalArgumentException if any is malformed
+     */
+    public static List<Request> decodeRequests(byte[] body) {
+        return split(body, ClientCodec::decodeRequest);
+    }
+
+    /**
+     * Reads all responses of a message.
+     *
+     * @param body one response, or several that are joined
+     * @return the responses, in order
+     * @throws IllegalArgumentException if any is malformed
+     */
+    public static List<Response> decodeResponses(byte[] body) {
+        return split(body, ClientCodec::decodeResponse);
+    }
+
+    private static <T> List<T> split(byte[] body, Function<byte[], T> decoder) {
+        ByteReader in = new ByteReader(body);
+        if (in.u8() != VERSION || in.u8() != JOINED) {
+            return List.of(decoder.apply(body));
+        }
+        int count = in.integer();
+        if (count < 1 || count > MAX_JOINED) {
+            throw new IllegalArgumentException("a message joins " + count + " bodies; allowed: 1 to " + MAX_JOINED);
+        }
+        List<T> all = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            all.add(decoder.apply(in.bytes()));
+        }
+        return all;
+    }
 
     /**
      * Writes a request.

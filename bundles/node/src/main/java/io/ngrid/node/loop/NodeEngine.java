@@ -459,6 +459,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                 group.endTurn(now);
             }
         }
+        proxies.flush();
         next = Math.min(next, proxies.proxy().nextTickNanos());
         if (proxies.waitsForRoom()) {
             next = Math.min(next, now + RETRY_NANOS);
@@ -620,14 +621,16 @@ public final class NodeEngine implements LoopClient.Inbox {
             }
             return; // neither votes nor acknowledges [D1]
         } else if (message instanceof ClientRequest request && link != null) {
-            Request decoded = bodies.read(from, request.body(), ClientCodec::decodeRequest, now);
+            List<Request> decoded = bodies.read(from, request.body(), ClientCodec::decodeRequests, now);
             if (decoded != null) {
-                link.fromProxy(from, decoded);
+                for (Request each : decoded) {
+                    link.fromProxy(from, each);
+                }
             }
         } else if (message instanceof ClientResponse response && link != null) {
-            Response decoded = bodies.read(from, response.body(), ClientCodec::decodeResponse, now);
+            List<Response> decoded = bodies.read(from, response.body(), ClientCodec::decodeResponses, now);
             if (decoded != null) {
-                link.fromLeader(decoded);
+                decoded.forEach(link::fromLeader);
             }
         } else if (group != null) {
             group.received(from, message, now);

@@ -12,16 +12,14 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
-import io.ngrid.spi.message.Message;
 import io.ngrid.spi.transport.Transport;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,38 +27,13 @@ import org.jspecify.annotations.Nullable;
  * What goes within the node waits for its turn, so that neither side is called from within the other. Event loop only.
  */
 final class ProxyLink implements ClientProxy.Out, Leadership.Out {
-    /** What waits for room; encoded when its turn comes, and only once. */
-    private static final class Waiting {
-        final Runnable accepted;
-        private @Nullable Supplier<Message> encoder;
-        private @Nullable Message encoded;
-
-        Waiting(Response response, Runnable accepted) {
-            this.encoder = () -> new ClientResponse(ClientCodec.encode(response));
-            this.accepted = accepted;
-        }
-
-        Waiting(Request request) {
-            this.encoder = () -> new ClientRequest(ClientCodec.encode(request));
-            this.accepted = () -> {};
-        }
-
-        Message encoded() {
-            if (encoder != null) {
-                encoded = encoder.get();
-                encoder = null;
-            }
-            return Objects.requireNonNull(encoded);
-        }
-    }
-
     private final NodeContext node;
     private final Completions completions;
     private final ClientProxy proxy;
     private final WriteBatches batches;
     private final Deque<Runnable> local = new ArrayDeque<>();
-    private final Map<Member, Deque<Waiting>> backlog = new HashMap<>();
-    private final Deque<Waiting> requests = new ArrayDeque<>(); // for which the leader's buffer had no room
+    private final Map<Member, Outbox> responses = new LinkedHashMap<>();
+    private final Outbox requests = new Outbox(this::sendToLeader);
     private @Nullable NodeId leader;
     private long epoch = -1;
     private long generation;
@@ -70,7 +43,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     ProxyLink(NodeContext node, Lane callback, long start) {
         this.node = node;
         this.completions = new Completions(callback);
-        this.batches = new WriteBatches(this::knowsBatches, this::sendNow);
+        this.batches = new WriteBatches(() -> hasLevel(FeatureLevel.BATCHES), this::sendNow);
         this.proxy = new ClientProxy(node.newUuid(), start, this, node.now());
     }
 
@@ -111,9 +84,9 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         }
     }
 
-    private boolean knowsBatches() {
+    private boolean hasLevel(int level) {
         ReplicatedGroup group = node.group();
-        return group != null && group.state().level() >= FeatureLevel.BATCHES;
+        return group != null && group.state().level() >= level;
     }
 
     @Override
@@ -128,17 +101,15 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         if (leader.equals(node.self().node())) {
             local.add(() -> fromProxy(node.self(), request));
         } else {
-            Waiting next = new Waiting(request);
-            if (!requests.isEmpty() || !sendToLeader(next)) {
-                requests.add(next);
-            }
+            boolean joins = request instanceof Request.Read && hasLevel(FeatureLevel.JOINED_READS);
+            requests.send(() -> ClientCodec.encode(request), joins, () -> {});
         }
     }
 
     /** Whether there was room. Without a connection there is none, and {@link #follow} begins anew with the next one. */
-    private boolean sendToLeader(Waiting next) {
+    private boolean sendToLeader(byte[] body) {
         Transport transport = node.transport();
-        return transport != null && transport.send(Objects.requireNonNull(leader), next.encoded());
+        return transport != null && transport.send(Objects.requireNonNull(leader), new ClientRequest(body));
     }
 
     @Override
@@ -180,18 +151,13 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         if (to.equals(node.self())) {
             local.add(() -> fromLeader(response));
             accepted.run();
-            return;
-        }
-        Deque<Waiting> waiting = backlog.get(to);
-        if (waiting != null) {
-            waiting.add(new Waiting(response, accepted));
-            return;
-        }
-        Waiting only = new Waiting(response, accepted);
-        if (sendTo(to, only)) {
-            accepted.run();
+        } else if (reaches(to)) {
+            boolean joins = response instanceof Response.Answered && hasLevel(FeatureLevel.JOINED_READS);
+            responses
+                    .computeIfAbsent(to, member -> new Outbox(body -> sendTo(member, body)))
+                    .send(() -> ClientCodec.encode(response), joins, accepted);
         } else {
-            backlog.computeIfAbsent(to, member -> new ArrayDeque<>()).add(only);
+            accepted.run(); // it asks again, here or elsewhere
         }
     }
 
@@ -201,40 +167,33 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         return to.equals(node.self()) || node.connections().isConnected(to);
     }
 
-    private boolean sendTo(Member to, Waiting next) {
+    private boolean sendTo(Member to, byte[] body) {
         Transport transport = node.transport();
         if (transport == null || !node.connections().isConnected(to)) {
             return true; // gone: it asks again, here or elsewhere
         }
-        return transport.send(to.node(), next.encoded());
+        return transport.send(to.node(), new ClientResponse(body));
     }
 
     void disconnected(Member member) {
-        backlog.remove(member);
+        responses.remove(member);
     }
 
     /** Carries what waits now. */
     void drain() {
-        while (!requests.isEmpty() && sendToLeader(requests.element())) {
-            requests.remove();
-        }
+        requests.retry();
         batches.flush();
-        List.copyOf(backlog.keySet()).forEach(this::drain);
+        List.copyOf(responses.values()).forEach(Outbox::retry);
         for (int i = local.size(); i > 0; i--) {
             local.remove().run();
         }
         batches.flush(); // what followed the answers must not wait for the next turn
     }
 
-    /** Whoever is told that there was room may add more; that comes behind what waits. */
-    private void drain(Member to) {
-        Deque<Waiting> waiting = backlog.get(to);
-        while (waiting != null && !waiting.isEmpty() && sendTo(to, waiting.element())) {
-            waiting.remove().accepted.run();
-        }
-        if (waiting != null && waiting.isEmpty()) {
-            backlog.remove(to, waiting);
-        }
+    /** The turn ends: nothing waits any longer for others to share its message. */
+    void flush() {
+        requests.flush();
+        List.copyOf(responses.values()).forEach(Outbox::flush);
     }
 
     /** Whether something waits within the node. */
@@ -244,6 +203,11 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
 
     /** Whether something waits for room in a buffer. */
     boolean waitsForRoom() {
-        return !requests.isEmpty() || !backlog.isEmpty();
+        for (Outbox outbox : responses.values()) {
+            if (!outbox.isEmpty()) {
+                return true;
+            }
+        }
+        return !requests.isEmpty();
     }
 }

@@ -219,8 +219,8 @@ final class DefinitionExecution {
     private Result create(MapSettings asked) {
         MapState there = execution.map(asked.name());
         if (there == null) {
-            execution.put(MapState.create(index, asked, level));
-            return mapCreated(level);
+            execution.put(MapState.create(index, asked, FeatureLevel.ofKeys(level)));
+            return mapCreated(FeatureLevel.ofKeys(level));
         }
         String difference = SettingsAgreement.difference(there.settings(), asked);
         if (difference != null) {

@@ -9,6 +9,7 @@ import io.ngrid.node.state.Elements;
 import io.ngrid.node.state.Outcome;
 import io.ngrid.node.state.Samples;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -55,6 +56,27 @@ class ClientCodecTest {
             assertThatIllegalArgumentException().isThrownBy(() -> ClientCodec.decodeResponse(cut));
         }
         ClientCodec.decodeResponse(Arrays.copyOf(response, response.length + 3));
+    }
+
+    @Property
+    void H11_joinedBodiesComeBackInOrder(@ForAll long seed) {
+        Samples some = new Samples(seed);
+        List<Response> responses = List.of(response(some), response(some), response(some));
+        byte[] body =
+                ClientCodec.join(responses.stream().map(ClientCodec::encode).toList());
+        assertThat(ClientCodec.decodeResponses(body)).usingRecursiveComparison().isEqualTo(responses);
+    }
+
+    @Test
+    void joinedBodiesAreRefusedIfThereAreNoneTooManyOrNestedOnes() {
+        byte[] one = ClientCodec.encode(new Request.Open(new UUID(0, 1), 1));
+        for (List<byte[]> bodies : List.of(
+                List.<byte[]>of(),
+                Collections.nCopies(ClientCodec.MAX_JOINED + 1, one),
+                List.of(one, ClientCodec.join(List.of(one, one))))) {
+            byte[] body = ClientCodec.join(bodies);
+            assertThatIllegalArgumentException().isThrownBy(() -> ClientCodec.decodeRequests(body));
+        }
     }
 
     @Test

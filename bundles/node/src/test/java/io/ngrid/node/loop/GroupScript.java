@@ -189,11 +189,11 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
 
     @Override
     public boolean await(Applier.AppliedCommand command) {
-            return false;
-        }
+        return false;
+    }
 
-        @Override
-        public void answerable(Applier.AppliedCommand command) {}
+    @Override
+    public void answerable(Applier.AppliedCommand command) {}
 
     @Override
     public void applied(GridState state) {}

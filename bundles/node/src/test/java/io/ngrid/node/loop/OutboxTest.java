@@ -1,0 +1,82 @@
+package io.ngrid.node.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.node.client.ClientCodec;
+import io.ngrid.node.client.Request;
+import io.ngrid.node.state.Query;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Which bodies share a message. */
+class OutboxTest {
+    private final List<List<Long>> messages = new ArrayList<>();
+    private final List<Long> accepted = new ArrayList<>();
+    private final Outbox outbox = new Outbox(this::carry);
+    private boolean room = true;
+    private long sent;
+
+    private boolean carry(byte[] body) {
+        if (room) {
+            messages.add(ClientCodec.decodeRequests(body).stream()
+                    .map(request -> ((Request.Read) request).read())
+                    .toList());
+        }
+        return room;
+    }
+
+    private void send(int bytes, boolean joins) {
+        long number = ++sent;
+        Request read = new Request.Read(new UUID(0, 0), number, 0, 1, new Query.Get("prices", new byte[bytes]));
+        outbox.send(() -> ClientCodec.encode(read), joins, () -> accepted.add(number));
+    }
+
+    @Test
+    void oneThatGoesAloneOvertakesNothing() {
+        send(1, true);
+        send(1, true);
+        assertThat(messages).isEmpty();
+
+        send(1, false);
+        assertThat(messages).containsExactly(List.of(1L, 2L), List.of(3L));
+    }
+
+    @Test
+    void aMessageIsLimitedInBytes() {
+        for (int i = 0; i < 3; i++) {
+            send(Outbox.MAX_JOINED_BYTES / 3, true);
+        }
+        send(Outbox.MAX_JOINED_BYTES, true);
+        send(1, true);
+        outbox.flush();
+
+        assertThat(messages).containsExactly(List.of(1L, 2L), List.of(3L), List.of(4L), List.of(5L));
+    }
+
+    @Test
+    void aMessageIsLimitedInBodies() {
+        for (int i = 0; i <= ClientCodec.MAX_JOINED; i++) {
+            send(1, true);
+        }
+        outbox.flush();
+
+        assertThat(messages).extracting(List::size).containsExactly(ClientCodec.MAX_JOINED, 1);
+    }
+
+    @Test
+    void aJoinedMessageThatFindsNoRoomGoesLaterAsItIs() {
+        room = false;
+        send(1, true);
+        send(1, true);
+        outbox.flush();
+        send(1, true);
+        assertThat(accepted).isEmpty();
+
+        room = true;
+        outbox.retry();
+        assertThat(messages).containsExactly(List.of(1L, 2L), List.of(3L));
+        assertThat(accepted).containsExactly(1L, 2L, 3L);
+    }
+}
