@@ -29,6 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starting, restarting, and refusing to start. */
@@ -61,6 +63,29 @@ class NodeStartTest {
             assertThat(node.queue("orders", Codecs.string()).poll()).isNull();
             assertThat(node.map("prices", Codecs.string(), Codecs.string()).get("a"))
                     .isEqualTo("1");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aNodeThatStartedFromACheckpointLeavesNoFileOpen() throws IOException {
+        NGridConfig config = alone().build();
+        for (int start = 0; start < 2; start++) {
+            try (NGridNode node = NGridNodes.start(config)) {
+                node.queue("orders", Codecs.string()).add("one");
+                ((NodeView) node).backup(directory.resolve("backup-" + start), line -> {}); // takes a checkpoint
+            }
+        }
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            assertThat(descriptors.flatMap(NodeStartTest::target)).noneMatch(file -> file.startsWith(directory));
+        }
+    }
+
+    private static Stream<Path> target(Path descriptor) {
+        try {
+            return Stream.of(Files.readSymbolicLink(descriptor));
+        } catch (IOException e) {
+            return Stream.empty(); // closed meanwhile
         }
     }
 

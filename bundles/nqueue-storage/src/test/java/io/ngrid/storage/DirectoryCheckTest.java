@@ -87,6 +87,18 @@ class DirectoryCheckTest {
     }
 
     @Test
+    void segmentsBehindACorruptFirstOneAreNotCalledLeftOver() throws IOException {
+        MemoryDisk disk = closed();
+        List<String> log = disk.files().stream()
+                .filter(file -> file.endsWith(".log"))
+                .sorted()
+                .toList();
+        disk.flipBit(log.get(0), 20, 1);
+
+        assertThat(files(verify(disk), Verdict.UNREAD)).isNotEmpty().isEqualTo(log.subList(1, log.size()));
+    }
+
+    @Test
     void H37_aFlippedBitAnywhereIsFoundInItsFile() throws IOException {
         MemoryDisk disk = closed();
         List<FileCheck> sound = verify(disk).files();

@@ -76,6 +76,9 @@ public final class BlockInput extends InputStream {
         blocks++;
         position = 0;
         filled = length;
+        if (offset == end) { // a reader that knows its content never asks for more
+            file.close();
+        }
         return true;
     }
 }

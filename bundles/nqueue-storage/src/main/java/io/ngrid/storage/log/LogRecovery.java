@@ -32,8 +32,11 @@ public final class LogRecovery {
         boolean done = false;
         try {
             recovery.prepare();
+            SegmentNames names = new SegmentNames(disk, directory);
+            names.repair((from, to) -> LOG.info("event=segment_renamed from={} to={}", from, to));
             recovery.chain.open(disk, directory);
             recovery.chain.follow();
+            names.deleteObsolete();
             recovery.settle();
             done = true;
             return recovery;
@@ -51,8 +54,6 @@ public final class LogRecovery {
                 disk.delete(Segments.path(directory, name));
             }
         }
-        new SegmentNames(disk, directory)
-                .repair((from, to) -> LOG.info("event=segment_renamed from={} to={}", from, to));
     }
 
     private void settle() throws IOException {

@@ -73,6 +73,10 @@ final class SegmentNames {
                 renamed.accept(segment.getValue(), right);
             }
         }
+    }
+
+    /** Only when the log is known to be whole without them. */
+    void deleteObsolete() throws IOException {
         for (String path : obsolete) {
             disk.delete(path);
             StorageFailures.forceDirectory(disk, directory);

@@ -13,6 +13,7 @@ import io.ngrid.storage.checkpoint.Current;
 import io.ngrid.storage.checkpoint.PinnedSnapshot;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.log.LogChain;
+import io.ngrid.storage.log.LogFiles;
 import io.ngrid.storage.log.LogSegment;
 import io.ngrid.storage.log.SegmentedLog;
 import io.ngrid.storage.segment.QueueSegment;
@@ -255,7 +256,7 @@ public final class DirectoryCheck {
         }
     }
 
-    private void broken(LogChain chain, CorruptionException e) {
+    private void broken(LogChain chain, CorruptionException e) throws IOException {
         boolean reached = false;
         for (LogSegment segment : chain.files) {
             if (segment.path.equals(e.file())) {
@@ -263,12 +264,16 @@ public final class DirectoryCheck {
                 corrupt(e, "log");
             } else if (!reached && chain.segments.contains(segment)) {
                 ok(segment.path, "log", chain.records(segment), chain.length(segment), "");
-            } else {
-                add(segment.path, "log", 0, 0, Verdict.UNREAD, "it lies behind the corruption");
             }
         }
         if (!reached) {
             corrupt(e, "log");
+        }
+        for (String name : disk.list(NodeGroup.LOG)) { // nobody shall take these for left over
+            String path = Segments.path(NodeGroup.LOG, name);
+            if (name.endsWith(LogFiles.SUFFIX) && !seen.contains(path)) {
+                add(path, "log", 0, 0, Verdict.UNREAD, "it lies behind the corruption");
+            }
         }
     }
 

@@ -107,4 +107,13 @@ class SegmentReuseTest {
         assertThatThrownBy(() -> model.open(disk)).isInstanceOf(CorruptionException.class);
         assertThat(disk.files()).contains(path(3));
     }
+
+    @Test
+    void noFileOfACorruptLogIsDeleted() throws IOException {
+        LogModel model = logWithFormerNames();
+        disk.flipBit(path(7), 20, 1);
+
+        assertThatThrownBy(() -> model.open(disk)).isInstanceOf(CorruptionException.class);
+        assertThat(disk.files()).contains(path(1), path(3));
+    }
 }
