@@ -69,16 +69,12 @@ final class Content {
     }
 
     private static void addQueue(NGridNode node, QueueSettings settings, List<String> lines) {
-        DistributedQueue<Object> queue = node.queue(settings, codec(settings.codec(), settings.classes()));
+        DistributedQueue<Object> queue = open(node, settings);
         long size = queue.sizeAsLong();
         if (size == 0 && settings.name().endsWith(".dlq")) {
             return; // from feature level 4 on, every queue has one
         }
-        NodeStatus.QueueView view = ((NodeView) node)
-                .status().queues().stream()
-                        .filter(each -> each.name().equals(settings.name()))
-                        .findFirst()
-                        .orElseThrow();
+        NodeStatus.QueueView view = view(((NodeView) node).status(), settings.name());
         lines.add("queue " + settings.name() + " codec=" + settings.codec() + " classes=" + simple(settings.classes())
                 + " capacity=" + settings.capacity() + " full.policy=" + settings.fullPolicy() + " size=" + size
                 + " offered=" + view.offered() + " polled=" + view.polled());
@@ -88,10 +84,7 @@ final class Content {
     }
 
     private static void addMap(NGridNode node, MapSettings settings, List<String> lines) {
-        DistributedMap<Object, Object> map = node.map(
-                settings,
-                codec(settings.keyCodec(), settings.keyClasses()),
-                codec(settings.valueCodec(), settings.valueClasses()));
+        DistributedMap<Object, Object> map = open(node, settings);
         lines.add("map " + settings.name() + " key.codec=" + settings.keyCodec() + " key.classes="
                 + simple(settings.keyClasses()) + " value.codec=" + settings.valueCodec() + " value.classes="
                 + simple(settings.valueClasses()) + " size=" + map.sizeAsLong());
@@ -101,8 +94,27 @@ final class Content {
                 .forEach(lines::add);
     }
 
+    static NodeStatus.QueueView view(NodeStatus status, String queue) {
+        return status.queues().stream()
+                .filter(each -> each.name().equals(queue))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static DistributedQueue<Object> open(NGridNode node, QueueSettings settings) {
+        return node.queue(settings, codec(settings.name(), settings.codec(), settings.classes()));
+    }
+
+    static DistributedMap<Object, Object> open(NGridNode node, MapSettings settings) {
+        return node.map(
+                settings,
+                codec(settings.name(), settings.keyCodec(), settings.keyClasses()),
+                codec(settings.name(), settings.valueCodec(), settings.valueClasses()));
+    }
+
     @SuppressWarnings("unchecked") // the settings say what was stored
-    private static Codec<Object> codec(String name, List<String> classes) {
+    private static Codec<Object> codec(String owner, String name, List<String> recorded) {
+        List<String> classes = owner.contains(DeliveryStock.UNLISTED) ? Stock.names(Wares.ALL) : recorded;
         Codec<?> codec = switch (name) {
             case "string" -> Codecs.string();
             case "bytes" -> Codecs.bytes();

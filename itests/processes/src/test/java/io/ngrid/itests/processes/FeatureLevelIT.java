@@ -27,12 +27,12 @@ class FeatureLevelIT {
 
     @Test
     void oldVersionIsRefusedOnceTheLevelHasRisenAndHarmsNothing() throws IOException {
-        cluster.unpack("closed");
+        cluster.unpack(Release.FORMAT_1, "closed");
         cluster.startAll();
         await().atMost(LONG).until(cluster::hasRaisedLevel);
         PlainProcess leader = cluster.awaitLeader(LONG);
         List<String> stored = leader.content(cluster.directory().resolve("stored"));
-        assertThat(stored).isEqualTo(Files.readAllLines(Release.format1("closed/content.txt")));
+        assertThat(stored).isEqualTo(Files.readAllLines(Release.FORMAT_1.fixture("closed/content.txt")));
         leader.write("third");
         assertThat(Content.maps(leader.content(cluster.directory().resolve("later"))))
                 .as("each key is found again")
@@ -47,7 +47,8 @@ class FeatureLevelIT {
         assertThat(checksums(data)).isEqualTo(before);
 
         Path aside = Files.move(data, cluster.directory().resolve("aside"));
-        cluster.unpack("closed", OLD, data); // its old directory, as if that had been put back as well
+        cluster.unpack(
+                Release.FORMAT_1, "closed", OLD, data); // its old directory, as if that had been put back as well
         PlainProcess back = cluster.start(OLD, Release.FORMAT_1);
         String sentence = "knows 0 at most: upgrade node-2";
         await().atMost(LONG).until(() -> cluster.logged(1, sentence) > 0 && cluster.logged(3, sentence) > 0);

@@ -56,7 +56,7 @@ class Format1IT {
     /** The old log leads to the old states, from its beginning and from the checkpoint. */
     private static Replay replay(PlainCluster cluster, String stored, int number) throws IOException {
         Path copy = cluster.directory().resolve("copy-" + number);
-        cluster.unpack(stored, number, copy);
+        cluster.unpack(Release.FORMAT_1, stored, number, copy);
         Replay replay = Replay.of(copy, "node-" + number);
         assertThat(replay.hashes())
                 .containsAllEntriesOf(hashes(stored))
@@ -70,7 +70,7 @@ class Format1IT {
     /** What the old version told, by index. */
     private static SortedMap<Long, String> hashes(String stored) throws IOException {
         SortedMap<Long, String> hashes = new TreeMap<>();
-        for (String line : Files.readAllLines(Release.format1(stored + "/hashes.txt"))) {
+        for (String line : Files.readAllLines(Release.FORMAT_1.fixture(stored + "/hashes.txt"))) {
             String[] words = line.split(" ", 2);
             hashes.put(Long.parseLong(words[0]), words[1]);
         }
@@ -78,8 +78,8 @@ class Format1IT {
     }
 
     private static void opensWhole(PlainCluster cluster, String stored, Consumer<PlainProcess> use) throws IOException {
-        List<String> expected = Files.readAllLines(Release.format1(stored + "/content.txt"));
-        cluster.unpack(stored);
+        List<String> expected = Files.readAllLines(Release.FORMAT_1.fixture(stored + "/content.txt"));
+        cluster.unpack(Release.FORMAT_1, stored);
         cluster.startAll();
         assertThat(content(cluster)).isEqualTo(expected);
         use.accept(cluster.awaitLeader(LONG));

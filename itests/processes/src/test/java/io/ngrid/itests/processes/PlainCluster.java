@@ -205,16 +205,21 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         return logged("state=raising_level") > 0;
     }
 
-    /** Gives all nodes the directories that are kept of format 1. */
-    void unpack(String stored) throws IOException {
+    /** Waits until all nodes report a feature level. {@link Release#FORMAT_1} reports none. */
+    void awaitLevel(int level) {
+        await().atMost(LONG).until(() -> nodes.values().stream().allMatch(node -> node.level() == level));
+    }
+
+    /** Gives all nodes the directories that an old release wrote. */
+    void unpack(Release release, String stored) throws IOException {
         for (int number = 1; number <= size; number++) {
-            unpack(stored, number, directory.resolve("node-" + number));
+            unpack(release, stored, number, directory.resolve("node-" + number));
         }
     }
 
-    /** Puts a node's directory of format 1 anywhere. */
-    void unpack(String stored, int number, Path target) throws IOException {
-        PackedDirectory.unpack(Release.format1(stored + "/node-" + number + ".zip"), target);
+    /** Puts a node's directory of an old release anywhere. */
+    void unpack(Release release, String stored, int number, Path target) throws IOException {
+        PackedDirectory.unpack(release.fixture(stored + "/node-" + number + ".zip"), target);
     }
 
     /** Waits until all nodes have applied the same and came to the same state, and returns its index and hash. */

@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -56,9 +55,10 @@ import java.util.function.Supplier;
  * heap                                        collects garbage and says "heap BYTES"
  * stops                                       says "stops ..." of its apply lane, see WatchedLanes.Report
  * cpu                                         says "cpu NODE PROCESS WALL", nanoseconds since the JVM started
+ * level                                       prints "level LEVEL", the feature level of the cluster
  * </pre>
  *
- * The ledgers are as the demo's.
+ * The ledgers are as the demo's. {@link Level5Commands} has more commands.
  */
 public final class PlainNode {
     private static final String QUEUE = "orders";
@@ -92,8 +92,9 @@ public final class PlainNode {
      *
      * @param args see above
      * @throws IOException if a ledger cannot be written, or the input not be read
+     * @throws InterruptedException if a command is interrupted
      */
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, InterruptedException {
         NGridConfig config = config(args);
         say("begins " + Work.millis());
         Started started = Release.running() == Release.PRESENT
@@ -126,7 +127,7 @@ public final class PlainNode {
                 .handbackDelay(Duration.ofMillis(Integer.getInteger("plain.handback.delay", 5_000)))
                 .sessionTimeout(Duration.ofMillis(Integer.getInteger("plain.session.timeout", 3_600_000)))
                 .operationTimeout(Duration.ofMillis(Integer.getInteger("plain.operation.timeout", 20_000)));
-        if (Release.running() == Release.PRESENT) {
+        if (Release.running() != Release.FORMAT_1) {
             config.upgradeSettle(Duration.ofMillis(Integer.getInteger("plain.upgrade.settle", 3_600_000)))
                     .replaceAfter(Duration.ofMillis(Integer.getInteger("plain.replace.after", 300_000)));
         }
@@ -148,7 +149,7 @@ public final class PlainNode {
         }
     }
 
-    private void obey(String[] command) throws IOException {
+    private void obey(String[] command) throws IOException, InterruptedException {
         switch (command[0]) {
             case "produce" ->
                 work.produce(
@@ -197,7 +198,8 @@ public final class PlainNode {
             case "heap" -> say("heap " + heap());
             case "stops" -> say("stops " + stops.get());
             case "cpu" -> say(cpu());
-            default -> throw new IllegalArgumentException(Arrays.toString(command));
+            case "level" -> say("level " + figure("featureLevel"));
+            default -> Level5Commands.run(node, command);
         }
     }
 

@@ -130,12 +130,18 @@ final class PlainProcess {
         }
     }
 
-    /** Gives it a line of input that is one word, and returns the rest of the line with which it answers. */
-    String ask(String word) {
+    int level() {
+        return Integer.parseInt(ask("level"));
+    }
+
+    /** Sends a command, waits for a line that starts with the same word, and returns the rest of that line. */
+    String ask(String command) {
+        String word = command.split(" ", 2)[0];
         long before = count(word + " ");
-        tell(word);
-        await().atMost(Duration.ofSeconds(30))
+        tell(command);
+        await().atMost(PlainCluster.LONG)
                 .pollInterval(Duration.ofMillis(20))
+                .failFast(id + " ended during: " + command, () -> !isAlive())
                 .until(() -> count(word + " ") > before);
         return last(word + " ").substring(word.length() + 1);
     }
@@ -164,11 +170,7 @@ final class PlainProcess {
 
     /** Has it write its {@link Content} into a file, and reads that. */
     List<String> content(Path file) throws IOException {
-        long before = count("content ");
-        tell("content " + file);
-        await().atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> count("content ") > before);
+        ask("content " + file);
         return Files.readAllLines(file);
     }
 

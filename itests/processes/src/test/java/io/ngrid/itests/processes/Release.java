@@ -1,5 +1,6 @@
 package io.ngrid.itests.processes;
 
+import io.ngrid.spi.FeatureLevel;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,9 +16,24 @@ import java.util.stream.Stream;
 /** A version of NGrid that a {@link PlainNode} runs on. */
 enum Release {
     /** What this build has made. */
-    PRESENT,
+    PRESENT("", FeatureLevel.LATEST),
     /** Commit d84c0a2, the first whose files and messages later ones understand. */
-    FORMAT_1;
+    FORMAT_1("format-1-d84c0a2", 0),
+    /** Commit ea0598a1, the first with deliveries, backups and exports. */
+    LEVEL_5("level-5-ea0598a1", 5);
+
+    private final String fixtures;
+    private final int level;
+
+    Release(String fixtures, int level) {
+        this.fixtures = fixtures;
+        this.level = level;
+    }
+
+    /** The highest feature level that it supports. */
+    int level() {
+        return level;
+    }
 
     /** The release that this process runs on. */
     static Release running() {
@@ -40,21 +56,26 @@ enum Release {
     /** The test classes are a directory, as are the bundles' classes where an IDE runs the tests. */
     private static boolean isNoBundle(String element) {
         Path path = Path.of(element);
-        return path.endsWith("test-classes")
+        return Files.exists(path.resolve(Release.class.getName().replace('.', '/') + ".class"))
                 || (!Files.isDirectory(path) && !path.getFileName().toString().startsWith("ngrid-"));
     }
 
-    private static Stream<String> jars() {
-        try (Stream<Path> jars = Files.list(format1("jars"))) {
+    private Stream<String> jars() {
+        try (Stream<Path> jars = Files.list(fixture("jars"))) {
             return jars.map(Path::toString).sorted().toList().stream();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** A file or directory of what is kept of format 1. */
-    static Path format1(String name) {
-        URL url = Objects.requireNonNull(Release.class.getResource("/format-1-d84c0a2/" + name), name);
+    /** The directory of an old release's fixtures in the source tree. */
+    Path sources() {
+        return Path.of("src/test/resources", fixtures).toAbsolutePath();
+    }
+
+    /** A file or directory among the fixtures of an old release. */
+    Path fixture(String name) {
+        URL url = Objects.requireNonNull(Release.class.getResource("/" + fixtures + "/" + name), name);
         try {
             return Path.of(url.toURI());
         } catch (URISyntaxException e) {

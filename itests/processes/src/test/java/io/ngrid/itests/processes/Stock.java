@@ -146,11 +146,11 @@ final class Stock {
                 Codecs.string());
     }
 
-    private static List<String> names(List<Class<?>> classes) {
+    static List<String> names(List<Class<?>> classes) {
         return classes.stream().map(Class::getName).toList();
     }
 
-    private static Codec<Object> kryo(List<Class<?>> classes) {
+    static Codec<Object> kryo(List<Class<?>> classes) {
         return Codecs.kryo(Stock.class.getClassLoader(), classes.toArray(Class<?>[]::new));
     }
 }

@@ -16,15 +16,17 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Writes the stored data directories anew, by the jars of format 1. No test: the build runs it only if it is named, as the README
  * beside those directories says. It takes three minutes, because checkpoints are due every 30 seconds.
  */
+@EnabledIfSystemProperty(named = "ngrid.fixtures", matches = "write")
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 class WriteFormat1 {
-    private static final Path TARGET = Path.of("src/test/resources/format-1-d84c0a2");
+    private static final Path TARGET = Release.FORMAT_1.sources();
 
     @RegisterExtension
     final PlainCluster one = PlainCluster.of(1);
@@ -54,8 +56,7 @@ class WriteFormat1 {
         Path target = Files.createDirectories(TARGET.resolve("killed"));
         PackedDirectory.pack(one.directory().resolve("node-1"), target.resolve("node-1.zip"));
         Files.write(target.resolve("hashes.txt"), hashes);
-        List<String> content =
-                started(one).content(target.resolve("content.txt").toAbsolutePath());
+        List<String> content = started(one).content(target.resolve("content.txt"));
         assertHas(content, one.ledger("offered").elements("ok"));
         assertHas(content, Wares.first());
         assertHas(content, Wares.later());
@@ -80,8 +81,7 @@ class WriteFormat1 {
         three.node(1).write("third");
 
         Path target = Files.createDirectories(TARGET.resolve("closed"));
-        List<String> content =
-                three.agreed().content(target.resolve("content.txt").toAbsolutePath());
+        List<String> content = three.agreed().content(target.resolve("content.txt"));
         assertHas(content, Wares.first());
         assertHas(content, Wares.later());
         Files.write(target.resolve("hashes.txt"), List.of(three.awaitEqualHashes()));
