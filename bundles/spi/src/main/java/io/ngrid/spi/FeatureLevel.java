@@ -14,6 +14,8 @@ package io.ngrid.spi;
  * <tr><td>3</td><td>batches: many operations of one session in one request, one entry and one response</td></tr>
  * <tr><td>4</td><td>deliveries: leases, dead letters that share their queue's elements, times, steps of several parts</td></tr>
  * <tr><td>5</td><td>many reads in one message, and many answers to reads</td></tr>
+ * <tr><td>6</td><td>downtime counts as log time; online restore and import of all state; dead letters for elements that expire
+ * during a retry wait; recorded and checked class lists</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -32,13 +34,26 @@ public final class FeatureLevel {
     /** From this level on reads that follow each other share a message, and so do their answers. */
     public static final int JOINED_READS = 5;
 
+    /** From this level on the time during which no voter was running counts toward delays and TTLs. */
+    public static final int DOWNTIME = 6;
+
+    /** From this level on an online restore or import preserves delays, TTLs, attempts, dead letters and producer IDs. */
+    public static final int FULL_RESTORE = 6;
+
+    /** From this level on an element that expires while it waits for a retry becomes a dead letter instead of being dropped. */
+    public static final int RETRY_EXPIRY = 6;
+
+    /** From this level on Kryo class lists are always recorded, and a known class at another position is refused. */
+    public static final int CLASS_LISTS = 6;
+
     /** The highest level that this version knows. */
-    public static final int LATEST = JOINED_READS;
+    public static final int LATEST = 6;
 
     private FeatureLevel() {}
 
     /**
-     * The level for which the keys of a new map are encoded. Level 5 changes only messages, so backups of level 4 fit its maps.
+     * The level for which the keys of a new map are encoded. Later levels encode keys as level 4 does, so its backups fit
+     * their maps.
      *
      * @param level the cluster's level
      * @return the level of the keys
