@@ -335,4 +335,23 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     default AtomicPart offering(E element, Duration delay) {
         throw new UnsupportedOperationException("offering");
     }
+
+    /**
+     * Asks the cluster whether this queue has {@code order = strict}. Workers depend on the answer, so a wrapper must forward this call.
+     *
+     * @return true if no element is delivered while another is in flight or waits for a retry
+     * @since 1.2
+     */
+    default boolean isStrictlyOrdered() {
+        return false;
+    }
+
+    /**
+     * Closes a consumer when the bundle that obtained this queue as a service stops. Has no effect outside OSGi. {@link
+     * QueueConsumer#start} calls this method; applications do not need to.
+     *
+     * @param consumer a consumer of this queue
+     * @since 1.2
+     */
+    default void closeOnBundleStop(QueueConsumer consumer) {}
 }

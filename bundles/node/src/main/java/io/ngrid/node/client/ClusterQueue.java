@@ -430,6 +430,12 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return saturated(Math.max(0, capacity - present));
     }
 
+    @Override
+    public boolean isStrictlyOrdered() {
+        Answer.Queue queue = Failures.expect(Answer.Queue.class, door.read(new Query.QueueInfo(name)));
+        return Boolean.TRUE.equals(queue.settings().deliveries().strict());
+    }
+
     private long present() {
         QueueCounts counts = Failures.expect(Answer.Deliveries.class, door.read(new Query.Deliveries(name)))
                 .counts();

@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.node.state.Action;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,14 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
          */
         long thread();
 
+        /**
+         * A poll has removed elements that its caller no longer waits for. Any thread except the event loop.
+         *
+         * @param poll the poll
+         * @param done its result
+         */
+        default void unclaimed(Action.Poll poll, GridClient.Done done) {}
+
         /** One that need not hear of its calls. */
         static Owner unconcerned(long thread) {
             return new Owner() {
@@ -59,7 +68,7 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
     /** Number of the thread that has made it. */
     final long thread;
 
-    private final Owner owner;
+    final Owner owner;
 
     /** Whether only a thread waits for its result. Set by that thread, when the call may have ended already. */
     volatile boolean awaited;

@@ -76,4 +76,16 @@ public final class PendingWrite extends Pending<GridClient.Done> {
     long bytes() {
         return bytes;
     }
+
+    /** Declares that the caller will not use the result, which may have arrived already. Any thread; at most once. */
+    void abandon() {
+        thenAccept(this::unclaimed);
+    }
+
+    /** Passes polled elements that have no caller to the owner. */
+    void unclaimed(GridClient.Done done) {
+        if (action instanceof Action.Poll poll && !done.bodies().isEmpty()) {
+            owner.unclaimed(poll, done);
+        }
+    }
 }
