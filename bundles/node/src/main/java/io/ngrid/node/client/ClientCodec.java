@@ -149,7 +149,7 @@ public final class ClientCodec {
             out.longs(write.closed());
             out.bool(write.resent());
             out.varint(write.wake());
-            ActionCodec.write(out, write.action());
+            write.action().encode(out);
         } else if (request instanceof Request.Batch batch) {
             out.u8(BATCH);
             out.bytes(batch.payload());

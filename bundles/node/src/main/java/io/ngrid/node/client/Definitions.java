@@ -1,11 +1,9 @@
 package io.ngrid.node.client;
 
-import io.ngrid.api.DeliverySettings;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
-import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.HeldElement;
 import java.util.List;
 
@@ -41,7 +39,7 @@ public final class Definitions {
      * @param action a definition or deletion
      */
     public void define(Action action) {
-        Deliveries.requireLevel(client, client.level(), neededFor(action), "this operation");
+        Deliveries.requireLevel(client, client.level(), action.level(), "this operation");
         GridClient.Done done = ClusterCalls.write(client, action, timeoutNanos);
         if (!(done.result() instanceof Result.MapCreated)) {
             Failures.expect(Result.Done.class, done);
@@ -61,11 +59,5 @@ public final class Definitions {
                 .map(held -> new HeldElement(
                         held.sequence(), held.node(), held.attempts(), Math.max(0, held.leftNanos()) / 1_000_000))
                 .toList();
-    }
-
-    private static int neededFor(Action action) {
-        boolean withDeliveries = action instanceof Action.DefineQueue queue
-                && !queue.settings().deliveries().equals(DeliverySettings.UNSET);
-        return withDeliveries ? FeatureLevel.DELIVERIES : action.level();
     }
 }

@@ -5,9 +5,9 @@ import io.ngrid.node.loop.lanes.RateLimiter;
 import io.ngrid.node.loop.leader.Admission;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.Leadership;
-import io.ngrid.node.loop.leader.MapsBound;
 import io.ngrid.node.loop.leader.SessionWatch;
 import io.ngrid.node.loop.snapshot.SnapshotSending;
+import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.election.ElectionEvent;
@@ -44,7 +44,7 @@ final class LeaderRole implements Leadership.Log, SnapshotSending.Host {
                 timeoutNanos,
                 new SessionWatch(group.self, group.config.sessionTimeout().toNanos(), now),
                 Admission.withDefaults(),
-                new MapsBound(group.config.mapsMemoryMax()),
+                new MemoryLimits(group.config.mapsMemoryMax()),
                 group.state(),
                 this,
                 group.callers,

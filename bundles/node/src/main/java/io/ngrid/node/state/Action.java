@@ -7,7 +7,10 @@ import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an operation does to the state. */
+/**
+ * A replicated operation. The methods that limits and compatibility depend on have no default, so an action that omits one does not
+ * compile.
+ */
 public sealed interface Action
         permits Action.CreateQueue,
                 Action.CreateMap,
@@ -32,59 +35,28 @@ public sealed interface Action
      *
      * @return the size in bytes; 0 if it brings none
      */
-    default long bytes() {
-        return 0;
-    }
+    long bytes();
 
-    /**
-     * Whether it makes the state or its elements larger, so that it is refused while the disk is full [D3].
-     *
-     * @return true if it does
-     */
-    default boolean takesSpace() {
-        return this instanceof Offer || this instanceof Put || this instanceof PutAll || this instanceof Move;
-    }
+    /** The feature level from which it is executed. Below that level, every version refuses it in the same way [U1]. */
+    int level();
 
-    /**
-     * The queue that it takes elements from, and nothing else: if none is ready, it does nothing.
-     *
-     * @return the queue's name; empty if it does something else, or is refused whatever is there
-     */
+    /** The bounded resources that it would use if it were executed on the given state. */
+    Footprint footprint(GridState state);
+
+    /** Writes its opcode and fields, as {@link ActionCodec#read} reads them. */
+    void encode(ByteWriter out);
+
+    /** Applies it as a part of a log entry. */
+    Result execute(Execution execution);
+
+    /** The queue that it only takes elements from, so that a read can answer it while none is ready [L1]; otherwise empty. */
     default String takesFrom() {
-        if (this instanceof Poll poll && poll.max() > 0) {
-            return poll.queue();
-        }
-        boolean receives = this instanceof DeliveryAction.Receive receive && receive.isAllowed();
-        return receives ? ((DeliveryAction.Receive) this).queue() : "";
+        return "";
     }
 
-    /**
-     * Whether it may be one of several operations in an entry. What is created is named by the entry's index, so that goes alone.
-     *
-     * @return true if it may
-     */
+    /** Whether it may be batched with other operations in one entry. */
     default boolean mayShareAnEntry() {
-        return this instanceof Offer || this instanceof Poll || this instanceof Put || this instanceof Remove;
-    }
-
-    /**
-     * The feature level from which it is executed: below, every version refuses it in the same way [U1].
-     *
-     * @return the level
-     */
-    default int level() {
-        if (this instanceof CreateQueue create && hasDeliverySettings(create.settings())
-                || this instanceof DefineQueue define && hasDeliverySettings(define.settings())
-                || this instanceof CreateMap create && create.settings().ttl() != null
-                || this instanceof DefineMap define && define.settings().ttl() != null) {
-            return FeatureLevel.DELIVERIES;
-        }
-        boolean second = this instanceof Move
-                || this instanceof DeleteQueue
-                || this instanceof DeleteMap
-                || this instanceof DefineQueue
-                || this instanceof DefineMap;
-        return second ? SECOND_LEVEL : FeatureLevel.FIRST;
+        return false;
     }
 
     /**
@@ -93,7 +65,32 @@ public sealed interface Action
      *
      * @param settings its settings
      */
-    record CreateQueue(QueueSettings settings) implements Action {}
+    record CreateQueue(QueueSettings settings) implements Action {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return settings.deliveries().equals(DeliverySettings.UNSET) ? FeatureLevel.FIRST : FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            ActionCodec.write(out, ActionCodec.CREATE_QUEUE, ActionCodec.CREATE_QUEUE_WITH_DELIVERIES, settings);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            return execution.definitions.open(settings);
+        }
+    }
 
     /**
      * Creates a map, or extends the classes of one that exists. {@link Result.Done}, or {@link Result.Failed} if it
@@ -101,7 +98,32 @@ public sealed interface Action
      *
      * @param settings its settings
      */
-    record CreateMap(MapSettings settings) implements Action {}
+    record CreateMap(MapSettings settings) implements Action {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return settings.ttl() == null ? FeatureLevel.FIRST : FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            ActionCodec.write(out, ActionCodec.CREATE_MAP, ActionCodec.CREATE_MAP_WITH_TTL, settings);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            return execution.definitions.open(settings);
+        }
+    }
 
     /**
      * Creates a queue, also if one of its name was deleted; or changes the settings of one. {@link Result.Done}, or {@link
@@ -110,7 +132,33 @@ public sealed interface Action
      * @param settings its settings
      * @param exists whether it is there and its settings change; otherwise it is created
      */
-    record DefineQueue(QueueSettings settings, boolean exists) implements Action {}
+    record DefineQueue(QueueSettings settings, boolean exists) implements Action {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return settings.deliveries().equals(DeliverySettings.UNSET) ? SECOND_LEVEL : FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            ActionCodec.write(out, ActionCodec.DEFINE_QUEUE, ActionCodec.DEFINE_QUEUE_WITH_DELIVERIES, settings);
+            out.bool(exists);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            return exists ? execution.definitions.change(settings) : execution.definitions.createAgain(settings);
+        }
+    }
 
     /**
      * Creates a map, also if one of its name was deleted; or changes the settings of one. {@link Result.Done}, or {@link
@@ -119,7 +167,33 @@ public sealed interface Action
      * @param settings its settings
      * @param exists whether it is there and its settings change; otherwise it is created
      */
-    record DefineMap(MapSettings settings, boolean exists) implements Action {}
+    record DefineMap(MapSettings settings, boolean exists) implements Action {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return settings.ttl() == null ? SECOND_LEVEL : FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            ActionCodec.write(out, ActionCodec.DEFINE_MAP, ActionCodec.DEFINE_MAP_WITH_TTL, settings);
+            out.bool(exists);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            return exists ? execution.definitions.change(settings) : execution.definitions.createAgain(settings);
+        }
+    }
 
     /**
      * Deletes a queue. Whoever merely names it does not create it again: {@link CreateQueue} fails from then on, {@link
@@ -129,7 +203,35 @@ public sealed interface Action
      * @param deadLetters name of a queue that goes with it, if it is there
      * @param force whether elements are no obstacle
      */
-    record DeleteQueue(String queue, String deadLetters, boolean force) implements Action {}
+    record DeleteQueue(String queue, String deadLetters, boolean force) implements Action {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return SECOND_LEVEL;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.DELETE_QUEUE);
+            out.string(queue);
+            out.string(deadLetters);
+            out.bool(force);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            return execution.definitions.delete(this);
+        }
+    }
 
     /**
      * Deletes a map, as {@link DeleteQueue} does a queue.
@@ -137,7 +239,34 @@ public sealed interface Action
      * @param map name of the map
      * @param force whether entries are no obstacle
      */
-    record DeleteMap(String map, boolean force) implements Action {}
+    record DeleteMap(String map, boolean force) implements Action {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return SECOND_LEVEL;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.DELETE_MAP);
+            out.string(map);
+            out.bool(force);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            return execution.definitions.delete(this);
+        }
+    }
 
     /**
      * Appends elements, all or none. {@link Result.Flag}: false if they do not fit.
@@ -150,6 +279,34 @@ public sealed interface Action
         public long bytes() {
             return total(bodies);
         }
+
+        @Override
+        public int level() {
+            return FeatureLevel.FIRST;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.DISK;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.OFFER);
+            out.string(queue);
+            out.arrays(bodies);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            QueueState target = execution.queue(queue);
+            return target == null ? Execution.unknownQueue(queue) : execution.queueing.offer(target, bodies, 0);
+        }
+
+        @Override
+        public boolean mayShareAnEntry() {
+            return true;
+        }
     }
 
     /**
@@ -158,7 +315,45 @@ public sealed interface Action
      * @param queue name of the queue
      * @param max how many at most, from 1
      */
-    record Poll(String queue, int max) implements Action {}
+    record Poll(String queue, int max) implements Action {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return FeatureLevel.FIRST;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.POLL);
+            out.string(queue);
+            out.varint(max);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            QueueState target = execution.queue(queue);
+            return target == null ? Execution.unknownQueue(queue) : execution.queueing.poll(target, max);
+        }
+
+        @Override
+        public String takesFrom() {
+            return max > 0 ? queue : "";
+        }
+
+        @Override
+        public boolean mayShareAnEntry() {
+            return true;
+        }
+    }
 
     /**
      * Moves the first elements of a queue to the end of another. {@link Result.Flag}: false, and nothing happens, if the first
@@ -174,6 +369,34 @@ public sealed interface Action
         public long bytes() {
             return total(bodies);
         }
+
+        @Override
+        public int level() {
+            return SECOND_LEVEL;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.DISK;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.MOVE);
+            out.string(from);
+            out.varint(first);
+            out.string(to);
+            out.arrays(bodies);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            QueueState source = execution.queue(from);
+            QueueState target = execution.queue(to);
+            return source == null || target == null
+                    ? Execution.unknownQueue(source == null ? from : to)
+                    : execution.queueing.move(source, target, this);
+        }
     }
 
     /**
@@ -181,7 +404,34 @@ public sealed interface Action
      *
      * @param queue name of the queue
      */
-    record Clear(String queue) implements Action {}
+    record Clear(String queue) implements Action {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return FeatureLevel.FIRST;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.CLEAR);
+            out.string(queue);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            QueueState target = execution.queue(queue);
+            return target == null ? Execution.unknownQueue(queue) : execution.queueing.clear(target);
+        }
+    }
 
     /**
      * Puts a value. {@link Result.Previous}.
@@ -197,6 +447,40 @@ public sealed interface Action
         public long bytes() {
             return (long) key.length + value.length;
         }
+
+        @Override
+        public int level() {
+            return FeatureLevel.FIRST;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            MapState target = state.maps().get(map).getOrNull();
+            return target != null && MapState.takes(this, target.entries().get(new Key(key)))
+                    ? Footprint.ofEntries(state, map, List.of(key), List.of(value))
+                    : Footprint.DISK;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.PUT);
+            out.string(map);
+            out.bytes(key);
+            out.bytes(value);
+            out.u8(ActionCodec.conditionCode(condition));
+            out.varint(version);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            MapState target = execution.map(map);
+            return target == null ? Execution.unknownMap(map) : execution.mapping.put(target, this, 0);
+        }
+
+        @Override
+        public boolean mayShareAnEntry() {
+            return true;
+        }
     }
 
     /**
@@ -210,6 +494,30 @@ public sealed interface Action
         @Override
         public long bytes() {
             return total(keys) + total(values);
+        }
+
+        @Override
+        public int level() {
+            return FeatureLevel.FIRST;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.ofEntries(state, map, keys, values);
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.PUT_ALL);
+            out.string(map);
+            out.arrays(keys);
+            out.arrays(values);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            MapState target = execution.map(map);
+            return target == null ? Execution.unknownMap(map) : execution.mapping.putAll(target, this);
         }
     }
 
@@ -225,6 +533,38 @@ public sealed interface Action
         public long bytes() {
             return key.length;
         }
+
+        @Override
+        public int level() {
+            return FeatureLevel.FIRST;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.REMOVE);
+            out.string(map);
+            out.bytes(key);
+            out.bool(version != null);
+            if (version != null) {
+                out.varint(version);
+            }
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            MapState target = execution.map(map);
+            return target == null ? Execution.unknownMap(map) : execution.mapping.remove(target, this);
+        }
+
+        @Override
+        public boolean mayShareAnEntry() {
+            return true;
+        }
     }
 
     /**
@@ -232,10 +572,33 @@ public sealed interface Action
      *
      * @param map name of the map
      */
-    record ClearMap(String map) implements Action {}
+    record ClearMap(String map) implements Action {
+        @Override
+        public long bytes() {
+            return 0;
+        }
 
-    private static boolean hasDeliverySettings(QueueSettings settings) {
-        return !settings.deliveries().equals(DeliverySettings.UNSET);
+        @Override
+        public int level() {
+            return FeatureLevel.FIRST;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.CLEAR_MAP);
+            out.string(map);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            MapState target = execution.map(map);
+            return target == null ? Execution.unknownMap(map) : execution.mapping.clear(target);
+        }
     }
 
     static long total(List<byte[]> parts) {

@@ -3,101 +3,45 @@ package io.ngrid.node.state;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Bytes of an {@link Action}. The codes are stored and sent; never reuse one. */
+/** Opcodes and decoding of an {@link Action}. The codes are stored and sent; never reuse one. */
 public final class ActionCodec {
-    private static final int CREATE_QUEUE = 1;
-    private static final int CREATE_MAP = 2;
+    static final int CREATE_QUEUE = 1;
+    static final int CREATE_MAP = 2;
     static final int OFFER = 3;
-    private static final int POLL = 4;
-    private static final int CLEAR = 5;
+    static final int POLL = 4;
+    static final int CLEAR = 5;
     static final int PUT = 6;
-    private static final int PUT_ALL = 7;
+    static final int PUT_ALL = 7;
     static final int REMOVE = 8;
-    private static final int CLEAR_MAP = 9;
-    private static final int MOVE = 10;
-    private static final int DEFINE_QUEUE = 11;
-    private static final int DEFINE_MAP = 12;
-    private static final int DELETE_QUEUE = 13;
-    private static final int DELETE_MAP = 14;
-    private static final int CREATE_QUEUE_WITH_DELIVERIES = 15;
-    private static final int DEFINE_QUEUE_WITH_DELIVERIES = 16;
-    private static final int CREATE_MAP_WITH_TTL = 17;
-    private static final int DEFINE_MAP_WITH_TTL = 18;
+    static final int CLEAR_MAP = 9;
+    static final int MOVE = 10;
+    static final int DEFINE_QUEUE = 11;
+    static final int DEFINE_MAP = 12;
+    static final int DELETE_QUEUE = 13;
+    static final int DELETE_MAP = 14;
+    static final int CREATE_QUEUE_WITH_DELIVERIES = 15;
+    static final int DEFINE_QUEUE_WITH_DELIVERIES = 16;
+    static final int CREATE_MAP_WITH_TTL = 17;
+    static final int DEFINE_MAP_WITH_TTL = 18;
+    static final int RECEIVE = 32;
+    static final int ACK = 33;
+    static final int NACK = 34;
+    static final int EXTEND = 35;
+    static final int REJECT = 36;
+    static final int OFFER_DELAYED = 37;
+    static final int REDRIVE = 38;
+    static final int ONCE = 39;
+    static final int ATOMICALLY = 40;
+    static final int BURY = 41;
+    static final int PUT_FOR_A_TIME = 42;
 
     private ActionCodec() {}
 
-    /** Writes an action. */
-    public static void write(ByteWriter out, Action action) {
-        if (action instanceof Action.Offer offer) {
-            out.u8(OFFER);
-            out.string(offer.queue());
-            out.arrays(offer.bodies());
-        } else if (action instanceof Action.Poll poll) {
-            out.u8(POLL);
-            out.string(poll.queue());
-            out.varint(poll.max());
-        } else if (action instanceof Action.Put put) {
-            out.u8(PUT);
-            out.string(put.map());
-            out.bytes(put.key());
-            out.bytes(put.value());
-            out.u8(conditionCode(put.condition()));
-            out.varint(put.version());
-        } else if (action instanceof Action.Remove remove) {
-            out.u8(REMOVE);
-            out.string(remove.map());
-            out.bytes(remove.key());
-            Long version = remove.version();
-            out.bool(version != null);
-            if (version != null) {
-                out.varint(version);
-            }
-        } else if (action instanceof Action.PutAll all) {
-            out.u8(PUT_ALL);
-            out.string(all.map());
-            out.arrays(all.keys());
-            out.arrays(all.values());
-        } else if (action instanceof Action.Move move) {
-            out.u8(MOVE);
-            out.string(move.from());
-            out.varint(move.first());
-            out.string(move.to());
-            out.arrays(move.bodies());
-        } else if (action instanceof Action.Clear clear) {
-            out.u8(CLEAR);
-            out.string(clear.queue());
-        } else if (action instanceof Action.ClearMap clear) {
-            out.u8(CLEAR_MAP);
-            out.string(clear.map());
-        } else if (action instanceof Action.CreateQueue create) {
-            write(out, CREATE_QUEUE, CREATE_QUEUE_WITH_DELIVERIES, create.settings());
-        } else if (action instanceof Action.CreateMap create) {
-            write(out, CREATE_MAP, CREATE_MAP_WITH_TTL, create.settings());
-        } else if (action instanceof Action.DefineQueue define) {
-            write(out, DEFINE_QUEUE, DEFINE_QUEUE_WITH_DELIVERIES, define.settings());
-            out.bool(define.exists());
-        } else if (action instanceof Action.DefineMap define) {
-            write(out, DEFINE_MAP, DEFINE_MAP_WITH_TTL, define.settings());
-            out.bool(define.exists());
-        } else if (action instanceof Action.DeleteQueue delete) {
-            out.u8(DELETE_QUEUE);
-            out.string(delete.queue());
-            out.string(delete.deadLetters());
-            out.bool(delete.force());
-        } else if (action instanceof Action.DeleteMap delete) {
-            out.u8(DELETE_MAP);
-            out.string(delete.map());
-            out.bool(delete.force());
-        } else if (action instanceof DeliveryAction delivery) {
-            DeliveryActionCodec.write(out, delivery);
-        } else {
-            throw new IllegalStateException("no layout for " + action.getClass());
-        }
-    }
-
     /** Settings that every version knows are written so that every version can read them [U1]. */
-    private static void write(ByteWriter out, int first, int withDeliveries, QueueSettings settings) {
+    static void write(ByteWriter out, int first, int withDeliveries, QueueSettings settings) {
         if (settings.deliveries().equals(DeliverySettings.UNSET)) {
             out.u8(first);
             SettingsCodec.write(out, settings);
@@ -107,7 +51,7 @@ public final class ActionCodec {
         }
     }
 
-    private static void write(ByteWriter out, int first, int withTtl, MapSettings settings) {
+    static void write(ByteWriter out, int first, int withTtl, MapSettings settings) {
         if (settings.ttl() == null) {
             out.u8(first);
             SettingsCodec.write(out, settings);
@@ -126,7 +70,7 @@ public final class ActionCodec {
         return read(in.u8(), in);
     }
 
-    static Action read(int code, ByteReader in) {
+    private static Action read(int code, ByteReader in) {
         return switch (code) {
             case CREATE_QUEUE -> new Action.CreateQueue(SettingsCodec.readQueue(in));
             case CREATE_MAP -> new Action.CreateMap(SettingsCodec.readMap(in));
@@ -146,7 +90,18 @@ public final class ActionCodec {
             case DEFINE_QUEUE_WITH_DELIVERIES -> new Action.DefineQueue(SettingsCodec.readAllOfQueue(in), in.bool());
             case CREATE_MAP_WITH_TTL -> new Action.CreateMap(SettingsCodec.readAllOfMap(in));
             case DEFINE_MAP_WITH_TTL -> new Action.DefineMap(SettingsCodec.readAllOfMap(in), in.bool());
-            default -> DeliveryActionCodec.read(code, in);
+            case RECEIVE -> new DeliveryAction.Receive(in.string(), in.integer(), in.varint());
+            case ACK -> new DeliveryAction.Ack(delivery(in));
+            case NACK -> new DeliveryAction.Nack(delivery(in), in.varint(), in.bool(), in.string());
+            case EXTEND -> new DeliveryAction.Extend(delivery(in), in.varint());
+            case REJECT -> new DeliveryAction.Reject(delivery(in), in.string());
+            case OFFER_DELAYED -> new DeliveryAction.OfferDelayed(in.string(), in.arrays(), in.varint());
+            case REDRIVE -> new DeliveryAction.Redrive(in.string(), in.integer());
+            case BURY -> new DeliveryAction.Bury(in.string(), in.arrays(), in.string());
+            case PUT_FOR_A_TIME -> putForATime(in);
+            case ONCE -> new DeliveryAction.Once(in.string(), in.varint(), part(in, true));
+            case ATOMICALLY -> new DeliveryAction.Atomically(conditions(in), steps(in));
+            default -> throw new IllegalArgumentException("no action has code " + code);
         };
     }
 
@@ -156,10 +111,10 @@ public final class ActionCodec {
                 || code == POLL
                 || code == PUT
                 || code == REMOVE
-                || code >= DeliveryActionCodec.RECEIVE && code <= DeliveryActionCodec.OFFER_DELAYED;
+                || code >= RECEIVE && code <= OFFER_DELAYED;
     }
 
-    private static int conditionCode(Action.Condition condition) {
+    static int conditionCode(Action.Condition condition) {
         return switch (condition) {
             case ALWAYS -> 1;
             case ABSENT -> 2;
@@ -176,5 +131,57 @@ public final class ActionCodec {
             case 4 -> Action.Condition.VERSION;
             default -> throw new IllegalArgumentException("no condition has code " + code);
         };
+    }
+
+    private static DeliveryAction putForATime(ByteReader in) {
+        long ttlNanos = in.varint();
+        int code = in.u8();
+        if (code != PUT) {
+            throw new IllegalArgumentException("an action of code " + code + " with a time to live");
+        }
+        return new DeliveryAction.PutForATime((Action.Put) read(code, in), ttlNanos);
+    }
+
+    private static DeliveryId delivery(ByteReader in) {
+        return new DeliveryId(in.string(), in.varint(), in.varint(), in.varint());
+    }
+
+    private static List<DeliveryAction.Condition> conditions(ByteReader in) {
+        int count = count(in);
+        List<DeliveryAction.Condition> conditions = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            conditions.add(new DeliveryAction.Condition(in.string(), in.bytes(), in.varint()));
+        }
+        return conditions;
+    }
+
+    private static List<Action> steps(ByteReader in) {
+        int count = count(in);
+        List<Action> steps = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            steps.add(part(in, false));
+        }
+        return steps;
+    }
+
+    private static int count(ByteReader in) {
+        int count = in.integer();
+        if (count < 0 || count > DeliveryAction.MAX_STEPS) {
+            throw new IllegalArgumentException(
+                    count + " conditions or steps in one action, at most " + DeliveryAction.MAX_STEPS);
+        }
+        return count;
+    }
+
+    /** An action within another; what cannot be there is refused before it is read, so that nothing nests without end. */
+    private static Action part(ByteReader in, boolean once) {
+        int code = in.u8();
+        boolean allowed = code == OFFER_DELAYED
+                || code == OFFER
+                || (once ? code == ATOMICALLY : code == ACK || code == PUT || code == REMOVE);
+        if (!allowed) {
+            throw new IllegalArgumentException("an action of code " + code + " within another");
+        }
+        return read(code, in);
     }
 }

@@ -42,7 +42,7 @@ public final class CommandCodec {
             out.varint(execute.floor());
             out.longs(execute.closed());
             out.longs(execute.readEmpty());
-            ActionCodec.write(out, execute.action());
+            execute.action().encode(out);
         } else if (command instanceof Command.Batch batch) {
             out.u8(BATCH);
             out.uuid(batch.session());
@@ -72,7 +72,7 @@ public final class CommandCodec {
             out.elements(offers.elements());
         } else {
             out.u8(ONE);
-            ActionCodec.write(out, ((Command.One) step).action());
+            ((Command.One) step).action().encode(out);
         }
     }
 
@@ -91,8 +91,12 @@ public final class CommandCodec {
         } else if (command instanceof Command.Batch && level < FeatureLevel.BATCHES) {
             throw new IllegalArgumentException(
                     "a batch needs feature level " + FeatureLevel.BATCHES + ", the cluster has " + level);
-        } else if (command instanceof Command.Batch batch && level < FeatureLevel.DELIVERIES) {
-            batch.steps().forEach(step -> check(step.action(0), level));
+        } else if (command instanceof Command.Batch batch) {
+            for (Command.Step step : batch.steps()) {
+                if (step instanceof Command.One one) {
+                    check(one.action(), level);
+                }
+            }
         }
         return command;
     }

@@ -21,37 +21,27 @@ final class DefinitionExecution {
         this.level = level;
     }
 
-    /** What merely names a queue or map does not bring back one that was deleted; who says so does. */
-    Result perform(Action action) {
-        DeletedNames deleted = execution.deleted();
-        if (action instanceof Action.CreateQueue create) {
-            String name = create.settings().name();
-            return deleted.queues().containsKey(name)
-                    ? Execution.refused(Reason.DELETED, RefusalMessages.deleted("queue", name))
-                    : create(create.settings());
-        } else if (action instanceof Action.CreateMap create) {
-            String name = create.settings().name();
-            return deleted.maps().containsKey(name)
-                    ? Execution.refused(Reason.DELETED, RefusalMessages.deleted("map", name))
-                    : create(create.settings());
-        } else if (action instanceof Action.DefineQueue define) {
-            return define.exists() ? change(define.settings()) : createAgain(define.settings());
-        } else if (action instanceof Action.DefineMap define) {
-            return define.exists() ? change(define.settings()) : createAgain(define.settings());
-        } else if (action instanceof Action.DeleteQueue delete) {
-            return delete(delete);
-        }
-        return delete((Action.DeleteMap) action);
+    /** Opening a queue or map creates it, unless it was deleted. */
+    Result open(QueueSettings asked) {
+        return execution.deleted().queues().containsKey(asked.name())
+                ? Execution.refused(Reason.DELETED, RefusalMessages.deleted("queue", asked.name()))
+                : create(asked);
     }
 
-    private Result createAgain(QueueSettings asked) {
+    Result open(MapSettings asked) {
+        return execution.deleted().maps().containsKey(asked.name())
+                ? Execution.refused(Reason.DELETED, RefusalMessages.deleted("map", asked.name()))
+                : create(asked);
+    }
+
+    Result createAgain(QueueSettings asked) {
         if (execution.queue(asked.name()) == null) {
             execution.store(execution.deleted().withoutQueue(asked.name(), index));
         }
         return create(asked);
     }
 
-    private Result createAgain(MapSettings asked) {
+    Result createAgain(MapSettings asked) {
         if (execution.map(asked.name()) == null) {
             execution.store(execution.deleted().withoutMap(asked.name(), index));
         }
@@ -129,7 +119,7 @@ final class DefinitionExecution {
         }
     }
 
-    private Result change(QueueSettings asked) {
+    Result change(QueueSettings asked) {
         QueueState there = execution.queue(asked.name());
         if (there == null) {
             return Execution.unknownQueue(asked.name());
@@ -156,7 +146,7 @@ final class DefinitionExecution {
         return new Result.Done();
     }
 
-    private Result change(MapSettings asked) {
+    Result change(MapSettings asked) {
         MapState there = execution.map(asked.name());
         if (there == null) {
             return Execution.unknownMap(asked.name());
@@ -170,7 +160,7 @@ final class DefinitionExecution {
         return new Result.Done();
     }
 
-    private Result delete(Action.DeleteQueue delete) {
+    Result delete(Action.DeleteQueue delete) {
         QueueState queue = execution.queue(delete.queue());
         if (queue == null) {
             return Execution.unknownQueue(delete.queue());
@@ -202,7 +192,7 @@ final class DefinitionExecution {
         return new Result.Done();
     }
 
-    private Result delete(Action.DeleteMap delete) {
+    Result delete(Action.DeleteMap delete) {
         MapState map = execution.map(delete.map());
         if (map == null) {
             return Execution.unknownMap(delete.map());

@@ -21,25 +21,6 @@ public sealed interface DeliveryAction extends Action {
     /** Most conditions and steps of an {@link Atomically} together [Q19]. */
     int MAX_STEPS = 1_000;
 
-    @Override
-    default int level() {
-        return FeatureLevel.DELIVERIES;
-    }
-
-    @Override
-    default boolean mayShareAnEntry() {
-        return this instanceof Receive || this instanceof Settling || this instanceof OfferDelayed;
-    }
-
-    @Override
-    default boolean takesSpace() {
-        return this instanceof OfferDelayed
-                || this instanceof Bury
-                || this instanceof PutForATime
-                || this instanceof Once
-                || this instanceof Atomically step && step.steps().stream().anyMatch(Action::takesSpace);
-    }
-
     /** What is done with one delivery. {@link Result.Flag}: false, and nothing happens, if the delivery is not valid [Q4]. */
     sealed interface Settling extends DeliveryAction {
         /**
@@ -48,6 +29,21 @@ public sealed interface DeliveryAction extends Action {
          * @return its ID
          */
         DeliveryId delivery();
+
+        @Override
+        default long bytes() {
+            return 0;
+        }
+
+        @Override
+        default boolean mayShareAnEntry() {
+            return true;
+        }
+
+        @Override
+        default Result execute(Execution execution) {
+            return execution.deliveries.settle(this);
+        }
     }
 
     /**
@@ -62,6 +58,48 @@ public sealed interface DeliveryAction extends Action {
         boolean isAllowed() {
             return max > 0 && leaseNanos > 0 && leaseNanos <= MAX_LEASE_NANOS;
         }
+
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            boolean alreadyHeld = state.queues().get(queue).exists(target -> target.origin() != null);
+            return alreadyHeld ? Footprint.NONE : Footprint.NONE.holding(max);
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.RECEIVE);
+            out.string(queue);
+            out.varint(max);
+            out.varint(leaseNanos);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            QueueState target = execution.queue(queue);
+            return target == null
+                    ? Execution.unknownQueue(queue)
+                    : execution.deliveries.receive(target, this, execution.caller());
+        }
+
+        @Override
+        public String takesFrom() {
+            return isAllowed() ? queue : "";
+        }
+
+        @Override
+        public boolean mayShareAnEntry() {
+            return true;
+        }
     }
 
     /**
@@ -69,7 +107,23 @@ public sealed interface DeliveryAction extends Action {
      *
      * @param delivery the delivery
      */
-    record Ack(DeliveryId delivery) implements Settling {}
+    record Ack(DeliveryId delivery) implements Settling {
+        @Override
+        public int level() {
+            return FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE.holding(-1);
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.ACK);
+            delivery.encode(out);
+        }
+    }
 
     /**
      * Gives an element back to its own place. It becomes a dead letter if it was handed out too often [Q10].
@@ -79,7 +133,26 @@ public sealed interface DeliveryAction extends Action {
      * @param counted whether this attempt counts; false if nobody has begun to handle it
      * @param reason why, for people; kept with a dead letter
      */
-    record Nack(DeliveryId delivery, long delayNanos, boolean counted, String reason) implements Settling {}
+    record Nack(DeliveryId delivery, long delayNanos, boolean counted, String reason) implements Settling {
+        @Override
+        public int level() {
+            return FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.NACK);
+            delivery.encode(out);
+            out.varint(delayNanos);
+            out.bool(counted);
+            out.string(reason);
+        }
+    }
 
     /**
      * Moves the end of a lease to so long from now, never to an earlier time.
@@ -87,7 +160,24 @@ public sealed interface DeliveryAction extends Action {
      * @param delivery the delivery
      * @param leaseNanos from 1 to {@link #MAX_LEASE_NANOS}
      */
-    record Extend(DeliveryId delivery, long leaseNanos) implements Settling {}
+    record Extend(DeliveryId delivery, long leaseNanos) implements Settling {
+        @Override
+        public int level() {
+            return FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.EXTEND);
+            delivery.encode(out);
+            out.varint(leaseNanos);
+        }
+    }
 
     /**
      * Makes an element a dead letter. One that is a dead letter is given back.
@@ -95,7 +185,24 @@ public sealed interface DeliveryAction extends Action {
      * @param delivery the delivery
      * @param reason why, for people
      */
-    record Reject(DeliveryId delivery, String reason) implements Settling {}
+    record Reject(DeliveryId delivery, String reason) implements Settling {
+        @Override
+        public int level() {
+            return FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.REJECT);
+            delivery.encode(out);
+            out.string(reason);
+        }
+    }
 
     /**
      * Appends elements that nobody gets before a time is over, all or none [Q12]. {@link Result.Flag}: false if they do not fit.
@@ -109,10 +216,39 @@ public sealed interface DeliveryAction extends Action {
         public long bytes() {
             return Action.total(bodies);
         }
+
+        @Override
+        public int level() {
+            return FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.DISK.holding(bodies.size());
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.OFFER_DELAYED);
+            out.string(queue);
+            out.arrays(bodies);
+            out.varint(delayNanos);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            QueueState target = execution.queue(queue);
+            return target == null ? Execution.unknownQueue(queue) : execution.queueing.offer(target, this);
+        }
+
+        @Override
+        public boolean mayShareAnEntry() {
+            return true;
+        }
     }
 
     /**
-     * Appends elements as dead letters: what was polled and cannot be decoded, or comes from a backup. {@link Result.Flag}: always true.
+     * Appends elements as dead letters: what was polled and cannot be decoded. {@link Result.Flag}: always true.
      *
      * @param queue name of the queue whose dead letters they become
      * @param bodies the elements, at least one
@@ -123,6 +259,30 @@ public sealed interface DeliveryAction extends Action {
         public long bytes() {
             return Action.total(bodies);
         }
+
+        @Override
+        public int level() {
+            return FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.POLLED_DEAD_LETTERS;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.BURY);
+            out.string(queue);
+            out.arrays(bodies);
+            out.string(reason);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            QueueState target = execution.queue(queue);
+            return target == null ? Execution.unknownQueue(queue) : execution.deliveries.bury(target, this);
+        }
     }
 
     /**
@@ -132,7 +292,35 @@ public sealed interface DeliveryAction extends Action {
      * @param queue name of the queue that gets them
      * @param max how many at most, from 1
      */
-    record Redrive(String queue, int max) implements DeliveryAction {}
+    record Redrive(String queue, int max) implements DeliveryAction {
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.REDRIVE);
+            out.string(queue);
+            out.varint(max);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            QueueState target = execution.queue(queue);
+            return target == null ? Execution.unknownQueue(queue) : execution.deliveries.redrive(target, max);
+        }
+    }
 
     /**
      * Executes an action once for a producer and its sequence, whichever session brings it and how often [Q18]. Answers what the
@@ -147,6 +335,33 @@ public sealed interface DeliveryAction extends Action {
         public long bytes() {
             return producer.length() + action.bytes();
         }
+
+        @Override
+        public int level() {
+            return Math.max(FeatureLevel.DELIVERIES, action.level());
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            Producers.Producer last = state.producers().forget(state.time()).get(producer);
+            // A duplicate changes no state, but its payload is still written to the log.
+            return last != null && sequence <= last.sequence()
+                    ? Footprint.DISK
+                    : Footprint.DISK.plus(action.footprint(state));
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.ONCE);
+            out.string(producer);
+            out.varint(sequence);
+            action.encode(out);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            return execution.steps().once(this);
+        }
     }
 
     /**
@@ -159,6 +374,32 @@ public sealed interface DeliveryAction extends Action {
         @Override
         public long bytes() {
             return put.bytes();
+        }
+
+        @Override
+        public int level() {
+            return FeatureLevel.DELIVERIES;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return put.footprint(state);
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.PUT_FOR_A_TIME);
+            out.varint(ttlNanos);
+            put.encode(out);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            if (ttlNanos < 1 || ttlNanos > MAX_DELAY_NANOS) {
+                return Execution.bad("a time to live of " + ttlNanos + " ns");
+            }
+            MapState target = execution.map(put.map());
+            return target == null ? Execution.unknownMap(put.map()) : execution.mapping.put(target, put, ttlNanos);
         }
     }
 
@@ -180,6 +421,34 @@ public sealed interface DeliveryAction extends Action {
                 bytes += step.bytes();
             }
             return bytes;
+        }
+
+        @Override
+        public int level() {
+            return steps.stream().mapToInt(Action::level).reduce(FeatureLevel.DELIVERIES, Math::max);
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return steps.stream().map(step -> step.footprint(state)).reduce(Footprint.NONE, Footprint::plus);
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.ATOMICALLY);
+            out.varint(conditions.size());
+            for (DeliveryAction.Condition condition : conditions) {
+                out.string(condition.map());
+                out.bytes(condition.key());
+                out.varint(condition.version());
+            }
+            out.varint(steps.size());
+            steps.forEach(step -> step.encode(out));
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            return execution.steps().atomically(this);
         }
     }
 

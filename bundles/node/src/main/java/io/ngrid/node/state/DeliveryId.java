@@ -9,4 +9,11 @@ package io.ngrid.node.state;
  * @param sequence the element's sequence
  * @param receipt the receipt of the receive that took it
  */
-public record DeliveryId(String queue, long created, long sequence, long receipt) {}
+public record DeliveryId(String queue, long created, long sequence, long receipt) {
+    void encode(ByteWriter out) {
+        out.string(queue);
+        out.varint(created);
+        out.varint(sequence);
+        out.varint(receipt);
+    }
+}

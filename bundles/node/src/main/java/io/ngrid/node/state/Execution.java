@@ -24,10 +24,10 @@ final class Execution {
     private final long index;
     private final long now;
     private final int level;
-    private final QueueExecution queueing;
-    private final DeliveryExecution deliveries;
-    private final DefinitionExecution definitions;
-    private final MapExecution mapping;
+    final QueueExecution queueing;
+    final DeliveryExecution deliveries;
+    final DefinitionExecution definitions;
+    final MapExecution mapping;
     private final List<BodyChange> bodies = new ArrayList<>(2);
     private final List<MapChange> changes = new ArrayList<>(1);
     private Map<String, QueueState> queues;
@@ -136,6 +136,15 @@ final class Execution {
             throw new IllegalStateException("queue " + queue.settings().name() + " has no dead-letter queue");
         }
         return letters;
+    }
+
+    StepExecution steps() {
+        return new StepExecution(this, index, now);
+    }
+
+    /** The node whose operation is being executed. */
+    String caller() {
+        return caller;
     }
 
     Agenda agenda() {
@@ -247,7 +256,7 @@ final class Execution {
         session = session.settle(command.floor(), command.closed(), command.readEmpty(), this::forget);
         Outcome outcome = judge(session, command.sequence(), command.action());
         if (outcome == null) {
-            Result result = perform(command.action());
+            Result result = command.action().execute(this);
             session =
                     session.executed(command.sequence(), 1, result); // [S1] [S3] stored in the step that has the effect
             outcome = new Outcome.Executed(result);
@@ -278,7 +287,7 @@ final class Execution {
                 Action action = step.action(i);
                 Outcome outcome = judge(session, sequence, action);
                 if (outcome == null) {
-                    Result result = perform(action);
+                    Result result = action.execute(this);
                     session = session.executed(sequence, 1, result);
                     outcome = new Outcome.Executed(result);
                 }
@@ -366,65 +375,6 @@ final class Execution {
             last = sequence;
         }
         bodies.add(new BodyChange.Release(polled.queue(), first, last));
-    }
-
-    Result perform(Action action) {
-        if (action instanceof Action.Offer offer) {
-            QueueState queue = queues.get(offer.queue()).getOrNull();
-            return queue == null ? unknownQueue(offer.queue()) : queueing.offer(queue, offer.bodies(), 0);
-        } else if (action instanceof Action.Poll poll) {
-            QueueState queue = queues.get(poll.queue()).getOrNull();
-            return queue == null ? unknownQueue(poll.queue()) : queueing.poll(queue, poll.max());
-        } else if (action instanceof Action.Move move) {
-            QueueState from = queues.get(move.from()).getOrNull();
-            QueueState to = queues.get(move.to()).getOrNull();
-            return from == null
-                    ? unknownQueue(move.from())
-                    : to == null ? unknownQueue(move.to()) : queueing.move(from, to, move);
-        } else if (action instanceof Action.Clear clear) {
-            QueueState queue = queues.get(clear.queue()).getOrNull();
-            return queue == null ? unknownQueue(clear.queue()) : queueing.clear(queue);
-        } else if (action instanceof Action.Put put) {
-            MapState map = maps.get(put.map()).getOrNull();
-            return map == null ? unknownMap(put.map()) : mapping.put(map, put, 0);
-        } else if (action instanceof Action.PutAll all) {
-            MapState map = maps.get(all.map()).getOrNull();
-            return map == null ? unknownMap(all.map()) : mapping.putAll(map, all);
-        } else if (action instanceof Action.Remove remove) {
-            MapState map = maps.get(remove.map()).getOrNull();
-            return map == null ? unknownMap(remove.map()) : mapping.remove(map, remove);
-        } else if (action instanceof Action.ClearMap clear) {
-            MapState map = maps.get(clear.map()).getOrNull();
-            return map == null ? unknownMap(clear.map()) : mapping.clear(map);
-        }
-        return action instanceof DeliveryAction delivery ? perform(delivery) : definitions.perform(action);
-    }
-
-    private Result perform(DeliveryAction action) {
-        if (action instanceof DeliveryAction.Settling settling) {
-            return deliveries.settle(settling);
-        } else if (action instanceof DeliveryAction.Receive receive) {
-            QueueState queue = queue(receive.queue());
-            return queue == null ? unknownQueue(receive.queue()) : deliveries.receive(queue, receive, caller);
-        } else if (action instanceof DeliveryAction.OfferDelayed offer) {
-            QueueState queue = queue(offer.queue());
-            return queue == null ? unknownQueue(offer.queue()) : queueing.offer(queue, offer);
-        } else if (action instanceof DeliveryAction.Bury bury) {
-            QueueState queue = queue(bury.queue());
-            return queue == null ? unknownQueue(bury.queue()) : deliveries.bury(queue, bury);
-        } else if (action instanceof DeliveryAction.Redrive redrive) {
-            QueueState queue = queue(redrive.queue());
-            return queue == null ? unknownQueue(redrive.queue()) : deliveries.redrive(queue, redrive.max());
-        } else if (action instanceof DeliveryAction.PutForATime put) {
-            MapState map = map(put.put().map());
-            if (put.ttlNanos() < 1 || put.ttlNanos() > DeliveryAction.MAX_DELAY_NANOS) {
-                return bad("a time to live of " + put.ttlNanos() + " ns");
-            }
-            return map == null ? unknownMap(put.put().map()) : mapping.put(map, put.put(), put.ttlNanos());
-        } else if (action instanceof DeliveryAction.Once once) {
-            return new StepExecution(this, index, now).once(once);
-        }
-        return new StepExecution(this, index, now).atomically((DeliveryAction.Atomically) action);
     }
 
     // ---- maps

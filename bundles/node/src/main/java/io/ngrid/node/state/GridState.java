@@ -334,40 +334,6 @@ public record GridState(
     }
 
     /**
-     * What an action would add to {@link #mapsMemory}, if it was executed now.
-     *
-     * @param action the action
-     * @return the bytes, negative if it makes a map smaller; 0 for what is no put, or would put nothing
-     */
-    public long growth(Action action) {
-        if (action instanceof DeliveryAction.PutForATime forATime) {
-            return growth(forATime.put());
-        }
-        if (action instanceof Action.Put put) {
-            MapState map = maps.get(put.map()).getOrNull();
-            return map == null ? 0 : map.growth(put);
-        }
-        if (action instanceof DeliveryAction.Once once) {
-            return growth(once.action());
-        }
-        long growth = 0;
-        if (action instanceof DeliveryAction.Atomically step) {
-            for (Action part : step.steps()) {
-                growth += growth(part);
-            }
-        }
-        if (action instanceof Action.PutAll all) {
-            MapState map = maps.get(all.map()).getOrNull();
-            int count =
-                    map == null ? 0 : Math.min(all.keys().size(), all.values().size());
-            for (int i = 0; i < count; i++) {
-                growth += map.growth(all.keys().get(i), all.values().get(i));
-            }
-        }
-        return growth;
-    }
-
-    /**
      * Where the elements of a queue are, and what became of the others; its dead letters are included [Q20].
      *
      * @param queue the queue

@@ -75,12 +75,6 @@ public record MapState(
         };
     }
 
-    /** What a put would add to {@link #memory}; 0 if its condition does not hold. */
-    long growth(Action.Put put) {
-        boolean takes = takes(put, entries.get(new Key(put.key())));
-        return takes ? growth(put.key(), put.value()) : 0;
-    }
-
     /** What a value would add to {@link #memory}. */
     long growth(byte[] key, byte[] value) {
         Versioned before = entries.get(new Key(key));

@@ -59,7 +59,7 @@ final class StepExecution {
         if (isConditional) {
             return Execution.bad("a part with a condition of its own");
         }
-        Result result = execution.perform(step);
+        Result result = step.execute(execution);
         if (result instanceof Result.Flag flag && !flag.value()) {
             return new Result.Step(step instanceof DeliveryAction.Ack ? Verdict.STALE : Verdict.FULL, position);
         }
@@ -93,7 +93,7 @@ final class StepExecution {
             return Execution.refused(
                     Reason.TOO_MANY, "there are " + Producers.MOST + " producers, and none is forgotten yet");
         }
-        Result result = execution.perform(once.action());
+        Result result = once.action().execute(execution);
         return result instanceof Result.Failed
                 ? result
                 : used(producers, once, new Producers.Producer(once.sequence(), target, result, index, now));

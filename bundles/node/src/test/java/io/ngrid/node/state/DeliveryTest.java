@@ -204,8 +204,11 @@ class DeliveryTest {
         grid.run(new Action.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
         Action put = Grid.put("m", "k", "v");
         Action step = new DeliveryAction.Atomically(List.of(), List.of(put));
-        assertThat(grid.state.growth(step)).isEqualTo(grid.state.growth(put)).isPositive();
-        assertThat(grid.state.growth(new DeliveryAction.Once("p", 1, step))).isEqualTo(grid.state.growth(put));
+        assertThat(step.footprint(grid.state).mapBytes())
+                .isEqualTo(put.footprint(grid.state).mapBytes())
+                .isPositive();
+        assertThat(new DeliveryAction.Once("p", 1, step).footprint(grid.state).mapBytes())
+                .isEqualTo(put.footprint(grid.state).mapBytes());
     }
 
     private Reason reason(Action action) {

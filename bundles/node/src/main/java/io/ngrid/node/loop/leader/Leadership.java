@@ -9,6 +9,7 @@ import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.node.state.Outcome;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
@@ -146,7 +147,7 @@ public final class Leadership {
     private final Wakes wakes;
     private final SessionWatch sessions;
     private final Admission admission;
-    private final MapsBound maps;
+    private final MemoryLimits memory;
     private final Map<UUID, SessionLine> lines = new HashMap<>();
     private final ProposalGate gate;
     private final Deque<Early> early = new ArrayDeque<>();
@@ -169,7 +170,7 @@ public final class Leadership {
             long wakeLifetimeNanos,
             SessionWatch sessions,
             Admission admission,
-            MapsBound maps,
+            MemoryLimits memory,
             GridState state,
             Log log,
             Out out,
@@ -177,7 +178,7 @@ public final class Leadership {
         this.noOpIndex = noOpIndex;
         this.sessions = sessions;
         this.admission = admission;
-        this.maps = maps;
+        this.memory = memory;
         this.state = state;
         this.log = log;
         this.out = out;
@@ -310,23 +311,21 @@ public final class Leadership {
     /** Why a write cannot be taken on. */
     private record Obstacle(Refused reason, String message) {}
 
-    private @Nullable Obstacle obstacle(Action action, boolean resent) {
+    private @Nullable Obstacle obstacle(Action action, boolean settled) {
         if (!writesAllowed) {
             return new Obstacle(Refused.NO_QUORUM, whyNoWrites);
         }
-        if (!storageFull.isEmpty() && action.takesSpace()) {
+        if (!storageFull.isEmpty() && action.footprint(state).disk()) {
             return new Obstacle(Refused.STORAGE_FULL, storageFull);
         }
-        if (!resent && DeliveriesBound.refuses(state, action)) {
-            return new Obstacle(Refused.OVERLOADED, DeliveriesBound.WHY);
-        }
-        // what is sent again may have been executed: the state has to say
-        String mapsFull = resent ? "" : maps.refuses(state, action);
-        return mapsFull.isEmpty() ? null : new Obstacle(Refused.STORAGE_FULL, mapsFull);
+        // A settled operation is not executed again, and its caller needs the stored result.
+        String full = settled ? null : memory.refusal(state, action);
+        return full == null ? null : new Obstacle(Refused.STORAGE_FULL, full);
     }
 
     private void take(Member from, Request.Write write, SessionLine line) {
-        Obstacle obstacle = obstacle(write.action(), write.resent());
+        Obstacle obstacle =
+                obstacle(write.action(), write.resent() && state.isSettled(write.session(), write.sequence()));
         if (obstacle != null) {
             dismiss(from, write, obstacle.reason(), obstacle.message());
         } else if (!write.resent() && looksEmpty(write.action())) {

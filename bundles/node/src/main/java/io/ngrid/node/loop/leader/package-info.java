@@ -4,8 +4,6 @@
  * <ul>
  *   <li>{@link Leadership}: orders writes, proposes them, and answers; lives for one epoch
  *   <li>{@link Admission}: bounds what is taken on and not answered yet
- *   <li>{@link DeliveriesBound}: bounds what the state has to know of deliveries
- *   <li>{@link MapsBound}: bounds the memory that maps take
  *   <li>{@link ProposalGate}: writes that wait before they may go into the log
  *   <li>{@link SessionLine}: the writes of one session, in their order
  *   <li>{@link SessionWatch}: ends the sessions of nodes that stay away

@@ -12,6 +12,8 @@ import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MemoryLimits;
+import io.ngrid.node.state.Outcome;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A leadership over the real state, with a log that commits and reads that are confirmed when the test says so. Its
@@ -63,6 +66,10 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     /** Up to here a follower answers its own callers. */
     long known;
 
+    /** The outcome of the command that was applied last. */
+    @Nullable
+    Outcome lastOutcome;
+
     private long committed;
 
     LeaderScript() {
@@ -86,7 +93,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
                 SECOND,
                 new SessionWatch(SELF, SESSION_TIMEOUT, now),
                 admission,
-                new MapsBound(MAPS_MAX),
+                new MemoryLimits(MAPS_MAX),
                 applier.state(),
                 this,
                 this,
@@ -181,6 +188,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     }
 
     private void heard(GridState state, List<Applier.AppliedCommand> outcomes) {
+        outcomes.forEach(command -> lastOutcome = command.outcome());
         if (leader != null) {
             leader.applied(state, outcomes, now);
         }

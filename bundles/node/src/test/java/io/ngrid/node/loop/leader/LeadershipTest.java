@@ -116,7 +116,7 @@ class LeadershipTest {
         leader.write(8, new Action.Put("m", new byte[] {'a'}, new byte[900], Action.Condition.ABSENT, 0));
         leader.write(9, new Action.Put("m", new byte[] {'b'}, new byte[900], Action.Condition.PRESENT, 0));
         leader.write(10, new Action.Put("m", new byte[] {'a'}, new byte[900], Action.Condition.VERSION, 1));
-        leader.ask(new Request.Write(SESSION, 11, 11, List.of(), true, 0, put("c", 1))); // it may have been executed
+        leader.ask(new Request.Write(SESSION, 11, 11, List.of(), true, 0, put("a", 871)));
         leader.commit();
         assertThat(leader.answers()).hasSize(4).allMatch(Response.Executed.class::isInstance);
 

@@ -1,0 +1,222 @@
+package io.ngrid.node.loop.leader;
+
+import static io.ngrid.node.loop.leader.ActionTable.BODY;
+import static io.ngrid.node.loop.leader.ActionTable.MINUTE;
+import static io.ngrid.node.loop.leader.ActionTable.QUEUE;
+import static io.ngrid.node.loop.leader.ActionTable.ROWS;
+import static io.ngrid.node.loop.leader.LeaderScript.SESSION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.Request;
+import io.ngrid.node.client.Response;
+import io.ngrid.node.loop.leader.ActionTable.Limit;
+import io.ngrid.node.loop.leader.ActionTable.Row;
+import io.ngrid.node.state.Action;
+import io.ngrid.node.state.Agenda;
+import io.ngrid.node.state.ByteWriter;
+import io.ngrid.node.state.Command;
+import io.ngrid.node.state.CommandCodec;
+import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.Outcome;
+import io.ngrid.node.state.Result;
+import io.ngrid.testkit.GoldenTrace;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every action against every limit, on each path into the log. */
+class ActionLimitsTest {
+    private enum Sent {
+        FIRST,
+        RESENT,
+        BATCHED
+    }
+
+    static List<Row> rows() {
+        return ROWS;
+    }
+
+    @Test
+    void everyActionHasARow() {
+        assertThat(ROWS.stream().<Class<?>>map(row -> row.action().getClass()))
+                .containsAll(implementations(Action.class).toList());
+    }
+
+    private static Stream<Class<?>> implementations(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(ActionLimitsTest::implementations)
+                : Stream.of(type);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void anActionIsRefusedByExactlyItsLimits(Row row) {
+        for (Sent sent : Sent.values()) {
+            assertThat(new Cluster().refuses(row.action(), sent))
+                    .as("%s, below all limits", sent)
+                    .isFalse();
+            assertThat(Stream.of(Limit.values())
+                            .filter(limit -> new Cluster().at(limit).refuses(row.action(), sent)))
+                    .as("%s", sent)
+                    .containsExactlyInAnyOrderElementsOf(row.refusedAt());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void anActionIsUnreadableBelowItsFeatureLevel(Row row) {
+        byte[] entry = CommandCodec.encode(new Command.Execute(SESSION, 1, 1, List.of(), List.of(), row.action()));
+        assertThat(CommandCodec.encode(CommandCodec.decode(entry, row.level()))).isEqualTo(entry);
+        assertThatThrownBy(() -> CommandCodec.decode(entry, row.level() - 1))
+                .hasMessageContaining("needs feature level " + row.level());
+    }
+
+    /** Logs of released versions contain these bytes: add lines to the file, and never change one. */
+    @Test
+    void encodingsNeverChange() {
+        GoldenTrace.in(Path.of("src/test/encodings"))
+                .get(0)
+                .verify(step -> ROWS.stream()
+                        .map(row -> row + " "
+                                + HexFormat.of()
+                                        .formatHex(ByteWriter.encode(
+                                                out -> row.action().encode(out))))
+                        .toList());
+    }
+
+    @Test
+    void theWriteThatReachedALimitGetsItsResultWhenItIsResent() {
+        Cluster cluster = new Cluster();
+        Action large = ActionTable.put('b', 2_000);
+        cluster.run(large);
+        long executed = cluster.sequence;
+        cluster.run(new Action.Remove("m", new byte[] {'b'}, null));
+        cluster.at(Limit.MAP_MEMORY).sequence = executed - 1;
+        assertThat(cluster.refuses(large, Sent.RESENT)).isFalse();
+    }
+
+    @Test
+    void theLastElementBelowEachHeldLimitIsAccepted() {
+        assertThat(new Cluster()
+                        .holding(1_999_999)
+                        .refuses(new DeliveryAction.OfferDelayed("q", BODY, MINUTE), Sent.FIRST))
+                .isFalse();
+        assertThat(new Cluster().holding(2_099_999).refuses(new DeliveryAction.Bury("q", BODY, "why"), Sent.FIRST))
+                .isFalse();
+    }
+
+    /** Queue {@code q} has a dead letter, an element in flight and a ready one. Map {@code m} has key {@code a}. */
+    private static final class Cluster {
+        final LeaderScript script = LeaderScript.ready();
+        long sequence;
+
+        Cluster() {
+            script.raise();
+            bound(100, 100);
+            run(LeaderScript.offer("1"));
+            run(LeaderScript.offer("2"));
+            run(new DeliveryAction.Once("known", 1, LeaderScript.offer("3")));
+            run(new DeliveryAction.Receive("q", 2, MINUTE));
+            run(new DeliveryAction.Reject(new DeliveryId("q", 3, 1, 1), "why"));
+            run(new Action.CreateQueue(QueueSettings.of("other", "bytes")));
+            run(new Action.Offer("other", BODY));
+            run(new Action.CreateMap(ActionTable.MAP));
+            run(ActionTable.put('a', 100));
+        }
+
+        Cluster run(Action action) {
+            assertThat(refuses(action, Sent.FIRST)).as("%s", action).isFalse();
+            return this;
+        }
+
+        Cluster at(Limit limit) {
+            return switch (limit) {
+                case DISK -> {
+                    script.leader.storageFull("the disk is full");
+                    yield this;
+                }
+                case MAP_MEMORY -> run(ActionTable.put('z', (int) LeaderScript.MAPS_MAX));
+                case HELD -> holding(2_000_000);
+                case HELD_RESERVE -> holding(2_100_000);
+                case CAPACITY -> bound(2, 100);
+                case CAPACITY_BYTES -> bound(100, 2);
+            };
+        }
+
+        Cluster bound(long elements, long bytes) {
+            return run(new Action.DefineQueue(
+                    new QueueSettings(
+                            QUEUE.name(),
+                            QUEUE.codec(),
+                            List.of(),
+                            elements,
+                            FullPolicy.REJECT,
+                            DeliverySettings.UNSET.withCapacityBytes(bytes)),
+                    true));
+        }
+
+        /** Sets only the counter, because two million real elements for each cell of the table would take minutes. */
+        Cluster holding(long held) {
+            GridState real = script.state();
+            Agenda agenda = new Agenda(real.agenda().dues(), 0, 0, held);
+            script.leader.applied(
+                    new GridState(
+                            real.appliedIndex(),
+                            real.appliedEpoch(),
+                            real.time(),
+                            real.configuration(),
+                            real.formation(),
+                            real.queues(),
+                            real.maps(),
+                            real.sessions(),
+                            real.ended(),
+                            real.deleted(),
+                            real.used(),
+                            agenda,
+                            real.producers(),
+                            real.hash()),
+                    List.of(),
+                    script.now);
+            return this;
+        }
+
+        boolean refuses(Action action, Sent sent) {
+            if (sent == Sent.BATCHED) {
+                script.writeTogether(sequence + 1, new Action.Remove("m", new byte[] {'x'}, null), action);
+                sequence += 2;
+            } else {
+                script.ask(new Request.Write(SESSION, ++sequence, 1, List.of(), sent == Sent.RESENT, 0, action));
+            }
+            script.commit();
+            for (Response response : script.answers()) {
+                if (response instanceof Response.NotExecuted refusal) {
+                    // The proxy retries any other refusal, which would block the acknowledgements queued after it.
+                    assertThat(refusal.reason()).isEqualTo(Response.Refused.STORAGE_FULL);
+                    return true;
+                }
+            }
+            Result result = lastResult();
+            assertThat(result).isNotInstanceOf(Result.Failed.class);
+            return result.equals(new Result.Flag(false))
+                    || result.equals(new Result.Count(0))
+                    || (result instanceof Result.Step step && step.verdict() != Result.Verdict.DONE);
+        }
+
+        private Result lastResult() {
+            Outcome outcome = script.lastOutcome instanceof Outcome.Batch batch
+                    ? batch.parts().get(batch.parts().size() - 1).outcome()
+                    : script.lastOutcome;
+            return ((Outcome.Executed) outcome).result();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.ngrid.node.loop.leader;
+
+import static io.ngrid.node.loop.leader.ActionTable.Limit.CAPACITY;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.CAPACITY_BYTES;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.DISK;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.HELD;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.HELD_RESERVE;
+import static io.ngrid.node.loop.leader.ActionTable.Limit.MAP_MEMORY;
+
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.state.Action;
+import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.DeliveryId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** Every action with its feature level and the limits that refuse it, in the state that {@link ActionLimitsTest} prepares. */
+final class ActionTable {
+    enum Limit {
+        DISK,
+        MAP_MEMORY,
+        HELD,
+        HELD_RESERVE,
+        CAPACITY,
+        CAPACITY_BYTES
+    }
+
+    record Row(String name, int level, Action action, Set<Limit> refusedAt) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static final long MINUTE = 60_000_000_000L;
+    static final QueueSettings QUEUE = QueueSettings.of("q", "bytes");
+    static final MapSettings MAP = MapSettings.of("m", "bytes", "bytes");
+    static final List<byte[]> BODY = List.of(new byte[] {42});
+
+    private static final DeliveryId IN_FLIGHT = new DeliveryId("q", 3, 2, 1);
+    private static final QueueSettings NEW_QUEUE = QueueSettings.of("new", "bytes");
+    private static final QueueSettings STRICT = NEW_QUEUE.with(DeliverySettings.UNSET.withStrict(true));
+    private static final MapSettings EXPIRING = MAP.withTtl(Duration.ofHours(1));
+    private static final Action OFFER = new Action.Offer("q", BODY);
+    private static final Action DELAYED = new DeliveryAction.OfferDelayed("q", BODY, MINUTE);
+    private static final Action ACK = new DeliveryAction.Ack(IN_FLIGHT);
+
+    static final List<Row> ROWS = List.of(
+            row("create-queue", 0, new Action.CreateQueue(NEW_QUEUE)),
+            row("create-strict-queue", 4, new Action.CreateQueue(STRICT)),
+            row("create-map", 0, new Action.CreateMap(MAP)),
+            row("create-expiring-map", 4, new Action.CreateMap(EXPIRING)),
+            row("define-queue", 1, new Action.DefineQueue(QUEUE, true)),
+            row("define-strict-queue", 4, new Action.DefineQueue(STRICT, false)),
+            row("define-map", 1, new Action.DefineMap(MAP, false)),
+            row("define-expiring-map", 4, new Action.DefineMap(EXPIRING, true)),
+            row("delete-queue", 1, new Action.DeleteQueue("q", "q.dlq", true)),
+            row("delete-map", 1, new Action.DeleteMap("m", true)),
+            row("offer", 0, OFFER, DISK, CAPACITY, CAPACITY_BYTES),
+            row("offer-delayed", 4, DELAYED, DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row("poll", 0, new Action.Poll("q", 2)),
+            row("move", 1, new Action.Move("other", 1, "q", BODY), DISK, CAPACITY, CAPACITY_BYTES),
+            row("clear", 0, new Action.Clear("q")),
+            row("put", 0, put('b', 1), DISK, MAP_MEMORY),
+            row("put-smaller", 0, put('a', 1), DISK),
+            row("put-if-absent-without-effect", 0, putIf('a', Action.Condition.ABSENT), DISK),
+            row("put-if-present-without-effect", 0, putIf('b', Action.Condition.PRESENT), DISK),
+            row("put-if-version-without-effect", 0, putIf('a', Action.Condition.VERSION), DISK),
+            row("put-with-ttl", 4, new DeliveryAction.PutForATime(put('b', 1), MINUTE), DISK, MAP_MEMORY),
+            row("put-all", 0, new Action.PutAll("m", List.of(key('b')), BODY), DISK, MAP_MEMORY),
+            row("remove", 0, new Action.Remove("m", key('a'), null)),
+            row("remove-if-version", 0, new Action.Remove("m", key('a'), 7L)),
+            row("clear-map", 0, new Action.ClearMap("m")),
+            row("receive", 4, new DeliveryAction.Receive("q", 2, MINUTE), HELD, HELD_RESERVE),
+            row("receive-dead-letter", 4, new DeliveryAction.Receive("q.dlq", 2, MINUTE)),
+            row("ack", 4, ACK),
+            row("nack", 4, new DeliveryAction.Nack(IN_FLIGHT, MINUTE, true, "why")),
+            row("extend", 4, new DeliveryAction.Extend(IN_FLIGHT, MINUTE)),
+            row("reject", 4, new DeliveryAction.Reject(IN_FLIGHT, "why")),
+            row("add-dead-letters", 4, new DeliveryAction.Bury("q", BODY, "why"), DISK, HELD_RESERVE),
+            row("redrive", 4, new DeliveryAction.Redrive("q", 2), CAPACITY, CAPACITY_BYTES),
+            row("atomic-offer", 4, atomically(OFFER), DISK, CAPACITY, CAPACITY_BYTES),
+            row("atomic-delayed", 4, atomically(DELAYED), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row("atomic-ack", 4, atomically(ACK)),
+            row("atomic-ack-and-delayed", 4, atomically(ACK, DELAYED), DISK),
+            row("atomic-put", 4, atomically(put('b', 1)), DISK, MAP_MEMORY),
+            row("atomic-shrink-one-key-twice", 4, atomically(put('a', 0), put('a', 0), put('b', 1)), DISK, MAP_MEMORY),
+            row("idempotent-offer", 4, once(OFFER), DISK, CAPACITY, CAPACITY_BYTES),
+            row("idempotent-delayed", 4, once(DELAYED), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row("idempotent-atomic-put", 4, once(atomically(put('b', 1))), DISK, MAP_MEMORY),
+            row("idempotent-duplicate", 4, new DeliveryAction.Once("known", 1, DELAYED), DISK));
+
+    private ActionTable() {}
+
+    private static Row row(String name, int level, Action action, Limit... refusedAt) {
+        return new Row(name, level, action, Set.of(refusedAt));
+    }
+
+    private static byte[] key(char name) {
+        return new byte[] {(byte) name};
+    }
+
+    static Action.Put put(char key, int size) {
+        return new Action.Put("m", key(key), new byte[size], Action.Condition.ALWAYS, 0);
+    }
+
+    private static Action putIf(char key, Action.Condition condition) {
+        return new Action.Put("m", key(key), new byte[] {42}, condition, 1);
+    }
+
+    private static Action atomically(Action... steps) {
+        return new DeliveryAction.Atomically(List.of(new DeliveryAction.Condition("m", key('c'), 0)), List.of(steps));
+    }
+
+    private static Action once(Action action) {
+        return new DeliveryAction.Once("producer", 7, action);
+    }
+}
