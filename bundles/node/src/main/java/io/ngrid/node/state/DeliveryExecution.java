@@ -3,6 +3,7 @@ package io.ngrid.node.state;
 import io.ngrid.node.state.DeliveryRecord.Place;
 import io.ngrid.node.state.Result.Reason;
 import io.ngrid.node.state.SequenceTree.Node;
+import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ final class DeliveryExecution {
     static final int MAX_RECEIVE = 1_000;
 
     private static final String LEASE_ENDED = "its lease ended, and nobody had acknowledged it";
+    private static final String RETRY_EXPIRED = "element.ttl expired before the next attempt";
 
     private static final Result DONE = new Result.Flag(true);
     private static final Result STALE = new Result.Flag(false);
@@ -32,8 +34,10 @@ final class DeliveryExecution {
 
     private final Execution execution;
     private final long now;
+    private final boolean keepsExpiredRetries;
 
-    DeliveryExecution(Execution execution, long now) {
+    DeliveryExecution(Execution execution, int level, long now) {
+        this.keepsExpiredRetries = level >= FeatureLevel.RETRY_EXPIRY;
         this.execution = execution;
         this.now = now;
     }
@@ -153,11 +157,20 @@ final class DeliveryExecution {
             bury(queue, sequence, record, reason);
             return Move.DEAD;
         }
-        return comeBack(queue, sequence, record, attempts, delay);
+        return comeBack(queue, sequence, record, attempts, delay, reason);
     }
 
-    private Move comeBack(QueueState queue, long sequence, DeliveryRecord record, int attempts, long delay) {
+    private Move comeBack(
+            QueueState queue, long sequence, DeliveryRecord record, int attempts, long delay, String reason) {
         if (isExpired(queue, sequence, record)) {
+            if (keepsExpiredRetries && (attempts > 0 || delay > 0 || record.place() == Place.RETURNED)) {
+                bury(
+                        queue,
+                        sequence,
+                        record.ready(attempts),
+                        reason.isEmpty() ? RETRY_EXPIRED : RETRY_EXPIRED + ": " + reason);
+                return Move.DEAD;
+            }
             execution.store(queue, gone(queue, sequence, 0, 1));
             return Move.EXPIRED;
         }
@@ -185,7 +198,7 @@ final class DeliveryExecution {
 
     // ---- dead letters
 
-    /** An element in flight becomes a dead letter: its record moves, its body stays where it is [Q13]. */
+    /** An element that is not ready becomes a dead letter: its record moves, its body stays where it is [Q13]. */
     private void bury(QueueState queue, long sequence, DeliveryRecord record, String reason) {
         QueueState letters = execution.deadLetters(queue);
         int size = queue.deliveries().sizes().get(sequence);
@@ -259,7 +272,7 @@ final class DeliveryExecution {
     private int end(QueueState queue, long sequence, DeliveryRecord record) {
         Move move = record.place() == Place.IN_FLIGHT
                 ? giveBack(queue, sequence, record, true, 0, LEASE_ENDED)
-                : comeBack(queue, sequence, record, record.attempts(), 0);
+                : comeBack(queue, sequence, record, record.attempts(), 0, "");
         execution.moved(queue.created(), sequence, move.code);
         return 1;
     }
@@ -271,6 +284,11 @@ final class DeliveryExecution {
         if (known != null && known.key == first && known.value.lasting()) {
             execution.store(queue, queue.with(queue.deliveries().expiredBelow(first + 1)));
             return 1;
+        }
+        if (keepsExpiredRetries && known != null && known.key == first && known.value.attempts() > 0) {
+            QueueState waiting = queue.taken(first, known.value.returned(known.value.attempts(), now));
+            execution.store(queue, waiting);
+            return end(waiting, first, known.value);
         }
         long end = Math.min(queue.runEnd(first), queue.deliveries().stamps().nextStamp(first));
         end = Math.min(end, first + most);

@@ -56,7 +56,7 @@ final class Execution {
         agenda = before.agenda();
         producers = before.producers();
         queueing = new QueueExecution(this, level, now);
-        deliveries = new DeliveryExecution(this, now);
+        deliveries = new DeliveryExecution(this, level, now);
         definitions = new DefinitionExecution(this, index, level);
         mapping = new MapExecution(this, index, now);
     }
