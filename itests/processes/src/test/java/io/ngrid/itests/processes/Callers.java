@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.Comparison;
 import io.ngrid.demo.Ledger;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,30 +20,52 @@ import java.util.stream.Stream;
 /** Callers that never rest, on several nodes of a cluster: each node has one that offers, one that polls and one that puts. */
 final class Callers {
     private static final String FAILED_CALL = "io.ngrid.api.";
+    private static final List<String> JOB_LEDGERS = List.of("submitted", "completed", "expired");
 
     /** A node from a start to its end, and the names of its callers' ledgers. */
-    private record Life(PlainProcess node, String offered, String taken, String counted) {
-        Stream<String> ledgers() {
-            return Stream.of(offered, taken, counted);
+    private record Life(PlainProcess node, String suffix) {
+        String offered() {
+            return "offered" + suffix;
+        }
+
+        String taken() {
+            return "taken" + suffix;
+        }
+
+        String counted() {
+            return "counted" + suffix;
         }
     }
 
     private final PlainCluster cluster;
     private final List<Life> lives = new ArrayList<>();
     private final Set<PlainProcess> ended = new HashSet<>();
+    private boolean jobs;
 
     Callers(PlainCluster cluster) {
         this.cluster = cluster;
     }
 
+    /** Adds a {@link DeliveryLoad} on each node. Call it before {@link #begin}. */
+    void addJobs() {
+        jobs = true;
+    }
+
     /** Begins on a node; after each of its starts once. */
     void begin(PlainProcess node) {
         String suffix = "-" + node.id() + "-" + lives.size();
-        Life life = new Life(node, "offered" + suffix, "taken" + suffix, "counted" + suffix);
+        Life life = new Life(node, suffix);
         lives.add(life);
         node.tell("produce " + cluster.path(life.offered()) + " 1 1000000 2 0");
         node.tell("consume " + cluster.path(life.taken()));
         node.tell("count " + cluster.path(life.counted()));
+        if (jobs) {
+            node.ask("jobs " + jobLedgers(life).map(cluster::path).collect(Collectors.joining(" ")));
+        }
+    }
+
+    private Stream<String> jobLedgers(Life life) {
+        return jobs ? JOB_LEDGERS.stream().map(kind -> kind + life.suffix()) : Stream.empty();
     }
 
     /** Ends those on some nodes after their calls under way, and waits for it. */
@@ -67,7 +90,8 @@ final class Callers {
 
     private Map<Path, Long> ledgerSizes() {
         return running()
-                .flatMap(Life::ledgers)
+                .flatMap(life ->
+                        Stream.concat(Stream.of(life.offered(), life.taken(), life.counted()), jobLedgers(life)))
                 .map(ledger -> cluster.directory().resolve(ledger))
                 .collect(Collectors.toMap(
                         ledger -> ledger, ledger -> ledger.toFile().length()));
@@ -109,6 +133,34 @@ final class Callers {
                 .isLessThanOrEqualTo(comparison.unknownPolls()); // of nodes that were being stopped
         assertThat(comparison.delivered()).isGreaterThan(100);
         return comparison;
+    }
+
+    /** Every job is either still queued or was done and counted exactly once. Waits for the last leases, delays and TTLs to end. */
+    void assertJobsWhole(PlainProcess node) throws IOException {
+        List<String> submitted = jobs("submitted", "ok");
+        Path file = cluster.directory().resolve("jobs");
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(node.content(file))
+                        .anyMatch(
+                                line -> line.startsWith("map " + DeliveryLoad.RECENT + " ") && line.endsWith(" size=0"))
+                        .map(String::strip)
+                        .containsAll(submitted));
+
+        List<String> content = node.content(file);
+        List<String> done = Content.elements(content, DeliveryLoad.DONE);
+        assertThat(Stream.concat(done.stream(), Content.elements(content, DeliveryLoad.JOBS).stream()))
+                .doesNotHaveDuplicates()
+                .containsAll(submitted)
+                .isSubsetOf(Stream.concat(submitted.stream(), jobs("submitted", "unknown").stream())
+                        .toList());
+        assertThat(jobs("completed", "ok")).isNotEmpty().doesNotHaveDuplicates().isSubsetOf(done);
+        assertThat(content).contains("  String " + DeliveryLoad.TOTAL + " = String " + done.size());
+    }
+
+    private List<String> jobs(String kind, String event) {
+        Ledger all =
+                cluster.ledger(lives.stream().map(life -> kind + life.suffix()).toArray(String[]::new));
+        return all.elements(event).stream().map(Content::text).toList();
     }
 
     /** What may stand in the map: the last number that was acknowledged, or a later one of unknown outcome. */

@@ -56,6 +56,16 @@ final class Content {
         return content.stream().dropWhile(line -> !line.startsWith("map ")).toList();
     }
 
+    /** The {@link #text} of each ready element of a queue; empty if the content has no such queue. */
+    static List<String> elements(List<String> content, String queue) {
+        return content.stream()
+                .dropWhile(line -> !line.startsWith("queue " + queue + " "))
+                .skip(1)
+                .takeWhile(line -> line.startsWith("  "))
+                .map(line -> line.substring(2))
+                .toList();
+    }
+
     /** What a node says of itself may be a second old, so it has to say it anew. */
     private static void awaitAllApplied(NGridNode node) {
         long before = StatusFigures.of(node).number("activity.uptimeMillis");
@@ -151,18 +161,18 @@ final class Content {
             return bytes.length + " bytes with CRC " + crc.getValue();
         } else if (object.getClass().isArray()) {
             return object.getClass().getComponentType().getSimpleName()
-                    + elements(java.util.stream.IntStream.range(0, Array.getLength(object))
+                    + joined(java.util.stream.IntStream.range(0, Array.getLength(object))
                             .mapToObj(i -> Array.get(object, i)));
         } else if (object instanceof java.util.Set<?> set) {
             return "Set" + set.stream().map(Content::text).sorted().toList();
         } else if (object instanceof Collection<?> collection) {
-            return "Collection" + elements(collection.stream());
+            return "Collection" + joined(collection.stream());
         } else if (object instanceof Map<?, ?> map) {
             SortedMap<String, String> entries = new TreeMap<>();
             map.forEach((key, value) -> entries.put(text(key), text(value)));
             return "Map" + entries;
         } else if (object instanceof Optional<?> optional) {
-            return "Optional" + elements(optional.stream());
+            return "Optional" + joined(optional.stream());
         } else if (object.getClass().getName().startsWith("java.")) {
             return object.getClass().getSimpleName() + " " + object;
         }
@@ -171,7 +181,7 @@ final class Content {
                 : object.getClass().getSimpleName() + fields(object);
     }
 
-    private static String elements(Stream<?> elements) {
+    private static String joined(Stream<?> elements) {
         return elements.map(Content::text).collect(Collectors.joining(", ", "[", "]"));
     }
 

@@ -8,11 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -41,10 +37,7 @@ class FeatureLevelIT {
 
         cluster.node(OLD).stop();
         Path data = cluster.directory().resolve("node-" + OLD);
-        Map<String, Long> before = checksums(data);
-        PlainProcess old = cluster.start(OLD, Release.FORMAT_1);
-        await().atMost(LONG).until(() -> !old.isAlive());
-        assertThat(checksums(data)).isEqualTo(before);
+        cluster.assertRefusesDirectory(OLD, Release.FORMAT_1);
 
         Path aside = Files.move(data, cluster.directory().resolve("aside"));
         cluster.unpack(
@@ -61,17 +54,5 @@ class FeatureLevelIT {
         cluster.awaitLeader(LONG);
         cluster.node(OLD).write("third");
         cluster.awaitEqualHashes();
-    }
-
-    private static Map<String, Long> checksums(Path directory) throws IOException {
-        Map<String, Long> sums = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                CRC32C sum = new CRC32C();
-                sum.update(Files.readAllBytes(file));
-                sums.put(directory.relativize(file).toString(), sum.getValue());
-            }
-        }
-        return sums;
     }
 }

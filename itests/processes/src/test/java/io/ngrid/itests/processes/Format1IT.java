@@ -7,10 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.node.state.GridState;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -31,7 +28,7 @@ class Format1IT {
 
     @Test
     void directoryOfAKilledNodeOpensWhole() throws IOException {
-        replay(one, "killed", 1);
+        Replay.verified(one, Release.FORMAT_1, "killed", 1);
         opensWhole(one, "killed", node -> {
             long old = checkpoint(node);
             node.write("pass");
@@ -43,7 +40,8 @@ class Format1IT {
     @Test
     void directoriesOfAClusterThatWasClosedOpenWhole() throws IOException {
         for (int number = 1; number <= 3; number++) {
-            GridState state = replay(three, "closed", number).checkpoint();
+            GridState state =
+                    Replay.verified(three, Release.FORMAT_1, "closed", number).checkpoint();
             assertThat(state.ended()).as("ended sessions").isNotEmpty();
             assertThat(state.sessions().values())
                     .as("open sessions with results")
@@ -51,30 +49,6 @@ class Format1IT {
                     .hasSizeGreaterThan(1);
         }
         opensWhole(three, "closed", node -> node.write("third"));
-    }
-
-    /** The old log leads to the old states, from its beginning and from the checkpoint. */
-    private static Replay replay(PlainCluster cluster, String stored, int number) throws IOException {
-        Path copy = cluster.directory().resolve("copy-" + number);
-        cluster.unpack(Release.FORMAT_1, stored, number, copy);
-        Replay replay = Replay.of(copy, "node-" + number);
-        assertThat(replay.hashes())
-                .containsAllEntriesOf(hashes(stored))
-                .containsEntry(replay.checkpoint().appliedIndex(), Replay.hash(replay.checkpoint()));
-        assertThat(replay.checkpoint().appliedIndex())
-                .as("the log goes on behind the checkpoint")
-                .isLessThan(replay.last().appliedIndex());
-        return replay;
-    }
-
-    /** What the old version told, by index. */
-    private static SortedMap<Long, String> hashes(String stored) throws IOException {
-        SortedMap<Long, String> hashes = new TreeMap<>();
-        for (String line : Files.readAllLines(Release.FORMAT_1.fixture(stored + "/hashes.txt"))) {
-            String[] words = line.split(" ", 2);
-            hashes.put(Long.parseLong(words[0]), words[1]);
-        }
-        return hashes;
     }
 
     private static void opensWhole(PlainCluster cluster, String stored, Consumer<PlainProcess> use) throws IOException {

@@ -20,12 +20,13 @@ import java.util.Arrays;
  * export DIRECTORY FILE exports a backup
  * restore DIRECTORY     restores a backup online
  * import FILE           imports an export
+ * jobs LEDGER...        starts the DeliveryLoad with its three ledgers
  * </pre>
  */
 final class Level5Commands {
     private Level5Commands() {}
 
-    static void run(NGridNode node, String[] command) throws IOException, InterruptedException {
+    static void run(NGridNode node, Work work, String[] command) throws IOException, InterruptedException {
         NodeView view = (NodeView) node;
         switch (command[0]) {
             case "stock" -> new DeliveryStock(node, command[1]).write();
@@ -34,6 +35,7 @@ final class Level5Commands {
             case "export" -> export(Path.of(command[1]), Path.of(command[2]));
             case "restore" -> view.restore(Path.of(command[1]), Selection.ALL, false, System.err::println);
             case "import" -> view.importLines(Path.of(command[1]), false, System.err::println);
+            case "jobs" -> new DeliveryLoad(node).start(work, command[1], command[2], command[3]);
             default -> throw new IllegalArgumentException(Arrays.toString(command));
         }
         PlainNode.tell(String.join(" ", command));

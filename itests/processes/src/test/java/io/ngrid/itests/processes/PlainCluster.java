@@ -1,5 +1,6 @@
 package io.ngrid.itests.processes;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.Ledger;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * killed, and their logs are shown if it failed.
  */
 final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
-    static final Duration LONG = Duration.ofSeconds(120);
+    static final Duration LONG = Duration.ofMinutes(2);
     static final int NODES = 3;
 
     private static final List<String> SMALL = List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
@@ -208,6 +210,34 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
     /** Waits until all nodes report a feature level. {@link Release#FORMAT_1} reports none. */
     void awaitLevel(int level) {
         await().atMost(LONG).until(() -> nodes.values().stream().allMatch(node -> node.level() == level));
+    }
+
+    /** Forces a checkpoint on a node by taking a backup, and returns the backup. */
+    Path checkpoint(int number) throws IOException {
+        Path backup = Files.createTempDirectory(directory, "checkpoint-").resolve("backup");
+        node(number).ask("backup " + backup);
+        return backup;
+    }
+
+    /** Asserts that a release exits when it is started on a stopped node's directory, and changes no file. */
+    void assertRefusesDirectory(int number, Release release) throws IOException {
+        Path data = directory.resolve("node-" + number);
+        Map<String, Long> before = checksums(data);
+        PlainProcess old = start(number, release);
+        await().atMost(LONG).until(() -> !old.isAlive());
+        assertThat(checksums(data)).isEqualTo(before);
+    }
+
+    private static Map<String, Long> checksums(Path directory) throws IOException {
+        Map<String, Long> sums = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                CRC32C sum = new CRC32C();
+                sum.update(Files.readAllBytes(file));
+                sums.put(directory.relativize(file).toString(), sum.getValue());
+            }
+        }
+        return sums;
     }
 
     /** Gives all nodes the directories that an old release wrote. */

@@ -199,7 +199,7 @@ public final class PlainNode {
             case "stops" -> say("stops " + stops.get());
             case "cpu" -> say(cpu());
             case "level" -> say("level " + figure("featureLevel"));
-            default -> Level5Commands.run(node, command);
+            default -> Level5Commands.run(node, work, command);
         }
     }
 

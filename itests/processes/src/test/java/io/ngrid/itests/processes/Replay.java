@@ -1,5 +1,7 @@
 package io.ngrid.itests.processes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ngrid.api.Durability;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.state.GridState;
@@ -12,6 +14,7 @@ import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.storage.StorageOptions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ServiceLoader;
@@ -47,6 +50,30 @@ record Replay(GridState checkpoint, SortedMap<Long, String> hashes, GridState la
             }
             return new Replay(checkpoint, hashes, last);
         }
+    }
+
+    /** Replays the directory of an old release, and asserts that this build reaches the same states. */
+    static Replay verified(PlainCluster cluster, Release release, String stored, int number) throws IOException {
+        Path copy = cluster.directory().resolve("copy-" + number);
+        cluster.unpack(release, stored, number, copy);
+        Replay replay = Replay.of(copy, "node-" + number);
+        assertThat(replay.hashes())
+                .containsAllEntriesOf(recordedHashes(release, stored))
+                .containsEntry(replay.checkpoint().appliedIndex(), Replay.hash(replay.checkpoint()));
+        assertThat(replay.checkpoint().appliedIndex())
+                .as("the log continues after the checkpoint")
+                .isLessThan(replay.last().appliedIndex());
+        return replay;
+    }
+
+    /** The hashes that the release reported, by index. */
+    private static SortedMap<Long, String> recordedHashes(Release release, String stored) throws IOException {
+        SortedMap<Long, String> hashes = new TreeMap<>();
+        for (String line : Files.readAllLines(release.fixture(stored + "/hashes.txt"))) {
+            String[] words = line.split(" ", 2);
+            hashes.put(Long.parseLong(words[0]), words[1]);
+        }
+        return hashes;
     }
 
     static String hash(GridState state) {

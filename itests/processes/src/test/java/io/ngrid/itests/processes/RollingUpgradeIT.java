@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.Comparison;
+import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three nodes of an old version get the present one, one after the other, while callers on all of them go on. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -23,39 +25,55 @@ class RollingUpgradeIT {
 
     private final Callers callers = new Callers(cluster);
 
-    @Test
-    void callersSeeNothingOfAnUpgradeThatIsTakenBackOnTheWay() throws IOException {
-        cluster.startAll(Release.FORMAT_1);
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PRESENT")
+    void callersSeeNothingOfAnUpgradeThatIsTakenBackOnTheWay(Release old) throws IOException {
+        boolean hasDeliveries = old.level() >= FeatureLevel.DELIVERIES;
+        if (hasDeliveries) {
+            callers.addJobs();
+        }
+        cluster.startAll(old);
         awaitLeaderIsBack();
         cluster.nodes().forEach(callers::begin);
         callers.awaitProgress();
 
         replace(LEADER, Release.PRESENT); // a new leader of old followers
         replace(1, Release.PRESENT);
-        replace(LEADER, Release.FORMAT_1); // taken back: an old leader, one follower of each version
+        cluster.checkpoint(LEADER); // the old version has to start from a checkpoint of the new one
+        replace(LEADER, old); // taken back: an old leader, one follower of each version
         replace(2, Release.PRESENT); // an old leader of new followers
         assertThat(cluster.hasRaisedLevel()).as("beside an old node").isFalse();
         replace(LEADER, Release.PRESENT);
-        await().atMost(LONG).until(cluster::hasRaisedLevel);
+        cluster.awaitLevel(Release.PRESENT.level());
+        assertThat(cluster.hasRaisedLevel()).isTrue();
         callers.awaitProgress();
 
-        callers.assertNoFailedCall();
+        assertHealthy();
         callers.endAll();
+        if (hasDeliveries) {
+            callers.assertJobsWhole(cluster.node(1));
+        }
         cluster.awaitEqualHashes();
         Comparison comparison =
                 callers.assertWhole(cluster.node(1).content(cluster.directory().resolve("left")));
-        System.out.println("rolling upgrade: " + comparison.offered() + " elements, longest gap "
+        System.out.println("rolling upgrade from " + old + ": " + comparison.offered() + " elements, longest gap "
                 + comparison.failoverMillis() + " ms, unknown offers=" + comparison.unknownOffers() + " unknown polls="
                 + comparison.unknownPolls());
     }
 
     private void replace(int number, Release release) throws IOException {
-        callers.assertNoFailedCall();
+        assertHealthy();
         cluster.node(number).stop();
         PlainProcess node = cluster.start(number, release);
         awaitLeaderIsBack();
         callers.begin(node);
         callers.awaitProgress();
+    }
+
+    /** Nodes compare their state hashes, so one that applies an entry differently becomes degraded. */
+    private void assertHealthy() throws IOException {
+        assertThat(cluster.logged("state=degraded")).as("degraded nodes").isZero();
+        callers.assertNoFailedCall();
     }
 
     private void awaitLeaderIsBack() {

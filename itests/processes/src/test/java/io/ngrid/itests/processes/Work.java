@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,27 @@ final class Work {
     /** One call; it may be repeated under another number only if its outcome is known, or known to be unknown. */
     private interface Call {
         boolean done() throws InterruptedException;
+    }
+
+    /** One round of a {@link #loop}. */
+    interface Round {
+        /** Receives the ledger's name and the round's number, and returns what to record as "ok", if anything. */
+        Optional<String> run(String name, int number) throws InterruptedException;
+    }
+
+    /** Runs rounds until it is stopped. A round with an unknown outcome is recorded as {@code NAME-NUMBER}. */
+    void loop(String file, int pauseMillis, Round round) throws IOException {
+        Ledger ledger = new Ledger(file);
+        String name = Path.of(file).getFileName().toString();
+        start(() -> {
+            for (int n = 1; !stopped(pauseMillis); n++) {
+                int number = n;
+                settle(ledger, name + "-" + number, () -> {
+                    round.run(name, number).ifPresent(done -> ledger.write("ok", done));
+                    return true;
+                });
+            }
+        });
     }
 
     void produce(String file, int threads, int count, int pauseMillis, int padding) throws IOException {

@@ -26,7 +26,7 @@ class WriteLevel5 {
     void write() throws IOException {
         PlainProcess node = started();
         node.ask("stock " + DeliveryStock.CHECKPOINT);
-        node.ask("backup " + one.path("forces-a-checkpoint"));
+        one.checkpoint(1);
         String first = hashOfWholeLog(node);
         node.ask("stock " + DeliveryStock.TAIL);
         String last = hashOfWholeLog(node);

@@ -1,0 +1,236 @@
+package io.ngrid.itests.processes;
+
+import static io.ngrid.itests.processes.PlainCluster.LONG;
+import static io.ngrid.itests.processes.Release.LEVEL_5;
+import static io.ngrid.itests.processes.Release.PRESENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.node.NGridBackups;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.LogEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** This build reads the data directory, the backup and the export that {@link Release#LEVEL_5} made of the {@link DeliveryStock}. */
+@Timeout(value = 300, unit = TimeUnit.SECONDS)
+class Level5IT {
+    /** More than the log time that passes while the fixture is written and a test runs. */
+    private static final Duration TOLERANCE = Duration.ofMinutes(10);
+
+    @RegisterExtension
+    final PlainCluster one = PlainCluster.of(1);
+
+    @Test
+    void logReplaysWithTheResultsOfTheRelease() throws IOException {
+        Replay replay = Replay.verified(one, LEVEL_5, "killed", 1);
+
+        assertThat(replay.checkpoint().queues().toJavaMap())
+                .containsKey("checkpoint-expired")
+                .doesNotContainKey("tail-expired");
+        assertThat(replay.last().queues().get("tail-expired").get().present()).isZero();
+        assertThat(replay.last().queues().get("tail-expired.dlq").get().present())
+                .as("level 5 drops an element that expires during its retry wait")
+                .isZero();
+        assertTimers(replay.last());
+    }
+
+    @Test
+    void directoryOpensWholeAtLevel5() throws IOException {
+        one.unpack(LEVEL_5, "killed");
+        start(PRESENT);
+        one.awaitLevel(LEVEL_5.level());
+
+        assertWhole();
+    }
+
+    @Test
+    void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
+        one.unpack(LEVEL_5, "killed");
+        start(PRESENT);
+        assertThat(content()).isEqualTo(recorded("content.txt"));
+        one.checkpoint(1);
+        one.node(1).stop();
+        start(LEVEL_5);
+
+        assertWhole();
+    }
+
+    @Test
+    void directoryStaysWholeWhenTheLevelRises() throws IOException {
+        one.unpack(LEVEL_5, "killed");
+        one.set("upgrade.settle=0");
+        start(PRESENT);
+        one.awaitLevel(PRESENT.level());
+        assertThat(content()).isEqualTo(recorded("content.txt"));
+        one.node(1).kill();
+        one.assertRefusesDirectory(1, LEVEL_5);
+        assertThat(one.logged("belongs to a cluster at feature level " + PRESENT.level()))
+                .isPositive();
+
+        start(PRESENT); // replays the old entries in a directory of the new level
+        one.checkpoint(1);
+        one.node(1).stop();
+        start(PRESENT);
+
+        assertWhole();
+    }
+
+    @Test
+    void backupRestoresOffline() throws IOException {
+        NGridBackups.restore(backup(), new NodeId("node-1"), one.directory().resolve("node-1"), file -> {});
+        start(PRESENT);
+
+        assertWhole();
+    }
+
+    @Test
+    void backupRestoresOnline() throws IOException {
+        start(PRESENT).ask("restore " + backup());
+
+        assertElementsAndEntries();
+    }
+
+    /** An export of this release has no delivery state, so every element arrives ready. */
+    @Test
+    void exportImports() throws IOException {
+        start(PRESENT)
+                .ask("import "
+                        + Files.copy(
+                                LEVEL_5.fixture("export.jsonl"), one.directory().resolve("export")));
+
+        List<String> content = assertElementsAndEntries();
+        for (String prefix : DeliveryStock.PREFIXES) {
+            assertThat(Content.elements(content, prefix + "-orders"))
+                    .isEqualTo(texts(
+                            "redriven", "in flight", "waiting for a retry", "delayed", "released", "retried", "ready"));
+            assertThat(Content.elements(content, prefix + "-strict"))
+                    .isEqualTo(texts("waiting for a retry", "blocked by the retry"));
+        }
+    }
+
+    private void assertWhole() throws IOException {
+        assertThat(content()).isEqualTo(recorded("content.txt"));
+        assertTimers(state());
+        assertThat(probe()).containsExactlyElementsOf(recorded("probe.txt"));
+    }
+
+    /** Checks what both online routes preserve, and returns the content. */
+    private List<String> assertElementsAndEntries() throws IOException {
+        List<String> expected = recorded("content.txt");
+        List<String> content = content();
+        GridState state = state();
+        assertThat(Content.maps(content)).isEqualTo(Content.maps(expected));
+        assertThat(queueSettings(content)).containsAll(queueSettings(expected));
+        for (String prefix : DeliveryStock.PREFIXES) {
+            for (String name :
+                    List.of("-expired", "-failed", "-listed", "-newest", "-produced", "-recreated", "-unlisted")) {
+                assertThat(Content.elements(content, prefix + name))
+                        .as(prefix + name)
+                        .isEqualTo(Content.elements(expected, prefix + name));
+            }
+            assertThat(Content.elements(content, prefix + "-orders"))
+                    .containsSubsequence(texts("redriven", "in flight", "released", "retried", "ready"));
+            assertThat(List.of("-orders", "-strict", "-delayed"))
+                    .map(name -> state.queues().get(prefix + name).get().present())
+                    .as("elements, ready or not")
+                    .containsExactly(7L, 2L, 1L);
+            assertThat(List.of("-orders.dlq", "-orders-dlq"))
+                    .flatMap(name -> Content.elements(content, prefix + name))
+                    .isEqualTo(texts("rejected", "out of attempts"));
+        }
+        return content;
+    }
+
+    /** Every retry wait, delay and TTL ends when it was due. */
+    private static void assertTimers(GridState state) {
+        for (String prefix : DeliveryStock.PREFIXES) {
+            ToLongFunction<GridState> orders = later -> later.readyCount(prefix + "-orders");
+            ToLongFunction<GridState> sessions =
+                    later -> later.maps().get(prefix + "-sessions").get().size();
+            assertChange(state, DeliveryStock.RETRY_WAIT, orders, 5, 6);
+            assertChange(state, DeliveryStock.DELAY, orders, 6, 7);
+            assertChange(state, DeliveryStock.ELEMENT_TTL, orders, 7, 1); // a redriven element never expires
+            assertChange(state, DeliveryStock.MAP_TTL, sessions, 2, 1);
+            assertChange(state, DeliveryStock.ENTRY_TTL, sessions, 1, 0);
+            assertChange(
+                    state,
+                    DeliveryStock.ENTRY_TTL,
+                    later -> later.maps().get(prefix + "-prices").get().size(),
+                    3,
+                    2);
+        }
+    }
+
+    private static void assertChange(
+            GridState state, Duration due, ToLongFunction<GridState> size, long from, long to) {
+        GridState before = advance(state, due.minus(TOLERANCE));
+        GridState after = advance(before, TOLERANCE.multipliedBy(2));
+        assertThat(size.applyAsLong(before)).as("size shortly before %s", due).isEqualTo(from);
+        assertThat(size.applyAsLong(after)).as("size shortly after %s", due).isEqualTo(to);
+    }
+
+    /** Applies the ticks that a leader would write during that time. */
+    private static GridState advance(GridState from, Duration time) {
+        long end = from.time() + time.toNanos();
+        GridState state = from;
+        while (state.time() < end) {
+            long next = Math.min(state.nextDeadline(), end);
+            state = state.apply(new LogEntry(
+                            state.appliedIndex() + 1, state.appliedEpoch(), next, EntryKind.TICK, new byte[0]))
+                    .state();
+        }
+        return state;
+    }
+
+    private PlainProcess start(Release release) {
+        one.start(1, release);
+        return one.awaitLeader(LONG);
+    }
+
+    private Path backup() throws IOException {
+        Path backup = one.directory().resolve("backup");
+        PackedDirectory.unpack(LEVEL_5.fixture("backup.zip"), backup);
+        return backup;
+    }
+
+    private List<String> content() throws IOException {
+        return one.node(1).content(one.directory().resolve("content"));
+    }
+
+    private List<String> probe() throws IOException {
+        return Files.readAllLines(Path.of(one.node(1).ask("probe " + one.path("probe"))));
+    }
+
+    /** The state of the running node, read from a backup because the node locks its directory. */
+    private GridState state() throws IOException {
+        Path copy = Files.createTempDirectory(one.directory(), "state-");
+        NGridBackups.restore(one.checkpoint(1), new NodeId("node-1"), copy, file -> {});
+        return Replay.of(copy, "node-1").last();
+    }
+
+    private static List<String> recorded(String file) throws IOException {
+        return Files.readAllLines(LEVEL_5.fixture("killed/" + file));
+    }
+
+    private static List<String> queueSettings(List<String> content) {
+        return content.stream()
+                .filter(line -> line.startsWith("queue ") && !line.contains(".dlq "))
+                .map(line -> line.substring(0, line.indexOf(" size=")))
+                .toList();
+    }
+
+    private static List<String> texts(String... elements) {
+        return Stream.of(elements).map(Content::text).toList();
+    }
+}
