@@ -3,15 +3,16 @@ package io.ngrid.api;
 import java.time.Duration;
 
 /**
- * How a listener gets its elements.
+ * How a listener gets its elements. On a queue with {@code order = strict} it gets one at a time, regardless of {@code concurrency} and
+ * {@code prefetch}.
  *
  * @param concurrency how many elements it works on at once, 1 to {@value #MAX_CONCURRENCY}; each has a thread
  * @param prefetch how many elements wait here beside those, 0 to {@value #MAX_PREFETCH}. They spare fast listeners the way to the
  *     cluster; but nobody else gets them meanwhile, even if he is idle
  * @param lease how long the work of a dead process waits, from {@link #MIN_LEASE} to {@link Delivery#MAX_LEASE}. While this process
  *     lives, leases are made longer in time
- * @param handlingMax for how long the lease of one element is made longer, at least {@code lease}: then the listener counts as hung,
- *     and the element is handed out again
+ * @param handlingMax the maximum time for one element, at least {@code lease}. After that the listener is interrupted and the attempt has
+ *     failed: the element is given back when the listener returns or the lease ends
  * @since 1.1
  */
 public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Duration handlingMax) {
@@ -20,6 +21,14 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
 
     /** The greatest {@code prefetch}. */
     public static final int MAX_PREFETCH = 10_000;
+
+    /**
+     * The maximum number of hung threads that a consumer replaces. With more, it is {@linkplain QueueConsumer#isSuspended suspended}.
+     * With the default {@code max.deliveries}, a single element that hangs in every attempt becomes a dead letter before that.
+     *
+     * @since 1.2
+     */
+    public static final int MAX_HUNG_THREADS = DeliverySettings.DEFAULT_MAX_DELIVERIES;
 
     /** The shortest {@code lease}: below, one pause of the JVM would cost it. */
     public static final Duration MIN_LEASE = Duration.ofSeconds(1);

@@ -25,9 +25,23 @@ public interface QueueConsumer extends AutoCloseable {
     }
 
     /**
-     * Ends it. Nothing more is received; what has not begun is given back as if it had never been handed out. Work under way has ten
-     * seconds to end; then its thread is interrupted and its element given back likewise. Returns when all that is done, however the
-     * cluster answers, so after about twelve seconds at the latest. Closing again waits likewise.
+     * Whether this consumer receives no elements because more than {@link ConsumerSettings#MAX_HUNG_THREADS} of its threads hang in the
+     * listener or the codec and have ignored an interrupt. It resumes when enough of them return.
+     *
+     * @return true while it is suspended
+     * @since 1.2
+     */
+    default boolean isSuspended() {
+        return false;
+    }
+
+    /**
+     * Stops the consumer; the listener is not called again. Elements that it has not started are released immediately. A call in progress
+     * has ten seconds to finish; then it is interrupted, and its element goes back when it returns or the lease ends. Only an ended lease
+     * counts as an attempt.
+     *
+     * <p>Returns within about twelve seconds, even if the cluster or the listener does not respond. A second call waits for the first.
+     * The listener may close its own consumer; its current element is then settled as usual.
      */
     @Override
     void close();

@@ -20,7 +20,9 @@ import org.osgi.annotation.versioning.ConsumerType;
 @FunctionalInterface
 public interface QueueListener<E> {
     /**
-     * Handles an element. If the consumer is closed meanwhile, the thread is interrupted after ten seconds.
+     * Handles an element. The context class loader is that of the listener's class. The thread is interrupted after {@link
+     * ConsumerSettings#handlingMax}, or ten seconds after the consumer is closed; the element is then delivered again even if this
+     * method returns normally.
      *
      * @param element the element
      * @throws Exception to get the element again later

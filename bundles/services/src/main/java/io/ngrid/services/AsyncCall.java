@@ -17,6 +17,7 @@ final class AsyncCall {
     private final CurrentNode nodes;
     private final Body body;
     private final long ticket;
+    private final long caller = Thread.currentThread().getId();
     private final long startNanos = System.nanoTime();
     private final long deadlineNanos;
     private final CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
@@ -32,6 +33,11 @@ final class AsyncCall {
 
     CompletableFuture<@Nullable Object> result() {
         return result;
+    }
+
+    /** ID of the thread that made the call. */
+    long caller() {
+        return caller;
     }
 
     long ticket() {

@@ -2,6 +2,7 @@ package io.ngrid.api.consumer;
 
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.Printable;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import java.time.Duration;
@@ -13,11 +14,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads that serve one listener: one that receives, one that makes leases longer, and {@code concurrency} that work.
+ * The threads that serve one listener: one that receives, one that extends leases and supervises, and {@code concurrency} that work.
  *
  * @param <E> type of the elements
  */
@@ -42,8 +44,10 @@ public final class Consumption<E> implements QueueConsumer {
     private final CountDownLatch givenUp = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicBoolean closeCalled = new AtomicBoolean();
-    private final List<Thread> workers = new ArrayList<>();
-    private final Thread receiver;
+    private final Supervisor<E> supervisor;
+
+    /** The thread of this consumer that closed it, if any; it outlives {@link #close}. */
+    private volatile @Nullable ConsumerThread closer;
 
     private Consumption(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<E> listener, Patience patience) {
@@ -53,15 +57,16 @@ public final class Consumption<E> implements QueueConsumer {
         this.leases = new LeaseKeeper<>(this.queue, settings);
         Trouble trouble = new Trouble(this.queue);
         Settlement settlement = new Settlement(this.queue, trouble, givenUp);
-        FailureLog failures = new FailureLog(this.queue);
-        ClassLoader loader = listener.getClass().getClassLoader();
-        for (int i = 1; i <= settings.concurrency(); i++) {
-            workers.add(thread("" + i, loader, new Worker<>(room, leases, settlement, failures, listener)));
-        }
-        receiver = thread("receive", loader, new Receiver<>(queue, settings, room, leases, trouble, closing));
-        thread("lease", loader, this::keepLeases).start();
-        receiver.start();
-        workers.forEach(Thread::start);
+        FailureLog failures = new FailureLog(this.queue, listener.getClass().getName());
+        QueueOrder order = new QueueOrder(queue);
+        this.supervisor = new Supervisor<>(
+                this.queue,
+                listener.getClass(),
+                settings,
+                room,
+                leases,
+                new Worker<>(room, leases, order, settlement, failures, listener),
+                new Receiver<>(queue, settings, room, leases, order, trouble, closing));
     }
 
     /**
@@ -84,55 +89,104 @@ public final class Consumption<E> implements QueueConsumer {
             ConsumerSettings settings,
             QueueListener<? super E> listener,
             Patience patience) {
-        return new Consumption<>(queue, settings, (QueueListener<E>) listener, patience);
-    }
-
-    private Thread thread(String role, ClassLoader loader, Runnable task) {
-        Thread thread = new Thread(task, "ngrid-consumer-" + queue + "-" + role);
-        thread.setDaemon(true);
-        thread.setContextClassLoader(loader); // not that of whoever happened to start this
-        return thread;
-    }
-
-    private void keepLeases() {
+        Consumption<E> consumer = new Consumption<>(queue, settings, (QueueListener<E>) listener, patience);
+        Thread timer = new Thread(consumer::supervise, "ngrid-consumer-" + consumer.queue + "-lease");
+        timer.setDaemon(true);
+        timer.setContextClassLoader(listener.getClass().getClassLoader());
         try {
-            while (!closed.await(leases.periodNanos(), TimeUnit.NANOSECONDS)) {
-                leases.tick(System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody here does that
+            queue.closeOnBundleStop(consumer);
+            consumer.supervisor.check(System.nanoTime());
+            timer.start();
+        } catch (RuntimeException | Error e) { // the caller gets no handle to stop the threads that did start
+            consumer.close();
+            throw e;
         }
+        return consumer;
+    }
+
+    private void supervise() {
+        while (true) {
+            try {
+                if (!awaitTick()) {
+                    return;
+                }
+                long now = System.nanoTime();
+                leases.tick(now);
+                supervisor.check(now);
+            } catch (InterruptedException | RuntimeException | Error e) { // all leases depend on this thread
+                LOG.error("queue={}: cannot extend leases or replace threads; retrying", queue, Printable.trace(e));
+            }
+        }
+    }
+
+    /** Waits for one period; false if there is nothing left to supervise. */
+    private boolean awaitTick() throws InterruptedException {
+        if (!closed.await(leases.periodNanos(), TimeUnit.NANOSECONDS)) {
+            return true;
+        }
+        ConsumerThread last = closer;
+        if (last == null || last.isRetired()) {
+            return false;
+        }
+        // Half a period, because part of one may have passed above.
+        TimeUnit.NANOSECONDS.timedJoin(last.thread(), leases.periodNanos() / 2);
+        return last.thread().isAlive();
+    }
+
+    @Override
+    public boolean isSuspended() {
+        return closing.getCount() > 0 && room.isSuspended();
     }
 
     @Override
     public void close() {
-        boolean ownWorker = workers.contains(Thread.currentThread()); // it cannot wait for itself
-        if (!closeCalled.compareAndSet(false, true)) {
-            if (!ownWorker) {
-                awaitClosed();
-            }
-            return;
-        }
-        boolean interrupted = Thread.interrupted();
         closing.countDown();
-        List<CompletableFuture<Void>> givenBack = new ArrayList<>();
-        room.close().forEach(held -> giveBack(held, givenBack));
-        receiver.interrupt();
-        long end = System.nanoTime() + patience.work().toNanos();
-        interrupted |= !join(end);
+        room.close();
+        supervisor.stop();
+        List<ConsumerThread> others = supervisor.threads();
+        ConsumerThread own = others.stream()
+                .filter(thread -> thread.thread() == Thread.currentThread())
+                .findAny()
+                .orElse(null);
+        others.remove(own);
+        if (closeCalled.compareAndSet(false, true)) {
+            closer = own;
+            try {
+                shutDown(others);
+            } finally {
+                closed.countDown();
+            }
+        } else if (own == null) { // the first call waits for this consumer's threads, so they must not wait for it
+            awaitClosed();
+        }
+    }
+
+    private void shutDown(List<ConsumerThread> threads) {
+        boolean interrupted = Thread.interrupted();
+        leases.release(leases.all());
+        interrupted |= !join(threads, System.nanoTime() + patience.work().toNanos());
         givenUp.countDown();
-        for (Held<E> held : leases.all()) {
-            Thread worker = held.worker();
-            if (worker != Thread.currentThread() && giveBack(held, givenBack) && worker != null) {
-                LOG.warn("queue={} {}: its listener is interrupted, since the consumer closes", queue, held);
-                worker.interrupt();
+        List<Object> aborted = new ArrayList<>();
+        for (ConsumerThread thread : threads) {
+            ConsumerThread.Aborted call = thread.abort(ConsumerThread.Abort.CLOSE);
+            if (call != null) {
+                aborted.add(call.subject());
+                LOG.warn("queue={} {}: its listener is interrupted, since the consumer closes", queue, call.subject());
             }
         }
-        end = System.nanoTime() + patience.rest().toNanos();
-        interrupted |= !join(end);
-        await(CompletableFuture.allOf(givenBack.toArray(CompletableFuture[]::new)), end);
-        tellOfRemaining();
-        closed.countDown();
+        long end = System.nanoTime() + patience.rest().toNanos();
+        interrupted |= !join(threads, end);
+        await(leases.releases(), end);
+        leases.all().stream().filter(aborted::contains).forEach(leases::remove);
+        for (ConsumerThread thread : threads) {
+            if (thread.thread().isAlive()) {
+                LOG.warn(
+                        "queue={}: {} is still running after close; its element goes back when it returns or the lease ends",
+                        queue,
+                        thread.thread().getName(),
+                        thread.stack());
+            }
+        }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -146,32 +200,18 @@ public final class Consumption<E> implements QueueConsumer {
         }
     }
 
-    private boolean giveBack(Held<E> held, List<CompletableFuture<Void>> givenBack) {
-        boolean taken = held.takeAway();
-        if (taken) {
-            leases.remove(held);
-            givenBack.add(held.delivery().releaseAsync());
-        }
-        return taken;
-    }
-
-    /** Waits for all threads but the caller's; false if it was interrupted. */
-    private boolean join(long endNanos) {
+    /** Waits for the threads that are not known to hang; false if the wait was interrupted. */
+    private static boolean join(List<ConsumerThread> threads, long endNanos) {
         try {
-            for (Thread thread : threads()) {
-                TimeUnit.NANOSECONDS.timedJoin(thread, endNanos - System.nanoTime());
+            for (ConsumerThread thread : threads) {
+                if (!thread.isRetired()) {
+                    TimeUnit.NANOSECONDS.timedJoin(thread.thread(), endNanos - System.nanoTime());
+                }
             }
             return true;
         } catch (InterruptedException e) {
             return false;
         }
-    }
-
-    private List<Thread> threads() {
-        List<Thread> threads = new ArrayList<>(workers);
-        threads.add(receiver);
-        threads.remove(Thread.currentThread());
-        return threads;
     }
 
     /** What the cluster does not take back in time comes back by the end of its lease. */
@@ -185,18 +225,6 @@ public final class Consumption<E> implements QueueConsumer {
                     queue);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private void tellOfRemaining() {
-        for (Thread thread : threads()) {
-            if (thread.isAlive()) {
-                LOG.warn(
-                        "queue={}: {} has not ended, though it was interrupted",
-                        queue,
-                        thread.getName(),
-                        LeaseKeeper.whereabouts(thread));
-            }
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.ngrid.api.consumer;
 
-import io.ngrid.api.Printable;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -15,27 +14,30 @@ final class FailureLog {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final String queue;
+    private final String listener;
     private boolean told;
     private long toldNanos;
     private long untold;
 
-    FailureLog(String queue) {
+    FailureLog(String queue, String listener) {
         this.queue = queue;
+        this.listener = listener;
     }
 
     synchronized void failed(Held<?> held, Duration pause, Throwable why, long nowNanos) {
         if (told && nowNanos - toldNanos < PERIOD_NANOS) {
             untold++;
-            LOG.debug("queue={} {} pause={}: its listener failed", queue, held, pause, Printable.trace(why));
+            LOG.debug("queue={} {} pause={}: its listener failed", queue, held, pause, why);
             return;
         }
         LOG.warn(
-                "queue={} {} pause={} others_since_last_told={}: its listener failed",
+                "queue={} {} pause={} others_since_last_told={} listener={}: its listener failed",
                 queue,
                 held,
                 pause,
                 untold,
-                Printable.trace(why));
+                listener,
+                why);
         told = true;
         toldNanos = nowNanos;
         untold = 0;

@@ -4,7 +4,9 @@ import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.StaleDeliveryException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ final class LeaseKeeper<E> {
     private final String queue;
     private final ConsumerSettings settings;
     private final Set<Held<E>> held = ConcurrentHashMap.newKeySet();
+    private final Map<Held<E>, CompletableFuture<Void>> releasing = new ConcurrentHashMap<>();
 
     LeaseKeeper(String queue, ConsumerSettings settings) {
         this.queue = queue;
@@ -46,11 +49,27 @@ final class LeaseKeeper<E> {
         return List.copyOf(held);
     }
 
+    /** Releases those that no listener has started. If a release fails, the element returns when its lease ends. */
+    void release(List<Held<E>> candidates) {
+        // All are dropped first, so that no worker starts a later one after an earlier one has gone back.
+        List<Held<E>> dropped = candidates.stream().filter(Held::dropWaiting).toList();
+        dropped.forEach(held::remove);
+        for (Held<E> one : dropped) {
+            CompletableFuture<Void> release = one.delivery().releaseAsync();
+            releasing.put(one, release);
+            var unused = release.whenComplete((done, error) -> releasing.remove(one));
+        }
+    }
+
+    /** Completes when the releases that are in flight now have ended. */
+    CompletableFuture<Void> releases() {
+        return CompletableFuture.allOf(releasing.values().toArray(CompletableFuture[]::new));
+    }
+
     void tick(long nowNanos) {
         for (Held<E> one : held) {
-            if (one.workedOnNanos(nowNanos) > settings.handlingMax().toNanos()) {
-                tellOfHung(one);
-            } else if (nowNanos - one.leasedNanos() >= periodNanos() / 2) { // younger ones can wait for the next time
+            boolean hung = one.workedOnNanos(nowNanos) > settings.handlingMax().toNanos();
+            if (!hung && nowNanos - one.leasedNanos() >= periodNanos() / 2) { // newer leases last until the next tick
                 extend(one, nowNanos);
             }
         }
@@ -75,25 +94,5 @@ final class LeaseKeeper<E> {
 
     private static @Nullable Throwable cause(Throwable error) {
         return error instanceof CompletionException ? error.getCause() : error;
-    }
-
-    private void tellOfHung(Held<E> one) {
-        Thread worker = one.worker();
-        if (one.isFirstFoundHung() && worker != null) {
-            LOG.warn(
-                    "queue={} {}: its listener has not ended within handling.max = {}; the element is handed out again when its lease"
-                            + " ends",
-                    queue,
-                    one,
-                    settings.handlingMax(),
-                    whereabouts(worker));
-        }
-    }
-
-    /** Where a thread is, for the log. */
-    static Throwable whereabouts(Thread thread) {
-        Throwable here = new Throwable("where " + thread.getName() + " is");
-        here.setStackTrace(thread.getStackTrace());
-        return here;
     }
 }

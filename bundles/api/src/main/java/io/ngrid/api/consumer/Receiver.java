@@ -13,13 +13,14 @@ import java.util.concurrent.TimeUnit;
  *
  * @param <E> type of the elements
  */
-final class Receiver<E> implements Runnable {
+final class Receiver<E> {
     private static final Duration WAIT = Duration.ofSeconds(30);
 
     private final DistributedQueue<E> queue;
     private final ConsumerSettings settings;
     private final WaitingRoom<Held<E>> room;
     private final LeaseKeeper<E> leases;
+    private final QueueOrder order;
     private final Trouble trouble;
     private final CountDownLatch closing;
 
@@ -28,48 +29,58 @@ final class Receiver<E> implements Runnable {
             ConsumerSettings settings,
             WaitingRoom<Held<E>> room,
             LeaseKeeper<E> leases,
+            QueueOrder order,
             Trouble trouble,
             CountDownLatch closing) {
         this.queue = queue;
         this.settings = settings;
         this.room = room;
         this.leases = leases;
+        this.order = order;
         this.trouble = trouble;
         this.closing = closing;
     }
 
-    @Override
-    public void run() {
+    void run(ConsumerThread thread) {
         int failures = 0;
-        try {
-            for (int wanted = room.awaitDemand(); wanted > 0; wanted = room.awaitDemand()) {
-                try {
-                    handOver(queue.receive(wanted, WAIT, settings.lease()));
-                    trouble.isOver();
-                    failures = 0;
-                } catch (
-                        RuntimeException
-                                e) { // also what no listener can do anything about: a queue that was deleted may come
-                    // again
-                    trouble.with("receive", e);
-                    if (closing.await(Pauses.millisAfterCalls(++failures), TimeUnit.MILLISECONDS)) {
-                        return;
-                    }
+        while (!thread.isRetired()) {
+            try {
+                if (failures > 0 && closing.await(Pauses.millisAfterCalls(failures), TimeUnit.MILLISECONDS)) {
+                    return;
                 }
+                int wanted = room.awaitDemand();
+                if (wanted == 0) {
+                    return;
+                }
+                receive(thread, wanted);
+                trouble.isOver();
+                failures = 0;
+            } catch (InterruptedException e) {
+                // A codec can cause this too, so only the closed room ends the loop.
+            } catch (RuntimeException | Error e) { // no error is final: even a deleted queue can be created again
+                trouble.with("receive", e);
+                failures++;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // closed; nothing was handed out
         }
     }
 
-    private void handOver(List<Delivery<E>> received) {
+    private void receive(ConsumerThread thread, int wanted) throws InterruptedException {
+        List<Delivery<E>> received;
+        boolean aborted;
+        thread.enter("call=receive");
+        try { // a close before enter() had no call to interrupt
+            received = closing.getCount() == 0 ? List.of() : queue.receive(order.limit(wanted), WAIT, settings.lease());
+        } finally {
+            aborted = thread.exit() != ConsumerThread.Abort.NONE;
+        }
         long now = System.nanoTime();
         List<Held<E>> held =
                 received.stream().map(delivery -> new Held<>(delivery, now)).toList();
         leases.add(held);
-        if (!room.add(held)) { // closed while they were on their way; whoever closes waits for this thread first
-            held.stream().filter(Held::takeAway).forEach(one -> one.delivery().releaseAsync());
-            held.forEach(leases::remove);
+        int usable = aborted ? 0 : order.usable(held.size(), wanted);
+        int kept = room.add(held.subList(0, usable)) ? usable : 0;
+        if (kept < held.size()) {
+            leases.release(held.subList(kept, held.size()));
         }
     }
 }

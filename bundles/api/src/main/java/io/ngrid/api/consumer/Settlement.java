@@ -71,8 +71,7 @@ final class Settlement {
         try {
             return !givenUp.await(Pauses.millisAfterCalls(failures), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+            return givenUp.getCount() > 0; // a late interrupt by the application must not discard finished work
         }
     }
 }

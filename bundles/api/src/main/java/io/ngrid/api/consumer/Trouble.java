@@ -1,5 +1,6 @@
 package io.ngrid.api.consumer;
 
+import io.ngrid.api.Printable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,8 +16,8 @@ final class Trouble {
         this.queue = queue;
     }
 
-    synchronized void with(String what, RuntimeException e) {
-        String message = String.valueOf(e.getMessage());
+    synchronized void with(String what, Throwable e) {
+        String message = Printable.message(e.getMessage());
         String kind = e.getClass().getName(); // messages may hold changing numbers
         if (!kind.equals(told)) {
             told = kind;

@@ -16,6 +16,7 @@ final class WaitingRoom<T> {
     private final int most;
     private final ArrayDeque<T> waiting = new ArrayDeque<>();
     private int idle;
+    private boolean suspended;
     private boolean closed;
 
     /**
@@ -38,12 +39,12 @@ final class WaitingRoom<T> {
     }
 
     private int demand() {
-        return idle + prefetch - waiting.size();
+        return suspended ? 0 : idle + prefetch - waiting.size();
     }
 
-    /** Leaves elements; false, and they stay the caller's, if it is closed. */
+    /** Leaves elements; false, and they stay the caller's, if it is closed or suspended. */
     synchronized boolean add(List<T> arrived) {
-        if (closed) {
+        if (closed || suspended) {
             return false;
         }
         waiting.addAll(arrived);
@@ -65,9 +66,30 @@ final class WaitingRoom<T> {
         }
     }
 
-    /** Ends it; what still waits is the caller's. */
-    synchronized List<T> close() {
+    synchronized boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    synchronized boolean isSuspended() {
+        return suspended;
+    }
+
+    /** While it is suspended, it neither requests nor accepts elements. */
+    synchronized void setSuspended(boolean value) {
+        if (suspended != value) {
+            suspended = value;
+            notifyAll();
+        }
+    }
+
+    /** Ends all waits, and forgets the waiting elements. */
+    synchronized void close() {
         closed = true;
+        drain();
+    }
+
+    /** Removes and returns the waiting elements. */
+    synchronized List<T> drain() {
         List<T> left = new ArrayList<>(waiting);
         waiting.clear();
         notifyAll();

@@ -135,7 +135,7 @@ class ConsumptionTest {
     }
 
     @Test
-    void a_listener_that_ignores_the_interrupt_has_no_say_in_its_element_any_more() {
+    void a_listener_that_ignores_the_interrupt_keeps_its_element_until_it_returns() {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
         QueueConsumer consumer = consume(
@@ -148,7 +148,9 @@ class ConsumptionTest {
         orders.offer("a");
         await().until(() -> begun.getCount() == 0);
         consumer.close();
+        List<String> lentAfterClose = orders.lent();
         go.countDown();
+        assertThat(lentAfterClose).containsExactly("a");
         await().until(() -> Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getName().equals("ngrid-consumer-orders-1")));
         assertThat(orders.log()).containsExactly("release a");

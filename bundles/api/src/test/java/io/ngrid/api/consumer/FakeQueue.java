@@ -35,6 +35,10 @@ public final class FakeQueue {
                             return "orders";
                         case "receive":
                             return receive((int) args[0], (Duration) args[1]);
+                        case "isStrictlyOrdered":
+                            return false;
+                        case "closeOnBundleStop":
+                            return null;
                         default:
                             throw new UnsupportedOperationException(method.toString());
                     }

@@ -26,7 +26,7 @@ class LeaseKeeperTest {
     @Test
     void every_third_of_a_lease_all_are_extended_those_that_wait_too() throws Exception {
         orders.offer("a", "b");
-        receive(2, 0).get(0).begin(Thread.currentThread(), 0);
+        receive(2, 0).get(0).begin(0);
         assertThat(keeper.periodNanos()).isEqualTo(10 * SECOND);
         keeper.tick(4 * SECOND);
         assertThat(orders.log()).isEmpty();
@@ -52,7 +52,7 @@ class LeaseKeeperTest {
     @Test
     void a_hung_listener_loses_its_element() throws Exception {
         orders.offer("a");
-        receive(1, 0).get(0).begin(Thread.currentThread(), 0);
+        receive(1, 0).get(0).begin(0);
         keeper.tick(3600 * SECOND);
         assertThat(orders.log()).containsExactly("extend a");
         keeper.tick(3601 * SECOND);
@@ -64,11 +64,11 @@ class LeaseKeeperTest {
     void nobody_begins_with_what_was_lost_while_it_waited() throws Exception {
         orders.offer("a", "b");
         List<Held<String>> held = receive(2, 0);
-        held.get(0).begin(Thread.currentThread(), 0);
+        held.get(0).begin(0);
         orders.endLeases();
         keeper.tick(10 * SECOND);
-        assertThat(held.get(0).end()).isTrue();
-        assertThat(held.get(1).begin(Thread.currentThread(), 10 * SECOND)).isFalse();
+        assertThat(held.get(0).isWorkedOn()).isTrue();
+        assertThat(held.get(1).begin(10 * SECOND)).isFalse();
         assertThat(keeper.all()).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import io.ngrid.api.CodecException;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.Printable;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
@@ -13,6 +14,10 @@ import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Hands out the elements of a queue to callers of this node.
@@ -33,6 +38,12 @@ final class Deliveries<E> {
 
     /** How many of the newest elements are looked at. */
     private static final int NEWEST = 10;
+
+    /** A chain of causes can be circular. */
+    private static final int MAX_CAUSES = 16;
+
+    private static final long RETRY_DELAY_NANOS = 1_000_000_000;
+    private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
 
     private final String queue;
     private final GridClient client;
@@ -133,7 +144,7 @@ final class Deliveries<E> {
         return false;
     }
 
-    private List<Delivery<E>> received(GridClient.Done done) {
+    private List<Delivery<E>> received(GridClient.Done done) throws InterruptedException {
         Result.Received received = Failures.expect(Result.Received.class, done);
         List<Delivery<E>> readable = new ArrayList<>(received.sequences().size());
         for (int i = 0; i < received.sequences().size(); i++) {
@@ -145,6 +156,11 @@ final class Deliveries<E> {
                 readable.add(new ClusterDelivery<>(client, door.timeoutNanos(), id, attempt, element));
                 unreadable.readable();
             } catch (CodecException e) {
+                if (wasInterrupted(e)) {
+                    giveBack(received, sequence, e);
+                    throw new InterruptedException(
+                            "interrupted while decoding; the elements go back to queue " + queue);
+                }
                 settle(
                         unreadable.mayReject(e)
                                 ? new DeliveryAction.Reject(id, DeliveryAction.shortened(e.getMessage()))
@@ -152,6 +168,31 @@ final class Deliveries<E> {
             }
         }
         return readable;
+    }
+
+    /** Whether the codec failed because of an interrupt, in which case the element may be intact. Clears the interrupt flag. */
+    private static boolean wasInterrupted(CodecException failure) {
+        return Thread.interrupted()
+                || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .limit(MAX_CAUSES)
+                        .anyMatch(InterruptedException.class::isInstance);
+    }
+
+    /** Gives a batch back. The interrupted element's attempt counts, so that one that always blocks its codec becomes a dead letter. */
+    private void giveBack(Result.Received received, long interrupted, CodecException failure) {
+        LOG.warn(
+                "queue={} sequence={} reason=\"{}\": its codec was interrupted; the attempt has failed",
+                queue,
+                interrupted,
+                Printable.message(failure.getMessage()));
+        for (long sequence : received.sequences()) {
+            DeliveryId id = new DeliveryId(queue, received.queue(), sequence, received.receipt());
+            settle(
+                    sequence == interrupted
+                            ? new DeliveryAction.Nack(
+                                    id, RETRY_DELAY_NANOS, true, DeliveryAction.shortened(failure.getMessage()))
+                            : new DeliveryAction.Nack(id, 0, false, ""));
+        }
     }
 
     /** Nobody waits for the answer: if it does not come, the element comes again when its lease ends. */

@@ -79,7 +79,7 @@ public final class PendingWrite extends Pending<GridClient.Done> {
 
     /** Declares that the caller will not use the result, which may have arrived already. Any thread; at most once. */
     void abandon() {
-        thenAccept(this::unclaimed);
+        var unused = thenAccept(this::unclaimed);
     }
 
     /** Passes polled elements that have no caller to the owner. */

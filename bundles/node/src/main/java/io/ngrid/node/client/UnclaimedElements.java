@@ -38,12 +38,12 @@ final class UnclaimedElements {
         String queue = origin == null ? poll.queue() : origin;
         String legacy = client.level() < FeatureLevel.DELIVERIES ? LetterQueue.nameFor(queue) : null;
         if (legacy != null) { // if this fails, so do the offers
-            client.write(new Action.CreateQueue(QueueSettings.of(legacy, "bytes")), TIMEOUT_NANOS);
+            var unused = client.write(new Action.CreateQueue(QueueSettings.of(legacy, "bytes")), TIMEOUT_NANOS);
         }
         for (List<byte[]> bodies : Payloads.chunks(done.bodies(), Payloads::size)) {
             Action store =
                     legacy == null ? new DeliveryAction.Bury(queue, bodies, REASON) : new Action.Offer(legacy, bodies);
-            client.write(store, TIMEOUT_NANOS)
+            var unused = client.write(store, TIMEOUT_NANOS)
                     .thenApply(
                             stored -> Failures.expect(Result.Flag.class, stored).value())
                     .whenComplete((kept, error) -> log(queue, bodies.size(), Boolean.TRUE.equals(kept), error));

@@ -1,0 +1,49 @@
+package io.ngrid.api.consumer;
+
+import io.ngrid.api.DistributedQueue;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks whether the queue is strict. A strict queue delivers one batch at a time but does not order the work within a batch, so a
+ * consumer must hold only one of its elements. The setting can change at any time, including while a receive waits.
+ */
+final class QueueOrder {
+    private static final Logger LOG = LoggerFactory.getLogger(QueueOrder.class);
+    private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final DistributedQueue<?> queue;
+    private volatile boolean strict = true;
+    private volatile long refreshNanos = System.nanoTime();
+
+    QueueOrder(DistributedQueue<?> queue) {
+        this.queue = queue;
+    }
+
+    /** How many elements to request. */
+    int limit(int wanted) {
+        return strict ? 1 : wanted;
+    }
+
+    /** How many elements of a batch that has just arrived the consumer may keep. */
+    int usable(int received, int wanted) {
+        boolean limited = received > 0 && limit(wanted) < wanted;
+        boolean ask = received > 1 || (limited && System.nanoTime() - refreshNanos >= 0);
+        return ask && isStrictNow() ? 1 : received;
+    }
+
+    /** Asks the cluster. Without an answer it assumes strict order, which is safe for every queue. */
+    boolean isStrictNow() {
+        boolean answer = true;
+        try {
+            answer = queue.isStrictlyOrdered();
+            refreshNanos = System.nanoTime() + REFRESH_NANOS;
+        } catch (RuntimeException e) {
+            LOG.debug("queue={}: cannot read its order", queue.name(), e);
+            refreshNanos = System.nanoTime();
+        }
+        strict = answer;
+        return answer;
+    }
+}

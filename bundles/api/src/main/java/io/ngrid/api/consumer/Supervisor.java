@@ -1,0 +1,144 @@
+package io.ngrid.api.consumer;
+
+import io.ngrid.api.ConsumerSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Owns the threads of a consumer: interrupts those that exceed their time, and replaces those that ignore the interrupt. There are never
+ * more than {@code concurrency} workers, one receiver and {@link ConsumerSettings#MAX_HUNG_THREADS} additional threads.
+ *
+ * @param <E> type of the elements
+ */
+final class Supervisor<E> {
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
+    private final String queue;
+    private final Class<?> listener;
+    private final ConsumerSettings settings;
+    private final WaitingRoom<Held<E>> room;
+    private final LeaseKeeper<E> leases;
+    private final Worker<E> worker;
+    private final Receiver<E> receiver;
+    private final List<ConsumerThread> workers = new ArrayList<>();
+    private final List<ConsumerThread> receivers = new ArrayList<>();
+    private long workersStarted;
+    private boolean stopped;
+
+    Supervisor(
+            String queue,
+            Class<?> listener,
+            ConsumerSettings settings,
+            WaitingRoom<Held<E>> room,
+            LeaseKeeper<E> leases,
+            Worker<E> worker,
+            Receiver<E> receiver) {
+        this.queue = queue;
+        this.listener = listener;
+        this.settings = settings;
+        this.room = room;
+        this.leases = leases;
+        this.worker = worker;
+        this.receiver = receiver;
+    }
+
+    /** Checks all threads and starts missing ones. An interrupted call has until the next check to return. */
+    void check(long nowNanos) {
+        if (checkThreads(nowNanos)) {
+            leases.release(room.drain());
+        }
+    }
+
+    /** Returns whether prefetched elements should go to other consumers. */
+    private synchronized boolean checkThreads(long nowNanos) {
+        receivers.forEach(thread -> thread.sampleDecoding(nowNanos));
+        checkCalls(receivers, settings.lease(), "its codec has exceeded the lease", nowNanos);
+        boolean interrupted =
+                checkCalls(workers, settings.handlingMax(), "its listener has exceeded handling.max", nowNanos);
+        if (stopped) {
+            return false;
+        }
+        if (updateSuspension()) {
+            return true;
+        }
+        for (long i = active(workers); i < settings.concurrency(); i++) {
+            workers.add(start(Long.toString(++workersStarted), worker::run));
+        }
+        if (active(receivers) == 0) {
+            receivers.add(start("receive", receiver::run));
+        }
+        return interrupted;
+    }
+
+    private boolean checkCalls(List<ConsumerThread> threads, Duration limit, String problem, long nowNanos) {
+        threads.removeIf(thread -> !thread.thread().isAlive());
+        boolean interrupted = false;
+        for (ConsumerThread thread : threads) {
+            if (thread.retireIfHung()) {
+                LOG.warn(
+                        "queue={} listener={} thread={}: the thread has ignored an interrupt and gets no more work",
+                        queue,
+                        listener.getName(),
+                        thread.thread().getName());
+            }
+            ConsumerThread.Aborted call = thread.abortIfOverdue(limit, nowNanos);
+            if (call != null) {
+                interrupted = true;
+                LOG.warn(
+                        "queue={} {} listener={} limit={}: {} and is interrupted; fix the code in the stack below, or raise the limit",
+                        queue,
+                        call.subject(),
+                        listener.getName(),
+                        limit,
+                        problem,
+                        call.stack());
+            }
+        }
+        return interrupted;
+    }
+
+    private boolean updateSuspension() {
+        long hung = threads().stream().filter(ConsumerThread::isRetired).count();
+        boolean suspend = hung > ConsumerSettings.MAX_HUNG_THREADS;
+        if (suspend && !room.isSuspended()) {
+            LOG.error(
+                    "queue={} listener={} hung_threads={}: the worker is suspended until at most {} threads hang; earlier warnings"
+                            + " show their stacks. Unblock them, or restart the process",
+                    queue,
+                    listener.getName(),
+                    hung,
+                    ConsumerSettings.MAX_HUNG_THREADS);
+        } else if (!suspend && room.isSuspended()) {
+            LOG.info("queue={} listener={} hung_threads={}: the worker resumes", queue, listener.getName(), hung);
+        }
+        room.setSuspended(suspend);
+        return suspend;
+    }
+
+    private static long active(List<ConsumerThread> threads) {
+        return threads.stream().filter(thread -> !thread.isRetired()).count();
+    }
+
+    private ConsumerThread start(String role, Consumer<ConsumerThread> task) {
+        ConsumerThread started =
+                new ConsumerThread("ngrid-consumer-" + queue + "-" + role, listener.getClassLoader(), task);
+        started.thread().start();
+        return started;
+    }
+
+    /** Starts no more threads, and interrupts the current receive. */
+    synchronized void stop() {
+        stopped = true;
+        receivers.forEach(thread -> thread.abort(ConsumerThread.Abort.CLOSE));
+    }
+
+    synchronized List<ConsumerThread> threads() {
+        List<ConsumerThread> all = new ArrayList<>(workers);
+        all.addAll(receivers);
+        return all;
+    }
+}

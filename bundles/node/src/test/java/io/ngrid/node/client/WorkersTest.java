@@ -1,0 +1,291 @@
+package io.ngrid.node.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.Codec;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.DeliveryListener;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.QueueListener;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.state.Action;
+import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueCounts;
+import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Workers on real threads, at the first feature level that has them. Leases and retry delays end only when a test advances log time. */
+@Timeout(60)
+class WorkersTest {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final ConsumerSettings IMPATIENT = new ConsumerSettings(1, 0, SECOND, SECOND);
+    private static final List<String> FIVE = List.of("1", "2", "3", "4", "5");
+
+    private final OneNodeGrid grid = new OneNodeGrid(20_000);
+    private final ClusterQueue<String> queue = grid.queue("jobs");
+    private final List<QueueConsumer> consumers = new ArrayList<>();
+    private final List<String> done = new CopyOnWriteArrayList<>();
+
+    /** Its {@code join} ignores interrupts; its {@code get} does not. */
+    private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
+
+    @BeforeEach
+    void create() {
+        grid.raise(FeatureLevel.DELIVERIES);
+        queue.clear();
+    }
+
+    @AfterEach
+    void close() {
+        gate.complete(true);
+        consumers.forEach(QueueConsumer::close);
+        try {
+            await().until(() -> threads() == 0);
+        } finally {
+            grid.close();
+        }
+    }
+
+    private static long threads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("ngrid-consumer-jobs-"))
+                .count();
+    }
+
+    private QueueConsumer consume(ConsumerSettings settings, QueueListener<String> listener) {
+        QueueConsumer consumer = QueueConsumer.start(queue, settings, listener);
+        consumers.add(consumer);
+        return consumer;
+    }
+
+    private void set(DeliverySettings settings) {
+        grid.client
+                .write(
+                        new Action.DefineQueue(
+                                QueueSettings.of("jobs", "string").with(settings), true),
+                        grid.timeoutNanos)
+                .join();
+    }
+
+    private QueueCounts counts() {
+        return Failures.expect(
+                        Answer.Deliveries.class,
+                        grid.client
+                                .read(new Query.Deliveries("jobs"), grid.timeoutNanos)
+                                .join())
+                .counts();
+    }
+
+    private void endRetryDelay() {
+        await().until(() -> counts().waiting() == 1);
+        grid.pass(Duration.ofSeconds(2));
+    }
+
+    private DeliveryListener<String> failingOnceAt(String element) {
+        return delivery -> {
+            gate.join();
+            if (delivery.element().equals(element) && delivery.attempt() == 1) {
+                throw new IllegalStateException("first attempt");
+            }
+            done.add(delivery.element());
+        };
+    }
+
+    private void awaitDone(List<String> expected) {
+        await().until(() -> done.size() >= expected.size());
+        assertThat(done).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 5", "1, 4, 0", "3, 4, 5"})
+    void strict_order_holds(int workers, int concurrency, int prefetch) {
+        set(DeliverySettings.UNSET.withStrict(true));
+        gate.complete(true);
+        queue.offerAll(FIVE);
+        for (int i = 0; i < workers; i++) {
+            consume(ConsumerSettings.DEFAULT.withConcurrency(concurrency).withPrefetch(prefetch), failingOnceAt("2"));
+        }
+        endRetryDelay();
+        awaitDone(FIVE);
+    }
+
+    @Test
+    void a_queue_may_become_strict_while_a_worker_waits_for_a_batch() {
+        gate.complete(true);
+        consume(ConsumerSettings.DEFAULT.withConcurrency(4).withPrefetch(5), failingOnceAt("2"));
+        queue.offer("0");
+        await().until(() -> counts().acked() == 1 && grid.waiters("jobs") == 1);
+        done.clear();
+        set(DeliverySettings.UNSET.withStrict(true));
+        queue.offerAll(FIVE);
+        endRetryDelay();
+        awaitDone(FIVE);
+    }
+
+    @Test
+    void elements_prefetched_before_the_queue_became_strict_do_not_overtake_a_failed_one() {
+        queue.offerAll(FIVE);
+        consume(ConsumerSettings.DEFAULT.withPrefetch(5), failingOnceAt("2"));
+        await().until(() -> counts().inFlight() == 5 && grid.waiters("jobs") == 1);
+        set(DeliverySettings.UNSET.withStrict(true));
+        gate.complete(true);
+        endRetryDelay();
+        awaitDone(FIVE);
+    }
+
+    @Test
+    void a_hung_listener_is_interrupted_and_its_attempt_fails_when_it_returns() {
+        set(DeliverySettings.UNSET.withStrict(true).withMaxDeliveries(1));
+        queue.offerAll(FIVE);
+        consume(IMPATIENT.withConcurrency(3).withPrefetch(2), element -> {
+            try {
+                if (element.equals("2")) {
+                    gate.get();
+                }
+                done.add(element);
+            } catch (InterruptedException e) {
+                done.add("interrupted with " + counts().inFlight() + " in flight");
+            }
+        });
+        awaitDone(List.of("1", "interrupted with 1 in flight", "3", "4", "5"));
+        assertThat(queue.deadLetters(0, 10))
+                .singleElement()
+                .satisfies(letter -> assertThat(letter.reason()).contains("handling.max"));
+    }
+
+    @Test
+    void hung_threads_are_replaced_up_to_the_limit_and_then_the_worker_is_suspended_until_they_return() {
+        int limit = ConsumerSettings.MAX_HUNG_THREADS;
+        queue.offerAll(Collections.nCopies(limit, "hangs"));
+        queue.offer("1");
+        QueueConsumer consumer = consume(IMPATIENT.withConcurrency(limit).withPrefetch(2), element -> {
+            if (element.equals("hangs")) {
+                gate.join();
+            } else {
+                done.add(element);
+            }
+        });
+        awaitDone(List.of("1"));
+        await().until(() -> threads() == 2L * limit + 2);
+        assertThat(consumer.isSuspended()).isFalse();
+
+        queue.offer("hangs");
+        await().until(consumer::isSuspended);
+        queue.offer("2");
+        await().until(() -> grid.waiters("jobs") == 0 && counts().ready() == 1);
+        assertThat(done).containsExactly("1");
+        assertThat(threads()).isEqualTo(2L * limit + 2);
+
+        gate.complete(true);
+        awaitDone(List.of("1", "2"));
+        assertThat(consumer.isSuspended()).isFalse();
+        await().until(() -> threads() == limit + 2);
+    }
+
+    @Test
+    void a_listener_that_hangs_after_its_acknowledgement_is_replaced_too() {
+        queue.offerAll(List.of("1", "2"));
+        consume(IMPATIENT, (DeliveryListener<String>) delivery -> {
+            delivery.ack();
+            done.add(delivery.element());
+            gate.join();
+        });
+        awaitDone(List.of("1", "2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_hung_codec_neither_stops_the_worker_nor_rejects_the_element(boolean interruptible) {
+        Codec<String> codec = new Codec<>() {
+            @Override
+            public String name() {
+                return "string";
+            }
+
+            @Override
+            public byte[] encode(String element) {
+                return Codecs.string().encode(element);
+            }
+
+            @Override
+            public String decode(byte[] bytes) {
+                String element = Codecs.string().decode(bytes);
+                try {
+                    return !element.equals("hangs") || (interruptible ? gate.get() : gate.join()) ? element : "";
+                } catch (InterruptedException | ExecutionException e) {
+                    throw new IllegalStateException(e);
+                }
+            }
+        };
+        queue.offerAll(List.of("hangs", "1"));
+        consumers.add(QueueConsumer.start(
+                new ClusterQueue<>(QueueSettings.of("jobs", "string"), codec, grid.client, grid.timeoutNanos),
+                IMPATIENT,
+                done::add));
+        awaitDone(List.of("1"));
+        gate.complete(true);
+        if (interruptible) {
+            endRetryDelay();
+        }
+        awaitDone(List.of("1", "hangs"));
+    }
+
+    private static final class Unprintable extends Error {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String getMessage() {
+            throw new IllegalStateException("no message");
+        }
+    }
+
+    @Test
+    void a_call_does_not_inherit_what_the_previous_one_did_to_its_thread() {
+        queue.offerAll(List.of("1", "2"));
+        consume(ConsumerSettings.DEFAULT.withPrefetch(1), element -> {
+            Thread thread = Thread.currentThread();
+            boolean clean =
+                    !thread.isInterrupted() && thread.getContextClassLoader() == WorkersTest.class.getClassLoader();
+            done.add(clean ? element : "dirty");
+            thread.setContextClassLoader(null);
+            thread.interrupt();
+            throw new Unprintable();
+        });
+        awaitDone(List.of("1", "2"));
+        await().until(() -> counts().waiting() == 2);
+    }
+
+    @Test
+    void a_listener_that_closes_its_consumer_keeps_its_lease() {
+        CompletableFuture<QueueConsumer> own = new CompletableFuture<>();
+        own.complete(consume(ConsumerSettings.DEFAULT.withLease(SECOND), element -> {
+            own.join().close();
+            done.add(element);
+            gate.join();
+        }));
+        queue.offerAll(FIVE);
+        awaitDone(List.of("1"));
+        long writes = grid.count(Request.Write.class);
+        await("two extensions").until(() -> grid.count(Request.Write.class) >= writes + 2);
+        gate.complete(true);
+        await().until(() -> counts().acked() == 1);
+        assertThat(queue).containsExactly("2", "3", "4", "5");
+    }
+}
