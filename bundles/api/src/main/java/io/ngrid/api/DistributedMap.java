@@ -11,7 +11,8 @@ import org.osgi.annotation.versioning.ProviderType;
  *
  * <p>Durability, time-outs, interruption, threads and errors are those of {@link DistributedQueue}.
  *
- * <p><b>Keys and values.</b> {@code null} is refused with NullPointerException, as key and as value. Keys are equal when
+ * <p><b>Keys and values.</b> {@code null} is refused with NullPointerException, as key and as value, except that
+ * {@code remove(key, null)} returns false, as in ConcurrentHashMap. Keys are equal when
  * their encoded bytes are. A value is the one that a caller means, in {@code remove(key, value)}, {@code replace(key, old,
  * new)}, {@code containsValue} and the views, if {@code equals} says so or if its encoded bytes are the same: what callers
  * get are fresh copies, so an array would never be found otherwise. A key that the codec does not take throws, also when it
@@ -23,7 +24,8 @@ import org.osgi.annotation.versioning.ProviderType;
  *
  * <p><b>Views.</b> {@code keySet}, {@code values} and {@code entrySet} are live and weakly consistent, and are read in
  * pages; their streams know no size. What is removed by way of a value or an entry, by an iterator too, goes only while the
- * key still has that value: one that others put meanwhile stays.
+ * key still has that value: one that others put meanwhile stays. Iterators and bulk operations visit the entries that existed when they
+ * began. Only on a node that lags behind the leader may they also visit later ones.
  *
  * <p><b>As an object.</b> {@code equals} and {@code hashCode} go by the entries, as Map says: they read the whole map from
  * the cluster, and throw as other reads do. Better not keep maps in hash sets. {@code toString} gives the name, not the
@@ -166,7 +168,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * Tells a listener what happens to this map from now on.
+     * Adds a listener, which receives every change made after this method returns.
      *
      * @param listener the listener
      * @return its place; close it when the listener is to end
@@ -177,8 +179,9 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * Tells a listener what has happened to this map since it last listened, here or on another node, and what happens from now on.
-     * With index 0 it first hears of all entries that there are.
+     * Adds a listener that resumes after an index. With index 0 it first receives all entries. With an index ahead of the cluster it first
+     * receives {@link MapListener#onClear}, then all entries. Prefer {@link #addListener(MapListener, MapPosition)}, which detects a
+     * restore even after the new cluster has passed the index.
      *
      * @param listener the listener
      * @param afterIndex what {@link MapSubscription#index} was
@@ -186,6 +189,20 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
      * @since 1.1
      */
     default MapSubscription addListener(MapListener<? super K, ? super V> listener, long afterIndex) {
+        throw new UnsupportedOperationException("addListener");
+    }
+
+    /**
+     * Adds a listener that resumes after a position. If the position belongs to another cluster, is ahead of this one or has index 0, the
+     * listener first receives {@link MapListener#onClear}, then all entries.
+     *
+     * @param listener the listener
+     * @param after a result of {@link MapSubscription#position} for this map, or {@link MapPosition#START}
+     * @return the subscription; close it to stop the listener
+     * @throws NotExecutedException if the position is ahead of this node and the leader cannot be reached to check it
+     * @since 1.2
+     */
+    default MapSubscription addListener(MapListener<? super K, ? super V> listener, MapPosition after) {
         throw new UnsupportedOperationException("addListener");
     }
 }

@@ -3,11 +3,12 @@ package io.ngrid.api;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Hears what happens to a map, one change after the other, in the order in which they took effect.
+ * Receives the changes of a map, one at a time, in the order in which they took effect.
  *
- * <p>Each change is told until the method returns: if it throws, the same change comes again after a pause. A listener that is more
- * than 10,000 changes behind, or goes on after a pause, hears of each key only the latest change. It runs on a thread of its own
- * and may take its time.
+ * <p>A change is redelivered, with a backoff, until the listener returns normally. A listener that resumes, or is more than 10,000 changes
+ * behind, receives only the latest change of each key. So does the slowest listener when a node buffers more than 32 MiB of changes.
+ *
+ * <p>Each listener has a dedicated thread, whose context class loader is the listener's class loader. It may block and may call NGrid.
  *
  * @param <K> type of the keys
  * @param <V> type of the values
@@ -22,7 +23,7 @@ public interface MapListener<K, V> {
      * @param key the key
      * @param value the value
      * @param index index of the change; several keys that changed in one step have the same
-     * @throws Exception to hear of it again
+     * @throws Exception to have the change redelivered
      */
     void onPut(K key, V value, long index) throws Exception;
 
@@ -31,16 +32,16 @@ public interface MapListener<K, V> {
      *
      * @param key the key
      * @param index index of the change
-     * @throws Exception to hear of it again
+     * @throws Exception to have the change redelivered
      */
     default void onRemove(K key, long index) throws Exception {}
 
     /**
-     * Forget all keys: the map was cleared or deleted, or nobody remembers any more which keys were removed since the listener was
-     * last told. What the map has comes next.
+     * Discard all keys: the map was cleared or deleted, or the changes since the listener's position are unknown, as after a restore. The
+     * current entries follow.
      *
-     * @param index index of the change
-     * @throws Exception to hear of it again
+     * @param index index of the change; 0 if the position was invalid in this cluster
+     * @throws Exception to have the change redelivered
      */
     default void onClear(long index) throws Exception {}
 }

@@ -3,8 +3,8 @@ package io.ngrid.api;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Hears of changes at one node. Called on the thread {@code ngrid-<node>-callback}, one event at a time; an exception
- * is logged and has no other effect.
+ * Receives the changes of one node, one call at a time. Each registration has a dedicated thread, whose context class loader is the
+ * listener's class loader. The listener may block and may call NGrid. Anything it throws is logged and has no other effect.
  */
 @ConsumerType
 public interface NGridListener {

@@ -13,7 +13,6 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationId;
-import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.Backups;
 import io.ngrid.node.backup.Recovery;
@@ -22,6 +21,7 @@ import io.ngrid.node.client.ClusterMap;
 import io.ngrid.node.client.ClusterQueue;
 import io.ngrid.node.client.Definitions;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.ListenerHost;
 import io.ngrid.node.client.LoopClient;
 import io.ngrid.node.client.MapWatch;
 import io.ngrid.node.loop.NodeEngine;
@@ -32,6 +32,8 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapState;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.QueueState;
+import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.callback.ListenerThreads;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.HeldElement;
@@ -45,19 +47,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A node as its users hold it: getters read what the engine published last, operations go to its event loop. */
-final class RunningNode implements NGridNode, NodeView {
-    private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
+final class RunningNode implements NGridNode, NodeView, ListenerHost {
+    /** How long an iteration waits for this node to catch up before it reads from the leader instead. */
+    private static final long CATCH_UP_NANOS = 2_000_000_000L;
 
     /** So long somebody who looks waits for what is new. */
     private static final long PATIENCE_NANOS = 1_000_000_000L;
@@ -72,13 +73,18 @@ final class RunningNode implements NGridNode, NodeView {
     private final Definitions definitions;
     private final AtomicSteps steps;
     private final Backups backups;
-    private final List<NGridListener> listeners = new CopyOnWriteArrayList<>();
+    private final CallbackExecutor callbacks;
+    private final ListenerThreads listenerThreads;
+    private final NodeListeners listeners;
 
     RunningNode(NGridConfig config, StorageFactory storage, Function<NodeEngine.Listener, NodeEngine> engine) {
         this.config = config;
         this.storage = storage;
-        this.engine = engine.apply(this::tellListeners);
-        this.client = new LoopClient(this.engine, System::nanoTime);
+        this.callbacks = new CallbackExecutor("ngrid-" + config.nodeId() + "-callback");
+        this.listenerThreads = new ListenerThreads("ngrid-" + config.nodeId() + "-listener");
+        this.listeners = new NodeListeners(listenerThreads);
+        this.engine = engine.apply(listeners::changed);
+        this.client = new LoopClient(this.engine, System::nanoTime, callbacks);
         this.backups = new Backups(config, this.engine, client, storage);
         this.definitions = new Definitions(client, config.operationTimeout().toNanos());
         this.steps = new AtomicSteps(client, config.operationTimeout().toNanos());
@@ -91,20 +97,8 @@ final class RunningNode implements NGridNode, NodeView {
         engine.start(opened::complete);
         RuntimeException failure = opened.join(); // uninterruptibly: the start is bounded by its own work
         if (failure != null) {
-            engine.close();
+            close();
             throw failure;
-        }
-    }
-
-    private void tellListeners() {
-        listeners.forEach(this::tell);
-    }
-
-    private void tell(NGridListener listener) {
-        try {
-            listener.changed(this);
-        } catch (RuntimeException e) {
-            LOG.warn("a listener of node {} failed", config.nodeId(), Printable.trace(e));
         }
     }
 
@@ -332,8 +326,7 @@ final class RunningNode implements NGridNode, NodeView {
 
     @Override
     public void addListener(NGridListener listener) {
-        listeners.add(listener);
-        engine.onCallback(() -> tell(listener));
+        listeners.add(this, listener);
     }
 
     @Override
@@ -342,8 +335,15 @@ final class RunningNode implements NGridNode, NodeView {
     }
 
     @Override
+    public void closeListeners(Predicate<Class<?>> selected) {
+        listenerThreads.closeIf(selected);
+    }
+
+    @Override
     public void close() {
         engine.close();
+        callbacks.close();
+        listenerThreads.close();
     }
 
     /** What this node has applied of a map. */
@@ -369,6 +369,16 @@ final class RunningNode implements NGridNode, NodeView {
         @Override
         public MapWatch watch() {
             return engine.watch();
+        }
+
+        @Override
+        public ListenerThreads listenerThreads() {
+            return listenerThreads;
+        }
+
+        @Override
+        public @Nullable GridState stateIncluding(long index) {
+            return engine.distrusted().isEmpty() ? engine.watch().awaitApplied(index, CATCH_UP_NANOS) : null;
         }
     }
 }

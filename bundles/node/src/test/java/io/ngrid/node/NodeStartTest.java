@@ -91,7 +91,7 @@ class NodeStartTest {
 
     /** Before any call has ended there. */
     @Test
-    void aListenerThatWouldWaitForItsOwnThreadIsToldAtOnce() throws Exception {
+    void aListenerMayMakeBlockingCalls() throws Exception {
         try (NGridNode node = NGridNodes.start(alone().build())) {
             CompletableFuture<Object> told = new CompletableFuture<>();
             node.addListener(changed -> {
@@ -101,7 +101,7 @@ class NodeStartTest {
                     told.complete(e);
                 }
             });
-            assertThat(told.get(60, TimeUnit.SECONDS)).isInstanceOf(IllegalStateException.class);
+            assertThat(told.get(60, TimeUnit.SECONDS)).isEqualTo(true);
         }
     }
 

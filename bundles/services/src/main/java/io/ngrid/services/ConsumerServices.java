@@ -2,8 +2,11 @@ package io.ngrid.services;
 
 import java.lang.reflect.Proxy;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
 import org.osgi.framework.ServiceFactory;
 import org.osgi.framework.ServiceRegistration;
+import org.osgi.framework.SynchronousBundleListener;
 
 /** Gives each bundle its own service object, with codecs of its own classes; nothing of it is kept here. */
 final class ConsumerServices implements ServiceFactory<Object> {
@@ -30,6 +33,29 @@ final class ConsumerServices implements ServiceFactory<Object> {
 
     @Override
     public void ungetService(Bundle bundle, ServiceRegistration<Object> registration, Object service) {
-        // The consumer held the only reference.
+        RetryingInvocationHandler handler = (RetryingInvocationHandler) Proxy.getInvocationHandler(service);
+        // Deleting a map unregisters its service, but its listeners must still receive the deletion.
+        boolean deleted = !object.isDeclared() && !object.isInCluster();
+        if (!deleted || !handler.hasListeners() || !releaseAtStop(bundle, handler)) {
+            handler.release();
+        }
+    }
+
+    /** Returns false if the bundle is already stopping. */
+    private static boolean releaseAtStop(Bundle bundle, RetryingInvocationHandler handler) {
+        BundleContext context = bundle.getBundleContext();
+        if (context == null) {
+            return false;
+        }
+        try {
+            context.addBundleListener((SynchronousBundleListener) event -> {
+                if (event.getType() == BundleEvent.STOPPING && event.getBundle().equals(bundle)) {
+                    handler.release();
+                }
+            });
+        } catch (IllegalStateException stopped) {
+            return false;
+        }
+        return bundle.getState() == Bundle.ACTIVE;
     }
 }

@@ -2,89 +2,114 @@ package io.ngrid.services;
 
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.MapListener;
+import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
-import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.Printable;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A listener of a map that outlives the node on which it began: on the next node of this container it goes on where it was. A thread of
- * its own waits for that node.
- */
+/** A subscription that outlives its node. A dedicated thread waits for the next node of this container and resumes there. */
 final class LastingSubscription implements MapSubscription {
     private static final Logger LOG = LoggerFactory.getLogger(LastingSubscription.class);
     private static final long PAUSE_MILLIS = 1_000;
+    private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE / 2);
 
     private final Target map;
     private final CurrentNode nodes;
     private final MapListener<Object, Object> listener;
+    private final Set<LastingSubscription> open;
     private final Thread thread;
-    private MapSubscription present; // guarded by this
-    private boolean closed;
+    private volatile MapSubscription current;
+    private volatile boolean closed;
 
-    /** @param begun the subscription on a node */
+    /**
+     * @param first the subscription on {@code node}
+     * @param open contains this subscription until it is closed
+     */
     LastingSubscription(
-            MapSubscription begun,
+            MapSubscription first,
             NGridNode node,
             Target map,
             CurrentNode nodes,
-            MapListener<Object, Object> listener) {
-        this.present = begun;
+            MapListener<Object, Object> listener,
+            Set<LastingSubscription> open) {
+        this.current = first;
         this.map = map;
         this.nodes = nodes;
         this.listener = listener;
+        this.open = open;
         this.thread = new Thread(() -> follow(node), "ngrid-services-listener-" + map.name());
         thread.setDaemon(true);
         thread.setContextClassLoader(null);
+        open.add(this);
         thread.start();
     }
 
-    private void follow(NGridNode begunOn) {
-        NGridNode last = begunOn;
+    private void follow(NGridNode first) {
+        NGridNode last = first;
         try {
-            while (true) {
-                NGridNode next = nodes.await(last, System.nanoTime() + Long.MAX_VALUE / 2);
+            while (!closed) {
+                NGridNode next = nodes.await(last, System.nanoTime() + FOREVER.toNanos());
                 try {
-                    goOn(next);
+                    resume(next);
                     last = next;
-                } catch (NGridException e) {
-                    LOG.warn("map={} state=listener_waits reason=\"{}\"; tried again", map.name(), e.getMessage());
+                } catch (RuntimeException e) {
+                    LOG.warn(
+                            "map={} state=listener_waits reason=\"{}\"; tried again",
+                            map.name(),
+                            Printable.message(e.getMessage()));
                     Thread.sleep(PAUSE_MILLIS);
                 }
             }
         } catch (NodeClosedException | InterruptedException e) {
             LOG.debug("the listener of map {} has ended", map.name());
+        } finally {
+            current.close();
         }
     }
 
     @SuppressWarnings("unchecked")
-    private void goOn(NGridNode node) throws InterruptedException {
-        long index = index();
+    private void resume(NGridNode node) throws InterruptedException {
+        current.close();
+        current.awaitTermination(FOREVER); // calls of one listener must not overlap, even if one hangs
         DistributedMap<Object, Object> there = (DistributedMap<Object, Object>) map.on(node);
-        MapSubscription next = index == 0 ? there.addListener(listener) : there.addListener(listener, index);
+        there.sizeAsLong(); // waits for the cluster outside the lock, so that close() does not
         synchronized (this) {
-            present.close();
-            present = next;
-            if (closed) {
-                next.close();
-                throw new InterruptedException();
+            if (!closed) {
+                current = there.addListener(listener, current.position());
             }
         }
     }
 
     @Override
-    public synchronized long index() {
-        return present.index();
+    public long index() {
+        return current.index();
+    }
+
+    @Override
+    public MapPosition position() {
+        return current.position();
+    }
+
+    @Override
+    public boolean awaitTermination(Duration timeout) throws InterruptedException {
+        long start = System.nanoTime();
+        TimeUnit.NANOSECONDS.timedJoin(thread, TimeUnit.NANOSECONDS.convert(timeout));
+        return (closed || !thread.isAlive()) && current.awaitTermination(timeout.minusNanos(System.nanoTime() - start));
     }
 
     @Override
     public void close() {
         synchronized (this) {
             closed = true;
-            present.close();
         }
+        open.remove(this);
+        current.close();
         thread.interrupt();
     }
 }

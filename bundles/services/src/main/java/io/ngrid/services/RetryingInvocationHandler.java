@@ -8,16 +8,19 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.QueueConsumer;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -32,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RetryingInvocationHandler implements InvocationHandler {
     /** More than one operation each, or elements handed to the caller on the way: a part may have been done. */
-    private static final Set<String> NOT_REPEATED =
-            Set.of("addAll", "drainTo", "forEach", "putAll", "removeAll", "removeIf", "replaceAll", "retainAll");
+    private static final Set<String> NOT_REPEATED = Set.of(
+            "addAll", "drainTo", "forEach", "putAll", "redrive", "removeAll", "removeIf", "replaceAll", "retainAll");
 
     /** Live views of a map: they outlive the node as the map does. */
     private static final Set<String> VIEWS = Set.of("keySet", "values", "entrySet");
@@ -55,6 +58,13 @@ final class RetryingInvocationHandler implements InvocationHandler {
     private final CurrentNode nodes;
     private final boolean view;
     private final Map<String, Object> views = new ConcurrentHashMap<>();
+    private final Set<LastingSubscription> subscriptions = ConcurrentHashMap.newKeySet();
+
+    /** Held weakly: a worker's threads keep it reachable for as long as it runs. */
+    private final Set<QueueConsumer> workers =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    private volatile boolean released;
 
     RetryingInvocationHandler(Target target, CurrentNode nodes) {
         this(target, nodes, false);
@@ -78,6 +88,19 @@ final class RetryingInvocationHandler implements InvocationHandler {
         }
         if (args.length == 0 && VIEWS.contains(method.getName())) {
             return views.computeIfAbsent(method.getName(), name -> view(method));
+        }
+        if (args.length == 1
+                && args[0] instanceof QueueConsumer worker
+                && method.getName().equals("closeOnBundleStop")) {
+            workers.add(worker);
+            if (released) {
+                worker.close();
+            }
+            return null;
+        }
+        if (released && method.getReturnType() == MapSubscription.class) {
+            throw new IllegalStateException(
+                    "cannot add a listener: the service of " + target + " was released; get the service again");
         }
         if (TAKES_OTHERS.contains(method.getName())) {
             refuseItself(args[0]);
@@ -166,10 +189,26 @@ final class RetryingInvocationHandler implements InvocationHandler {
 
     @SuppressWarnings("unchecked")
     private @Nullable Object lasting(@Nullable Object result, NGridNode node, @Nullable Object[] args) {
-        return result instanceof MapSubscription begun
-                ? new LastingSubscription(
-                        begun, node, target, nodes, (MapListener<Object, Object>) Objects.requireNonNull(args[0]))
-                : lasting(result);
+        if (!(result instanceof MapSubscription first)) {
+            return lasting(result);
+        }
+        MapListener<Object, Object> listener = (MapListener<Object, Object>) Objects.requireNonNull(args[0]);
+        MapSubscription subscription = new LastingSubscription(first, node, target, nodes, listener, subscriptions);
+        if (released) { // while the listener was being added
+            subscription.close();
+        }
+        return subscription;
+    }
+
+    boolean hasListeners() {
+        return !subscriptions.isEmpty() || !workers.isEmpty();
+    }
+
+    /** Closes the subscriptions and workers of a bundle that no longer uses the service. */
+    void release() {
+        released = true;
+        subscriptions.forEach(MapSubscription::close);
+        List.copyOf(workers).forEach(QueueConsumer::close);
     }
 
     /** Deliveries outlive the node too. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -138,16 +140,29 @@ class RetryingInvocationHandlerTest {
             List<Object> after = Collections.synchronizedList(new ArrayList<>());
             nodes.bind(
                     new FakeNode((method, args) -> {
+                        if (method.equals("sizeAsLong")) {
+                            return 0L;
+                        }
                         after.add(args[1]);
                         return new Place(9);
                     }),
                     LONG);
             Awaitility.await().atMost(LONG).until(() -> subscription.index() == 9);
-            assertThat(after).containsExactly(7L);
+            assertThat(after).containsExactly(new Place(7).position());
         }
     }
 
     private record Place(long index) implements MapSubscription {
+        @Override
+        public MapPosition position() {
+            return new MapPosition(new UUID(1, 1), index);
+        }
+
+        @Override
+        public boolean awaitTermination(Duration timeout) {
+            return true;
+        }
+
         @Override
         public void close() {}
     }

@@ -36,7 +36,7 @@ record HouseRules(String base) {
             Map.entry("replication", List.of("api", "spi")),
             Map.entry("storage", List.of("api", "spi")),
             Map.entry("node", List.of("api", "spi")),
-            Map.entry("services", List.of("api", "spi.settings")), // its own copy of that package
+            Map.entry("services", List.of("api", "spi.settings", "spi.callback")), // it has copies of both
             Map.entry("management", List.of("api", "spi")),
             Map.entry("shell", List.of("api", "spi")),
             Map.entry("examples", List.of("api")),

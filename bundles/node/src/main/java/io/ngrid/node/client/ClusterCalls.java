@@ -6,9 +6,11 @@ import io.ngrid.node.state.Action;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.Query;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -24,11 +26,13 @@ final class ClusterCalls {
     private static final long GRACE_NANOS = 5_000_000_000L;
 
     private final GridClient client;
+    private final @Nullable CallbackExecutor callbacks;
     private final Creation creation;
     private final long timeoutNanos;
 
     ClusterCalls(GridClient client, Action create, long timeoutNanos) {
         this.client = client;
+        this.callbacks = LoopClient.callbacksOf(client);
         this.creation = new Creation(client, create, timeoutNanos);
         this.timeoutNanos = timeoutNanos;
     }
@@ -64,13 +68,14 @@ final class ClusterCalls {
 
     <T extends @Nullable Object> Operation<GridClient.Done, T> writing(
             Action action, Function<GridClient.Done, T> mapping) {
-        return start(
-                new Operation<>(client, action.bytes(), timeoutNanos, left -> client.write(action, left), mapping));
+        return start(new Operation<>(
+                client, action.bytes(), timeoutNanos, left -> client.write(action, left), mapping, callbacks));
     }
 
     <T extends @Nullable Object> Operation<GridClient.Read, T> reading(
             Query query, Function<GridClient.Read, T> mapping) {
-        return start(new Operation<>(client, query.bytes(), timeoutNanos, left -> client.read(query, left), mapping));
+        return start(new Operation<>(
+                client, query.bytes(), timeoutNanos, left -> client.read(query, left), mapping, callbacks));
     }
 
     /** A write that brings a key; it is sent when the level of the keys is known. */
@@ -81,7 +86,8 @@ final class ClusterCalls {
                 action.any().bytes(),
                 timeoutNanos,
                 left -> client.write(action.at(creation.keyLevel()), left),
-                mapping));
+                mapping,
+                callbacks));
     }
 
     /** A read that brings a key; it is sent when the level of the keys is known. */
@@ -92,7 +98,8 @@ final class ClusterCalls {
                 query.any().bytes(),
                 timeoutNanos,
                 left -> client.read(query.at(creation.keyLevel()), left),
-                mapping));
+                mapping,
+                callbacks));
     }
 
     /** What an asynchronous call sends: it must not wait until the level of the keys is known. */
@@ -115,10 +122,43 @@ final class ClusterCalls {
     /** An asynchronous write that comes behind no creation. */
     static <T extends @Nullable Object> CompletableFuture<T> writing(
             GridClient client, Action action, long nanos, Function<GridClient.Done, T> mapping) {
+        Operation<GridClient.Done, T> operation = new Operation<>(
+                client,
+                action.bytes(),
+                nanos,
+                left -> client.write(action, left),
+                mapping,
+                LoopClient.callbacksOf(client));
+        if (operation.admit()) {
+            operation.send(null);
+        }
+        return operation;
+    }
+
+    /**
+     * A follow-up write of NGrid itself, which blocked completions must not delay. It completes on the lane, so neither the mapping nor a
+     * dependent stage may run application code: see {@link #callbackExecutor}.
+     */
+    <T extends @Nullable Object> CompletableFuture<T> writingInternally(
+            Action action, Function<GridClient.Done, T> mapping) {
+        return start(new Operation<>(
+                client, action.bytes(), timeoutNanos, left -> client.write(action, left), mapping, null));
+    }
+
+    /** The same without creating a queue or map first. */
+    static <T extends @Nullable Object> CompletableFuture<T> writingInternally(
+            GridClient client, Action action, long nanos, Function<GridClient.Done, T> mapping) {
         Operation<GridClient.Done, T> operation =
-                new Operation<>(client, action.bytes(), nanos, left -> client.write(action, left), mapping);
+                new Operation<>(client, action.bytes(), nanos, left -> client.write(action, left), mapping, null);
         operation.send(null);
         return operation;
+    }
+
+    /** Runs application code on behalf of the current thread. */
+    Executor callbackExecutor() {
+        CallbackExecutor executor = callbacks;
+        long caller = LoopClient.presentThread();
+        return executor == null ? Runnable::run : task -> executor.execute(caller, 0, task);
     }
 
     /** Sees to it that the queue or map exists, for a step that does not create it; {@code any} is a read of it. */
@@ -202,11 +242,14 @@ final class ClusterCalls {
                     client.awaited(call);
                     return call;
                 },
-                Function.identity());
+                Function.identity(),
+                null);
     }
 
     private <R, T extends @Nullable Object> Operation<R, T> start(Operation<R, T> operation) {
-        creation.send(operation);
+        if (operation.admit()) {
+            creation.send(operation);
+        }
         return operation;
     }
 
@@ -265,6 +308,7 @@ final class ClusterCalls {
             }
             throw new IllegalStateException("a call ended with " + e.getCause(), e);
         } catch (TimeoutException e) {
+            operation.abandon();
             throw new OperationTimeoutException("outcome unknown: this node did not answer in time", e);
         }
     }

@@ -5,14 +5,17 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.MapListener;
+import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.Versioned;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
+import io.ngrid.spi.callback.ListenerThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param <V> type of the values
  */
 public final class ClusterMap<K, V> implements DistributedMap<K, V> {
-    /** What this node has applied of a map; any thread, answers at once. */
+    /** What this node has applied of a map; thread-safe. */
     public interface Local {
         /**
          * The value of a key.
@@ -50,6 +53,25 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
          */
         default MapWatch watch() {
             throw new UnsupportedOperationException("no listeners here");
+        }
+
+        /**
+         * Runs the listeners.
+         *
+         * @return their threads
+         */
+        default ListenerThreads listenerThreads() {
+            throw new UnsupportedOperationException("no listeners here");
+        }
+
+        /**
+         * Waits briefly until this node has applied an entry.
+         *
+         * @param index the entry's index
+         * @return a state that includes it, or null if this node lags or its state is not trusted
+         */
+        default @Nullable GridState stateIncluding(long index) {
+            return null;
         }
     }
 
@@ -139,7 +161,9 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public MapSubscription addListener(MapListener<? super K, ? super V> listener) {
-        return follow(listener, null);
+        // A node that has not applied the map yet would otherwise report its whole history as new.
+        long after = local.watch().latest().maps().containsKey(name) ? 0 : commitIndex();
+        return follow(listener, sink -> local.watch().followFromNow(name, after, sink));
     }
 
     @Override
@@ -147,13 +171,34 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         if (afterIndex < 0) {
             throw new IllegalArgumentException("a listener of map " + name + " behind index " + afterIndex);
         }
-        return follow(listener, afterIndex);
+        MapPosition after = new MapPosition(MapPosition.START.clusterId(), afterIndex);
+        boolean reset = isAheadOfCluster(afterIndex);
+        return follow(listener, sink -> local.watch().follow(name, after, reset, sink));
     }
 
-    private MapSubscription follow(MapListener<? super K, ? super V> listener, @Nullable Long after) {
+    @Override
+    public MapSubscription addListener(MapListener<? super K, ? super V> listener, MapPosition after) {
+        // At index 0 the listener may hold part of an earlier replay, including keys that no longer exist.
+        boolean reset = after.index() == 0
+                || after.clusterId().equals(MapPosition.START.clusterId())
+                || isAheadOfCluster(after.index());
+        return follow(listener, sink -> local.watch().follow(name, after, reset, sink));
+    }
+
+    /** An index ahead of this node is valid if the node merely lags, which only the leader knows. */
+    private boolean isAheadOfCluster(long index) {
+        return index > local.watch().latest().appliedIndex() && index > commitIndex();
+    }
+
+    private long commitIndex() {
+        return door.read(new Query.MapSize(name)).index();
+    }
+
+    private MapSubscription follow(
+            MapListener<? super K, ? super V> listener, Function<MapWatch.Sink, MapWatch.Subscription> subscribe) {
         Objects.requireNonNull(listener, "listener");
         door.ensureCreated(new Query.MapSize(name));
-        return new MapFollower<>(local.watch(), name, payloads, listener, after);
+        return new MapFollower<>(local.listenerThreads(), name, payloads, listener, subscribe);
     }
 
     @Override
@@ -211,7 +256,11 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     // ---- in rounds: the function and equals run here
 
     @Override
-    public boolean remove(Object key, Object value) {
+    public boolean remove(Object key, @Nullable Object value) {
+        Objects.requireNonNull(key, "key");
+        if (value == null) {
+            return false;
+        }
         MapPayloads<K, V>.Sought sought = payloads.sought(value);
         MapRounds rounds = rounds(payloads.encodeKey(key));
         while (true) {
@@ -431,7 +480,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     MapPages pages() {
-        return new MapPages(name, door);
+        return new MapPages(name, door, local);
     }
 
     boolean contains(Object key, Object value) {

@@ -8,6 +8,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapState;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.QueueState;
+import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hands calls to the node's event loop, where {@link ClientProxy} takes them on. What is pending is bounded for the whole
  * node [R7]: over it, the calling thread waits within the call's time-out and then gets an
- * {@link OverloadedException}; the callback thread, which makes the room, gets it at once.
+ * {@link OverloadedException}; threads that complete futures must not wait, and get it immediately.
  */
 public final class LoopClient implements GridClient {
     /** Most calls pending. */
@@ -76,6 +77,7 @@ public final class LoopClient implements GridClient {
     private final LongSupplier nanoTime;
     private final LongSupplier thread;
     private final Budget budget;
+    private final @Nullable CallbackExecutor callbacks;
     private final Pending.Owner owner = new Pending.Owner() {
         @Override
         public void ended(Pending<?> call) {
@@ -85,6 +87,11 @@ public final class LoopClient implements GridClient {
         @Override
         public void cancelled(Pending<?> call) {
             inbox.cancel(call);
+        }
+
+        @Override
+        public void unclaimed(Action.Poll poll, Done done) {
+            UnclaimedElements.keep(LoopClient.this, inbox.state(), poll, done);
         }
 
         @Override
@@ -106,6 +113,17 @@ public final class LoopClient implements GridClient {
     }
 
     /**
+     * A client whose results reach application code.
+     *
+     * @param inbox the loop's inbox
+     * @param nanoTime the loop's clock
+     * @param callbacks completes the futures that applications hold
+     */
+    public LoopClient(Inbox inbox, LongSupplier nanoTime, CallbackExecutor callbacks) {
+        this(inbox, nanoTime, LoopClient::presentThread, MAX_CALLS, MAX_BYTES, callbacks);
+    }
+
+    /**
      * A client of an event loop whose callers are not threads.
      *
      * @param inbox the loop's inbox
@@ -113,14 +131,21 @@ public final class LoopClient implements GridClient {
      * @param thread the number of the present caller
      */
     public LoopClient(Inbox inbox, LongSupplier nanoTime, LongSupplier thread) {
-        this(inbox, nanoTime, thread, MAX_CALLS, MAX_BYTES);
+        this(inbox, nanoTime, thread, MAX_CALLS, MAX_BYTES, null);
     }
 
     LoopClient(Inbox inbox, LongSupplier nanoTime, int maxCalls, long maxBytes) {
-        this(inbox, nanoTime, LoopClient::presentThread, maxCalls, maxBytes);
+        this(inbox, nanoTime, LoopClient::presentThread, maxCalls, maxBytes, null);
     }
 
-    private LoopClient(Inbox inbox, LongSupplier nanoTime, LongSupplier thread, int maxCalls, long maxBytes) {
+    LoopClient(
+            Inbox inbox,
+            LongSupplier nanoTime,
+            LongSupplier thread,
+            int maxCalls,
+            long maxBytes,
+            @Nullable CallbackExecutor callbacks) {
+        this.callbacks = callbacks;
         this.inbox = inbox;
         this.nanoTime = nanoTime;
         this.thread = thread;
@@ -132,7 +157,12 @@ public final class LoopClient implements GridClient {
         callbackThread = Thread.currentThread();
     }
 
-    private static long presentThread() {
+    /** The executor for application code, or null if a client serves none. */
+    static @Nullable CallbackExecutor callbacksOf(GridClient client) {
+        return client instanceof LoopClient loop ? loop.callbacks : null;
+    }
+
+    static long presentThread() {
         return Thread.currentThread().getId();
     }
 
@@ -223,7 +253,9 @@ public final class LoopClient implements GridClient {
 
     private <T> CompletableFuture<T> submit(Pending<T> call, boolean interruptible) {
         try {
-            long patience = onCallbackThread() ? 0 : call.definiteDeadline() - nanoTime.getAsLong();
+            long patience = onCallbackThread() || CallbackExecutor.isCallbackThread()
+                    ? 0
+                    : call.definiteDeadline() - nanoTime.getAsLong();
             if (!budget.take(call.bytes(), patience, interruptible)) {
                 return CompletableFuture.failedFuture(new OverloadedException(
                         "not executed: too many operations of this node's callers are pending"));

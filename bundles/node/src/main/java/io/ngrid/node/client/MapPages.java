@@ -1,14 +1,23 @@
 package io.ngrid.node.client;
 
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Query;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a map as they are stored, in the order of their keys; weakly consistent, read in pages. */
+/**
+ * The stored entries of a map in key order, as they were when the iteration began.
+ *
+ * <p>The leader's pages cannot provide that for a map of several pages, because a version does not distinguish a new key from an updated
+ * one. Such a map is read from this node's immutable state. Only a lagging node pages through the leader's current entries.
+ */
 final class MapPages implements Iterator<MapPages.Stored> {
     private static final int PAGE = 1_000;
+
+    /** No version of the leader ends a page early before it has this size. */
+    private static final long PAGE_BYTES = 1 << 20;
 
     /** An entry as it was read: its key is used as it is stored, since a decoded one may encode to other bytes. */
     static final class Stored {
@@ -26,20 +35,34 @@ final class MapPages implements Iterator<MapPages.Stored> {
 
     private final String map;
     private final ClusterCalls door;
+    private final @Nullable GridState snapshot;
     private Answer.Page page;
     private int position;
 
-    MapPages(String map, ClusterCalls door) {
+    MapPages(String map, ClusterCalls door, ClusterMap.Local local) {
         this.map = map;
         this.door = door;
-        this.page = read(null);
+        this.page = Failures.expect(Answer.Page.class, door.read(new Query.MapPage(map, null, PAGE)));
+        // A second read, because the index of the first may precede the caller's own asynchronous writes.
+        long index = isFull(page) ? door.read(new Query.MapSize(map)).index() : 0;
+        this.snapshot = index > 0 ? local.stateIncluding(index) : null;
+        if (snapshot != null) {
+            this.page = read(null);
+        }
+    }
+
+    private static boolean isFull(Answer.Page page) {
+        long bytes = 0;
+        for (int i = 0; i < page.keys().size(); i++) {
+            bytes += page.keys().get(i).length + page.values().get(i).length;
+        }
+        return page.keys().size() == PAGE || bytes >= PAGE_BYTES;
     }
 
     @Override
     public boolean hasNext() {
         int size = page.keys().size();
-        if (position == size && size > 0) {
-            // A page may be short because it is full of bytes: only an empty one is the end.
+        if (position == size && isFull(page)) {
             page = read(page.keys().get(size - 1));
             position = 0;
         }
@@ -59,6 +82,9 @@ final class MapPages implements Iterator<MapPages.Stored> {
     }
 
     private Answer.Page read(byte @Nullable [] after) {
-        return Failures.expect(Answer.Page.class, door.read(new Query.MapPage(map, after, PAGE)));
+        Query query = new Query.MapPage(map, after, PAGE);
+        return snapshot != null && snapshot.query(query) instanceof Answer.Page found
+                ? found
+                : Failures.expect(Answer.Page.class, door.read(query));
     }
 }

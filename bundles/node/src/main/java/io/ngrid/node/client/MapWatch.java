@@ -1,39 +1,57 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.MapPosition;
+import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
-import io.ngrid.api.Printable;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapChange;
+import io.ngrid.spi.Configuration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells this node's listeners what happens to maps, in the order of the log. Whoever falls behind, or comes back, gets what it has missed
- * from the state. Any thread.
+ * Buffers the changes of maps for this node's listeners, in log order [L3]. A listener that resumes, or whose buffer overflows, catches up
+ * from the state instead. Thread-safe. It starts no threads, so it also runs in the simulator.
  */
 public final class MapWatch {
-    static final int MOST_WAITING = 10_000;
-    private static final long FIRST_PAUSE_MILLIS = 1_000;
-    private static final long LONGEST_PAUSE_MILLIS = 60_000;
+    /** Maximum number of buffered changes per listener. */
+    static final int MAX_CHANGES = 10_000;
+
+    /** Maximum size of the buffered keys and values of all listeners together. */
+    static final long MAX_BYTES = 32 << 20;
+
+    private static final UUID UNKNOWN_CLUSTER = MapPosition.START.clusterId();
     private static final Logger LOG = LoggerFactory.getLogger(MapWatch.class);
 
-    /** Hears of changes; one that it refuses by an exception comes again. */
+    /** Receives changes. */
     public interface Sink {
         /**
-         * There is a change.
+         * Handles a change.
          *
          * @param change the change
-         * @throws Exception to hear of it again
+         * @throws InterruptedException if the sink was closed before it handled the change
          */
-        void tell(MapChange change) throws Exception;
+        void tell(MapChange change) throws InterruptedException;
+
+        /** Reports that {@link Subscription#tellNews} has work. Must not block. */
+        default void signal() {}
     }
 
     private final NodeId node;
-    private final List<Subscription> all = new ArrayList<>(); // guarded by this, as is what follows
-    private @Nullable GridState latest;
+
+    // Guarded by this, including the fields of the subscriptions.
+    private final List<Subscription> all = new ArrayList<>();
+    private GridState latest = GridState.EMPTY;
     private boolean closed;
 
     public MapWatch(NodeId node) {
@@ -47,101 +65,186 @@ public final class MapWatch {
      * @param changes what it did to maps
      */
     public synchronized void applied(GridState state, List<MapChange> changes) {
-        latest = state;
-        if (!changes.isEmpty()) {
-            all.forEach(subscription -> subscription.add(changes));
+        publish(state);
+        if (changes.isEmpty() || all.isEmpty()) {
+            return;
+        }
+        long upperBound = 0;
+        for (Subscription subscription : all) {
+            subscription.add(changes);
+            upperBound += subscription.bytes;
+        }
+        while (upperBound > MAX_BYTES && bufferedBytes() > MAX_BYTES) {
+            Collections.max(all, Comparator.comparingLong(subscription -> subscription.bytes))
+                    .overflow();
         }
     }
 
+    /** The listeners of one map share their changes, so only the longest buffer of each map counts. */
+    private long bufferedBytes() {
+        Map<String, Long> longest = new HashMap<>();
+        all.forEach(subscription -> longest.merge(subscription.map, subscription.bytes, Math::max));
+        return longest.values().stream().mapToLong(Long::longValue).sum();
+    }
+
     /**
-     * The node goes on with another state, without having applied what lies between.
+     * The node continues with another state, without having applied the entries in between.
      *
      * @param state the state
      */
     public synchronized void jumped(GridState state) {
+        publish(state);
+        all.forEach(Subscription::fallBehind);
+    }
+
+    private void publish(GridState state) {
+        boolean otherCluster = !clusterOf(state).equals(clusterOf(latest));
         latest = state;
-        all.forEach(Subscription::jumped);
-    }
-
-    /** Tells nobody anything more. */
-    public void close() {
-        List<Subscription> open;
-        synchronized (this) {
-            closed = true;
-            open = List.copyOf(all);
+        if (otherCluster) {
+            all.forEach(Subscription::checkCluster);
         }
-        open.forEach(Subscription::close);
+        notifyAll();
     }
 
-    /** Begins to tell a sink, as {@link #follow} says, in a thread of its own. */
-    Subscription add(String map, @Nullable Long after, Sink sink) {
-        Subscription added = follow(map, after, sink);
-        added.thread.start();
-        return added;
+    private static UUID clusterOf(GridState state) {
+        Configuration configuration = state.configuration();
+        return configuration == null ? UNKNOWN_CLUSTER : configuration.cluster().value();
+    }
+
+    /** Ends all subscriptions. */
+    public synchronized void close() {
+        closed = true;
+        List.copyOf(all).forEach(Subscription::close);
+        notifyAll();
+    }
+
+    synchronized GridState latest() {
+        return latest;
     }
 
     /**
-     * Notes what there is to tell a sink; it hears of it in {@link Subscription#tellNews}.
+     * Waits until this node has applied an entry. Preserves the interrupt flag.
+     *
+     * @param index the entry's index
+     * @param timeoutNanos how long to wait
+     * @return a state that includes the entry, or null after the timeout
+     */
+    public synchronized @Nullable GridState awaitApplied(long index, long timeoutNanos) {
+        long deadline = System.nanoTime() + timeoutNanos;
+        boolean interrupted = false;
+        while (latest.appliedIndex() < index && !closed && deadline - System.nanoTime() > 0) {
+            try {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return latest.appliedIndex() < index ? null : latest;
+    }
+
+    /**
+     * Subscribes to the changes after an index of this cluster, which this node may not have applied yet.
      *
      * @param map name of the map
-     * @param after it knows all up to this index; null for what comes from now on
-     * @param sink who is told
+     * @param after the index
+     * @param sink receives the changes during {@link Subscription#tellNews}
      * @return the subscription
      */
-    public Subscription follow(String map, @Nullable Long after, Sink sink) {
-        Subscription added = new Subscription(map, after, sink);
-        synchronized (this) {
-            if (closed) {
-                throw new IllegalStateException("the node " + node + " is closed");
-            }
-            all.add(added);
+    public Subscription follow(String map, long after, Sink sink) {
+        return follow(map, new MapPosition(UNKNOWN_CLUSTER, after), false, sink);
+    }
+
+    /** Subscribes to the changes that this node applies from now on, except those up to an index. */
+    synchronized Subscription followFromNow(String map, long atLeastAfter, Sink sink) {
+        return follow(map, Math.max(atLeastAfter, latest.appliedIndex()), sink);
+    }
+
+    /** @param reset whether the position is known to be invalid; the cluster ID is checked here */
+    synchronized Subscription follow(String map, MapPosition after, boolean reset, Sink sink) {
+        if (closed) {
+            throw new NodeClosedException("not executed: the node " + node + " is closed");
         }
+        Subscription added = new Subscription(map, after, reset, sink);
+        added.checkCluster();
+        added.catchUp();
+        all.add(added);
         return added;
     }
 
-    /**
-     * What a sink is told next.
-     *
-     * @param live whether it comes from the log, so that its order is the log's
-     * @param upTo index of the last change that is in it
-     */
-    private record Told(List<MapChange> changes, boolean live, long upTo) {}
+    private static long sizeOf(MapChange change) {
+        byte[] key = change.key();
+        byte[] value = change.value();
+        return (key == null ? 0L : key.length) + (value == null ? 0 : value.length);
+    }
 
-    /** A sink and its place. */
+    /** Changes to deliver, and the position after the last of them. */
+    private record Batch(ArrayDeque<MapChange> changes, UUID cluster, long upTo, boolean resets) {}
+
+    /** A sink and its position. */
     public final class Subscription {
         private final String map;
         private final Sink sink;
-        private final Thread thread;
-        private List<MapChange> waiting = new ArrayList<>(); // guarded by the watch, as is what follows
-        private boolean behind = true;
-        private boolean over;
-        private @Nullable Long from;
-        private volatile long index;
+        private final ArrayDeque<MapChange> buffer = new ArrayDeque<>();
+        private long bytes;
+        private UUID cluster;
+        private long index;
 
-        private Subscription(String map, @Nullable Long after, Sink sink) {
+        /** The state to catch up with. The buffer holds the changes after it. */
+        private @Nullable GridState base;
+
+        /** Changes were dropped, so buffering is pointless until a new base is chosen. */
+        private boolean behind;
+
+        /** The position is invalid in this cluster. */
+        private boolean reset;
+
+        private boolean lagLogged;
+        private boolean ended;
+
+        private Subscription(String map, MapPosition after, boolean reset, Sink sink) {
             this.map = map;
-            this.from = after;
-            this.index = after == null ? 0 : after;
+            this.cluster = after.clusterId();
+            this.index = after.index();
+            this.reset = reset;
             this.sink = sink;
-            this.thread = new Thread(this::run, "ngrid-" + node + "-listener-" + map);
-            thread.setDaemon(true);
         }
 
         /**
-         * Where it is.
+         * The sink's progress.
          *
-         * @return all up to this index is told
+         * @return all changes up to this index were handled
          */
         public long index() {
-            return index;
+            synchronized (MapWatch.this) {
+                return index;
+            }
+        }
+
+        MapPosition position() {
+            synchronized (MapWatch.this) {
+                return reset ? MapPosition.START : new MapPosition(cluster, index);
+            }
         }
 
         void close() {
             synchronized (MapWatch.this) {
-                over = true;
+                ended = true;
                 all.remove(this);
+                fallBehind();
             }
-            thread.interrupt();
+        }
+
+        private void checkCluster() {
+            UUID current = clusterOf(latest);
+            if (cluster.equals(UNKNOWN_CLUSTER)) {
+                cluster = current;
+            } else if (!current.equals(UNKNOWN_CLUSTER) && !current.equals(cluster)) {
+                reset = true;
+                fallBehind();
+            }
         }
 
         private void add(List<MapChange> changes) {
@@ -149,113 +252,125 @@ public final class MapWatch {
                 return;
             }
             for (MapChange change : changes) {
-                if (change.map().equals(map)) {
-                    waiting.add(change);
+                if (change.map().equals(map) && (reset || change.index() > index)) {
+                    buffer.add(change);
+                    bytes += sizeOf(change);
                 }
             }
-            if (waiting.size() > MOST_WAITING) {
-                jumped();
-            } else if (!waiting.isEmpty()) {
-                MapWatch.this.notifyAll();
+            if (buffer.size() > MAX_CHANGES) {
+                overflow();
+            } else if (!buffer.isEmpty()) {
+                sink.signal();
             }
         }
 
-        private void jumped() {
+        private void overflow() {
+            if (!lagLogged) {
+                lagLogged = true;
+                LOG.warn(
+                        "event=listener_lags map={} listener={} changes={} bytes={}: whenever it is this far behind, it receives"
+                                + " only the latest change of each key",
+                        map,
+                        sink,
+                        buffer.size(),
+                        bytes);
+            }
+            fallBehind();
+        }
+
+        private void fallBehind() {
             behind = true;
-            waiting = new ArrayList<>();
-            MapWatch.this.notifyAll();
+            base = null;
+            buffer.clear();
+            bytes = 0;
+            sink.signal();
         }
 
-        private void run() {
-            try {
-                while (true) {
-                    awaitNews();
-                    tellNews();
-                }
-            } catch (InterruptedException e) {
-                LOG.debug("the listener of map {} has ended", map);
-            }
-        }
-
-        private void awaitNews() throws InterruptedException {
-            synchronized (MapWatch.this) {
-                while (!over && !hasNews()) {
-                    MapWatch.this.wait();
-                }
-                if (over) {
-                    throw new InterruptedException();
-                }
-            }
-        }
-
-        private boolean hasNews() {
-            return behind ? latest != null : !waiting.isEmpty();
+        private void catchUp() {
+            behind = false;
+            base = latest;
         }
 
         /**
-         * Tells what there is by now, if there is anything.
+         * Delivers changes until none is pending. One thread at a time.
          *
-         * @throws InterruptedException if the thread is interrupted
+         * @throws InterruptedException if the sink was closed
          */
         public void tellNews() throws InterruptedException {
-            Told next = next();
-            for (MapChange change : next.changes) {
-                if (next.live && change.index() > index + 1) {
-                    index = change.index() - 1; // all before this entry is told
+            try {
+                for (Batch batch = next(); batch != null; batch = next()) {
+                    deliver(batch);
                 }
-                tell(change);
+            } catch (RuntimeException | Error e) { // out of memory, for example: the batch must not be skipped
+                synchronized (MapWatch.this) {
+                    fallBehind();
+                }
+                throw e;
             }
-            index = Math.max(index, next.upTo);
         }
 
-        /** What comes next; from the state if it has missed something. */
-        private Told next() {
-            GridState state;
+        private void deliver(Batch batch) throws InterruptedException {
+            if (batch.resets) {
+                sink.tell(new MapChange(map, 0, null, null));
+                synchronized (MapWatch.this) {
+                    reset = false;
+                    index = 0;
+                    cluster = batch.cluster;
+                    checkCluster();
+                }
+            }
+            while (!batch.changes.isEmpty()) {
+                sink.tell(batch.changes.remove());
+            }
             synchronized (MapWatch.this) {
-                if (!hasNews()) {
-                    return new Told(List.of(), true, index);
-                }
-                if (!behind) {
-                    List<MapChange> changes = waiting;
-                    waiting = new ArrayList<>();
-                    changes.removeIf(change -> change.index() <= index); // the state had them
-                    return new Told(
-                            changes,
-                            true,
-                            changes.isEmpty()
-                                    ? index
-                                    : changes.get(changes.size() - 1).index());
-                }
-                behind = false;
-                state = latest;
+                index = Math.max(index, batch.upTo);
             }
-            if (state == null) {
-                throw new IllegalStateException("behind without a state");
-            }
-            if (from == null) {
-                from = state.appliedIndex();
-                index = state.appliedIndex();
-            }
-            return new Told(state.changesBehind(map, index), false, state.appliedIndex());
         }
 
-        private void tell(MapChange change) throws InterruptedException {
-            for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
-                try {
-                    sink.tell(change);
-                    return;
-                } catch (InterruptedException e) {
-                    throw e;
-                } catch (Exception | LinkageError e) {
-                    LOG.warn(
-                            "event=listener_failed map={} index={}: it hears of this change again in {} ms",
-                            map,
-                            change.index(),
-                            pause,
-                            Printable.trace(e));
-                    Thread.sleep(pause);
+        private @Nullable Batch next() {
+            GridState state;
+            boolean resets;
+            long after;
+            synchronized (MapWatch.this) {
+                if (ended) {
+                    return null;
                 }
+                if (behind) {
+                    catchUp();
+                }
+                state = base;
+                if (state == null) {
+                    return nextEntry();
+                }
+                base = null;
+                resets = reset;
+                after = reset ? 0 : index;
             }
+            // Outside the lock, because this reads the whole map.
+            ArrayDeque<MapChange> changes = new ArrayDeque<>(state.changesBehind(map, after));
+            if (resets) {
+                changes.removeIf(change -> change.value() == null);
+            } else if (after > 0
+                    && after < state.appliedIndex()
+                    && !state.maps().containsKey(map)) {
+                changes.add(new MapChange(map, state.appliedIndex(), null, null)); // deleted meanwhile
+            }
+            return new Batch(changes, clusterOf(state), state.appliedIndex(), resets);
+        }
+
+        /** Takes the changes of one log entry only, so that the rest still counts against the limits. */
+        private @Nullable Batch nextEntry() {
+            if (buffer.isEmpty()) {
+                return null;
+            }
+            long entry = buffer.element().index();
+            ArrayDeque<MapChange> changes = new ArrayDeque<>(1);
+            while (!buffer.isEmpty() && buffer.element().index() == entry) {
+                bytes -= sizeOf(buffer.element());
+                changes.add(buffer.remove());
+            }
+            index = Math.max(index, entry - 1);
+            return new Batch(changes, cluster, entry, false);
         }
     }
 }

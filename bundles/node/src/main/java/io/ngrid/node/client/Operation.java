@@ -1,8 +1,11 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.CodecException;
+import io.ngrid.api.OverloadedException;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.Result;
+import io.ngrid.spi.callback.CallbackExecutor;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,6 +25,8 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
     private final Function<R, T> mapping;
     private final long bytes;
     private final long deadline;
+    private final long caller = LoopClient.presentThread();
+    private final @Nullable CallbackExecutor callbacks;
 
     private boolean withdrawn;
     private @Nullable CompletableFuture<R> sent;
@@ -33,14 +38,17 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
      * @param bytes what it counts while it is held back
      * @param timeoutNanos time until it ends
      * @param request sends it, within the nanoseconds given
-     * @param mapping what the caller gets; runs on the callback thread
+     * @param mapping what the caller gets
+     * @param callbacks runs the mapping and completes this future; null if neither runs application code
      */
     Operation(
             GridClient client,
             long bytes,
             long timeoutNanos,
             LongFunction<CompletableFuture<R>> request,
-            Function<R, T> mapping) {
+            Function<R, T> mapping,
+            @Nullable CallbackExecutor callbacks) {
+        this.callbacks = callbacks;
         this.client = client;
         this.bytes = bytes;
         this.deadline = System.nanoTime() + timeoutNanos;
@@ -50,6 +58,19 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
 
     long bytes() {
         return bytes;
+    }
+
+    /** Called before it is sent. Fails it and returns false if too many completions are pending. */
+    boolean admit() {
+        if (callbacks != null) {
+            try {
+                callbacks.admit(deadline - System.nanoTime());
+            } catch (OverloadedException e) {
+                completeExceptionally(e);
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -70,10 +91,12 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
             }
             sent = call;
         }
+        if (callbacks != null) {
+            client.awaited(call); // its result only wakes the executor, so it need not pass through the lane
+        }
         call.whenComplete((answer, error) -> {
             if (error != null) {
-                completeExceptionally(
-                        error instanceof CompletionException e && e.getCause() != null ? e.getCause() : error);
+                fail(error instanceof CompletionException e && e.getCause() != null ? e.getCause() : error);
             } else if (unknownName != null && isUnknownName(answer) && forget()) {
                 unknownName.run();
             } else {
@@ -82,10 +105,46 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
         });
     }
 
+    /** Fails it without running application code on a thread of the node. */
+    void fail(Throwable error) {
+        if (callbacks == null || caller == LoopClient.presentThread()) {
+            completeExceptionally(error);
+        } else {
+            callbacks.execute(caller, bytes, () -> completeExceptionally(error));
+        }
+    }
+
     private void end(R answer) {
+        if (callbacks == null) {
+            map(answer);
+        } else if (answer instanceof GridClient.Read && callbacks.shouldShed(caller)) {
+            forget();
+            fail(callbacks.overloaded());
+        } else {
+            callbacks.execute(caller, bytes + sizeOf(answer), () -> map(answer));
+        }
+    }
+
+    private static long sizeOf(Object answer) {
+        if (answer instanceof GridClient.Done done) {
+            return sizeOf(done.bodies(), done.result() instanceof Result.Previous previous ? previous.value() : null);
+        }
+        GridClient.Read read = (GridClient.Read) answer;
+        return sizeOf(read.bodies(), read.answer() instanceof Answer.Value found ? found.value() : null);
+    }
+
+    private static long sizeOf(List<byte[]> bodies, byte @Nullable [] value) {
+        long size = value == null ? 0 : value.length;
+        for (int i = 0; i < bodies.size(); i++) {
+            size += bodies.get(i).length;
+        }
+        return size;
+    }
+
+    private void map(R answer) {
         try {
             complete(mapping.apply(answer));
-        } catch (Throwable e) { // an Error of the codec too: whoever waits would wait for ever
+        } catch (Throwable e) { // an Error of the codec too: the caller would wait forever
             completeExceptionally(e);
         }
     }
@@ -101,6 +160,18 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
             completeExceptionally(new CancellationException("withdrawn before it was sent"));
         } else {
             client.withdraw(call);
+        }
+    }
+
+    /** The caller will not use the result: withdraws the call if possible; otherwise polled elements become dead letters. At most once. */
+    void abandon() {
+        withdraw();
+        CompletableFuture<R> call;
+        synchronized (this) {
+            call = sent;
+        }
+        if (call instanceof PendingWrite write) {
+            write.abandon();
         }
     }
 

@@ -26,7 +26,7 @@ final class Completions {
         this.callback = callback;
     }
 
-    /** Adds one that may run anybody's code. */
+    /** Adds one that may start further calls. Application code never runs here: it has a separate executor. */
     void add(Runnable completion) {
         turn.add(completion);
         onlyWakes = false;

@@ -209,7 +209,7 @@ class ClusterMapTest {
         assertThatThrownBy(() -> map.put(null, "v")).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> map.put("k", null)).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> map.remove(null)).isInstanceOf(NullPointerException.class);
-        assertThatThrownBy(() -> map.remove("k", null)).isInstanceOf(NullPointerException.class);
+        assertThatThrownBy(() -> map.remove(null, null)).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> map.replace("k", null, "v")).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> map.merge("k", null, String::concat)).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> map.compute("k", null)).isInstanceOf(NullPointerException.class);

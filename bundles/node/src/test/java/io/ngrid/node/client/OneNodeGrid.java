@@ -22,6 +22,8 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
+import io.ngrid.spi.callback.CallbackExecutor;
+import io.ngrid.spi.callback.ListenerThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -68,6 +70,8 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     final LoopClient client;
     final MapWatch watch = new MapWatch(NODE.node());
     final long timeoutNanos;
+    private final CallbackExecutor callbacks = new CallbackExecutor("test-user-callback");
+    private final ListenerThreads listenerThreads = new ListenerThreads("test-listener");
 
     OneNodeGrid(long timeoutMillis) {
         this(timeoutMillis, LoopClient.MAX_CALLS, LoopClient.MAX_BYTES);
@@ -75,7 +79,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
 
     OneNodeGrid(long timeoutMillis, int maxCalls, long maxBytes) {
         timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        client = new LoopClient(this, System::nanoTime, maxCalls, maxBytes);
+        client = new LoopClient(this, System::nanoTime, LoopClient::presentThread, maxCalls, maxBytes, callbacks);
         callback.execute(client::enterCallbackThread);
         run(() -> proxy.leader(LEADER, ++epoch, "", System.nanoTime()));
         loop.scheduleWithFixedDelay(() -> turn(() -> proxy.tick(System.nanoTime())), 1, 1, TimeUnit.MILLISECONDS);
@@ -119,6 +123,11 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
             @Override
             public MapWatch watch() {
                 return watch;
+            }
+
+            @Override
+            public ListenerThreads listenerThreads() {
+                return listenerThreads;
             }
         };
         return new ClusterMap<>(
@@ -246,7 +255,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
             List<byte[]> found = answer instanceof Answer.Elements elements
                     ? bodies(elements.queue(), elements.sequences())
                     : List.of();
-            return new Response.Answered(read.read(), answer, found);
+            return new Response.Answered(read.read(), answer, found, state.appliedIndex());
         } else if (request instanceof Request.Interest waiting) {
             interest.put(waiting.queue() + (waiting.room() ? "/room" : ""), waiting.waiters());
         } else if (request instanceof Request.Decline decline) {
@@ -352,5 +361,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         run(() -> proxy.close(System.nanoTime()));
         loop.shutdownNow();
         callback.shutdown();
+        callbacks.close();
+        listenerThreads.close();
     }
 }

@@ -1,0 +1,51 @@
+package io.ngrid.api;
+
+import java.util.Objects;
+import java.util.UUID;
+
+/**
+ * The position at which a map listener resumes. An index alone is ambiguous after a restore or a forced recovery, because the new cluster
+ * reuses indexes of the old one. Store {@link #toString} and read it with {@link #parse}.
+ *
+ * @param clusterId the ID of the cluster that issued the index
+ * @param index the listener has handled all changes up to this index
+ * @since 1.2
+ */
+public record MapPosition(UUID clusterId, long index) {
+    /** A position in no cluster. A listener that resumes here receives {@link MapListener#onClear}, then all entries. */
+    public static final MapPosition START = new MapPosition(new UUID(0, 0), 0);
+
+    /**
+     * Validates the position.
+     *
+     * @throws IllegalArgumentException if the index is negative
+     */
+    public MapPosition {
+        Objects.requireNonNull(clusterId, "clusterId");
+        if (index < 0) {
+            throw new IllegalArgumentException("the index of a map position must not be negative: " + index);
+        }
+    }
+
+    /**
+     * Parses a stored position.
+     *
+     * @param text the result of {@link #toString}
+     * @return the position
+     * @throws IllegalArgumentException if the text has another format
+     */
+    public static MapPosition parse(String text) {
+        if (!text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}:\\d{1,19}")) {
+            throw new IllegalArgumentException(
+                    "invalid map position \"" + Printable.value(text) + "\": expected <cluster ID>:<index>");
+        }
+        int colon = text.indexOf(':');
+        return new MapPosition(UUID.fromString(text.substring(0, colon)), Long.parseLong(text.substring(colon + 1)));
+    }
+
+    /** Returns {@code <cluster ID>:<index>}. The format is stable. */
+    @Override
+    public String toString() {
+        return clusterId + ":" + index;
+    }
+}

@@ -1,0 +1,13 @@
+package io.ngrid.node.client;
+
+import java.util.function.Predicate;
+
+/** A node whose listeners can be closed by the container that loaded their classes. */
+public interface ListenerHost {
+    /**
+     * Closes node listeners and map listeners.
+     *
+     * @param selected selects them by class
+     */
+    void closeListeners(Predicate<Class<?>> selected);
+}

@@ -1,0 +1,96 @@
+package io.ngrid.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(120)
+class MapBulkOperationsTest {
+    /** Each passes the keys that it visits to a predicate, which returns false. */
+    private static final List<BiConsumer<Map<String, String>, Predicate<String>>> OPERATIONS = List.of(
+            (map, visit) ->
+                    map.forEach((key, value) -> assertThat(visit.test(key)).isFalse()),
+            (map, visit) -> map.replaceAll((key, value) -> visit.test(key) ? "" : value),
+            (map, visit) -> map.keySet().removeIf(visit),
+            (map, visit) -> map.entrySet().removeIf(entry -> visit.test(entry.getKey())));
+
+    @TempDir
+    Path directory;
+
+    /** One page, several pages by count, and several pages by size. */
+    @ParameterizedTest
+    @CsvSource({"3, 1", "1010, 1", "5, 524284"})
+    void bulkOperationsVisitTheKeysThatExistedWhenTheyBegan(int count, int valueLength) {
+        TreeMap<String, String> original = new TreeMap<>();
+        for (int i = 0; i < count; i++) {
+            original.put(String.valueOf(1_000 + i), "v".repeat(valueLength));
+        }
+        try (OneNode node = new OneNode(directory)) {
+            Map<String, String> map = node.mapService("m", "string");
+            for (var operation : OPERATIONS) {
+                map.clear();
+                map.putAll(original);
+                List<String> visited = new ArrayList<>();
+                operation.accept(map, key -> {
+                    if (visited.isEmpty()) {
+                        String between = original.lowerKey(original.lastKey()) + "a";
+                        map.putAll(Map.of(between, "new", "9999", "new", original.lastKey(), "updated"));
+                    }
+                    visited.add(key);
+                    return false;
+                });
+                assertThat(visited.stream().distinct().toList()).isEqualTo(List.copyOf(original.keySet()));
+                assertThat(map.get(original.lastKey())).isEqualTo("updated");
+            }
+        }
+    }
+
+    @Test
+    void nullArgumentsBehaveAsInConcurrentHashMap() {
+        List<Function<Map<String, String>, Object>> calls = List.of(
+                map -> map.remove("a", null),
+                map -> map.remove("missing", null),
+                map -> map.remove(null, null),
+                map -> map.remove(null, "1"),
+                map -> map.replace("a", null, "2"),
+                map -> map.replace("a", "1", null),
+                map -> map.containsKey(null),
+                map -> map.containsValue(null),
+                map -> map.getOrDefault("missing", null),
+                map -> map.keySet().remove(null),
+                map -> map.values().remove(null),
+                map -> map.values().removeAll(Collections.singleton(null)),
+                map -> map.entrySet().contains(null),
+                map -> map.entrySet().remove(null));
+        Map<String, String> reference = new ConcurrentHashMap<>(Map.of("a", "1"));
+        try (OneNode node = new OneNode(directory)) {
+            Map<String, String> map = node.mapService("m", "string");
+            map.putAll(reference);
+            assertThat(calls.stream().map(call -> outcome(call, map)).toList())
+                    .isEqualTo(
+                            calls.stream().map(call -> outcome(call, reference)).toList());
+        }
+    }
+
+    private static String outcome(Function<Map<String, String>, Object> call, Map<String, String> map) {
+        try {
+            return String.valueOf(call.apply(map));
+        } catch (RuntimeException e) {
+            return e.getClass().getName();
+        }
+    }
+}

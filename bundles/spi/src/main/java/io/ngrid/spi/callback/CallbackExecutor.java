@@ -1,0 +1,455 @@
+package io.ngrid.spi.callback;
+
+import io.ngrid.api.OverloadedException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Completes the futures of asynchronous calls, which runs application code. Thread-safe.
+ *
+ * <p>Tasks run one at a time, in order. A watchdog replaces the thread of a task that blocks. It also isolates the caller, which is the
+ * thread that made the call: that caller's other tasks are likely to block too, so they move to a second queue, with separate threads and
+ * limits, until all of them have returned.
+ *
+ * <p>The watchdog counts samples instead of measuring time, so a pause of the whole JVM does not reorder tasks.
+ */
+public final class CallbackExecutor implements AutoCloseable {
+    /** Maximum number of threads per queue. */
+    public static final int MAX_THREADS = 32;
+
+    static final int MAX_TASKS = 65_536;
+    static final long MAX_BYTES = 64 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(CallbackExecutor.class);
+    private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    /** A task counts as blocked after this number of samples in which its thread was waiting. */
+    private static final int WAITING_SAMPLES = 10;
+
+    /** The same if the previous task blocked too. */
+    private static final int REPEATED_WAITING_SAMPLES = 2;
+
+    /** The same for any thread state. Longer, because a thread that reads a socket looks like one that is short of CPU. */
+    private static final int RUNNING_SAMPLES = 80;
+
+    /** The queueing delay at which the caller of the running task is isolated, although no single task blocks. */
+    private static final int DELAY_SAMPLES = 40;
+
+    private static final int IDLE_SAMPLES = 40;
+
+    private record Task(Runnable body, long caller, long bytes, long queuedAt) {}
+
+    private final String name;
+    private final long sampleNanos;
+    private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    private final CallbackLog log = new CallbackLog();
+    private final Thread watchdog;
+
+    // Guarded by this, including the fields of queues and runners.
+    private final TaskQueue shared = new TaskQueue();
+    private final TaskQueue isolated = new TaskQueue();
+    private final List<TaskQueue> queues = List.of(shared, isolated);
+
+    /** The number of unfinished tasks of each isolated caller. */
+    private final Map<Long, Integer> isolatedCallers = new HashMap<>();
+
+    private long sample;
+    private long lastBusySample;
+    private long lastIsolationSample;
+    private boolean closed;
+
+    /** Whether either queue refuses new calls. Lets the common case skip the lock. */
+    private volatile boolean congested;
+
+    /**
+     * Starts an executor. Tasks run with the context class loader of the current thread.
+     *
+     * @param name the name of its threads
+     */
+    public CallbackExecutor(String name) {
+        this(name, SAMPLE_NANOS);
+    }
+
+    CallbackExecutor(String name, long sampleNanos) {
+        this.name = name;
+        this.sampleNanos = sampleNanos;
+        this.watchdog = Threads.daemon(name + "-watchdog", this::watch);
+        watchdog.start();
+    }
+
+    /**
+     * Whether the current thread belongs to an executor.
+     *
+     * @return true inside a task
+     */
+    public static boolean isCallbackThread() {
+        return Thread.currentThread() instanceof Runner;
+    }
+
+    /**
+     * Applies back pressure before the current thread makes a call, because {@link #execute} cannot refuse its result.
+     *
+     * @param timeoutNanos how long to wait for room; callback threads do not wait
+     * @throws OverloadedException if there is no room, or if all threads that could complete the call are blocked
+     */
+    public void admit(long timeoutNanos) {
+        if (congested) {
+            awaitRoom(System.nanoTime() + (isCallbackThread() ? 0 : timeoutNanos));
+        }
+    }
+
+    private synchronized void awaitRoom(long deadline) {
+        long caller = Thread.currentThread().getId();
+        boolean interrupted = false;
+        try {
+            while (!closed && queueOf(caller).refuses()) {
+                long left = deadline - System.nanoTime();
+                if (left <= 0 || queueOf(caller).isSuspended()) {
+                    throw overloaded();
+                }
+                try {
+                    TimeUnit.NANOSECONDS.timedWait(this, left);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /**
+     * Whether a result that is safe to drop should be replaced with {@link #overloaded}, to save memory.
+     *
+     * @param caller ID of the thread that made the call
+     * @return true if the caller's queue is full and its threads are blocked
+     */
+    public boolean shouldShed(long caller) {
+        if (!congested) {
+            return false;
+        }
+        synchronized (this) {
+            TaskQueue queue = queueOf(caller);
+            return queue.isFull() && queue.previousBlocked;
+        }
+    }
+
+    /**
+     * Creates the error for a refused call.
+     *
+     * @return the error
+     */
+    public OverloadedException overloaded() {
+        return new OverloadedException("not executed: completions of earlier asynchronous calls are blocked or slow on "
+                + name + "; the log has their stacks. Move blocking work to your own executor");
+    }
+
+    /**
+     * Queues a task. Once the executor is closed and drained, the task runs on the current thread.
+     *
+     * @param caller ID of the thread that made the call
+     * @param bytes the memory that the task retains
+     * @param body the task
+     */
+    public void execute(long caller, long bytes, Runnable body) {
+        boolean terminated;
+        Thread sleeping = null;
+        synchronized (this) {
+            terminated = isTerminated();
+            if (!terminated) {
+                sleeping = queueOf(caller).add(new Task(body, caller, bytes, sample));
+                if (isIdle()) {
+                    LockSupport.unpark(watchdog);
+                }
+                lastBusySample = sample;
+            }
+        }
+        if (terminated) {
+            body.run();
+        } else if (sleeping != null) {
+            LockSupport.unpark(sleeping);
+        }
+    }
+
+    /** Waits a second for the remaining tasks, interrupts those that still run, and waits another second. No task is dropped. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            notifyAll();
+        }
+        List<Thread> threads = threads();
+        threads.forEach(LockSupport::unpark);
+        Threads.join(threads);
+        for (Thread thread : threads()) {
+            if (thread instanceof Runner runner && runner.current != null && runner != Thread.currentThread()) {
+                log.stack("callback_interrupted", runner, "a completion was still running at shutdown");
+                runner.interrupt();
+            }
+        }
+        Threads.join(threads());
+    }
+
+    private synchronized List<Thread> threads() {
+        List<Thread> all = new ArrayList<>(shared.runners);
+        all.addAll(isolated.runners);
+        all.add(watchdog);
+        return all;
+    }
+
+    private TaskQueue queueOf(long caller) {
+        return !isolatedCallers.isEmpty() && isolatedCallers.containsKey(caller) ? isolated : shared;
+    }
+
+    private boolean isIdle() {
+        return sample - lastBusySample > IDLE_SAMPLES;
+    }
+
+    private boolean isTerminated() {
+        return closed && !shared.isBusy() && !isolated.isBusy();
+    }
+
+    private void watch() {
+        long due = System.nanoTime() + sampleNanos;
+        while (true) {
+            List<Runnable> reports = new ArrayList<>();
+            boolean terminated;
+            boolean idle;
+            synchronized (this) {
+                if (System.nanoTime() - due >= 0) {
+                    due = System.nanoTime() + sampleNanos;
+                    sample++;
+                    queues.forEach(queue -> queue.inspect(reports));
+                }
+                queues.forEach(queue -> queue.ensureRunner(reports));
+                terminated = isTerminated();
+                idle = isIdle();
+            }
+            reports.forEach(Runnable::run); // outside the lock, which the event loop takes too
+            if (terminated) {
+                return;
+            }
+            LockSupport.parkNanos(this, idle ? Long.MAX_VALUE : due - System.nanoTime());
+            Thread.interrupted();
+        }
+    }
+
+    private void isolate(long caller) {
+        lastIsolationSample = sample;
+        for (int i = shared.tasks.size(); i > 0; i--) {
+            Task task = shared.tasks.remove();
+            if (task.caller == caller) {
+                shared.bytes -= task.bytes;
+                LockSupport.unpark(isolated.add(task));
+            } else {
+                shared.tasks.add(task);
+            }
+        }
+        updateCongestion();
+    }
+
+    private void updateCongestion() {
+        boolean now = shared.refuses() || isolated.refuses();
+        if (congested || now) {
+            congested = now;
+            notifyAll();
+        }
+    }
+
+    private final class TaskQueue {
+        final ArrayDeque<Task> tasks = new ArrayDeque<>();
+        final List<Runner> runners = new ArrayList<>();
+
+        /** The only runner that takes tasks. The others were replaced and are still in their last task. */
+        @Nullable
+        Runner active;
+
+        long bytes;
+        boolean previousBlocked;
+        boolean suspensionLogged;
+
+        boolean isBusy() {
+            return !tasks.isEmpty() || (active != null && active.current != null);
+        }
+
+        boolean isFull() {
+            return tasks.size() >= MAX_TASKS || bytes >= MAX_BYTES;
+        }
+
+        boolean isSuspended() {
+            return active == null && runners.size() >= MAX_THREADS;
+        }
+
+        boolean refuses() {
+            return isFull() || isSuspended();
+        }
+
+        /** Returns the thread to unpark, if any. */
+        @Nullable
+        Thread add(Task task) {
+            tasks.add(task);
+            bytes += task.bytes;
+            if (this == isolated) {
+                isolatedCallers.merge(task.caller, 1, Integer::sum);
+            }
+            updateCongestion();
+            return tasks.size() > 1 ? null : active == null ? watchdog : active;
+        }
+
+        /** Watchdog only: a thread that an application thread creates would retain that application's class loader. */
+        void ensureRunner(List<Runnable> reports) {
+            if (active == null && !tasks.isEmpty() && !isSuspended()) {
+                try {
+                    Runner runner = new Runner(this);
+                    runner.start();
+                    runners.add(runner);
+                    active = runner;
+                } catch (OutOfMemoryError e) {
+                    reports.add(() -> log.failure("callback_failed", e, "cannot start " + name + "; retrying"));
+                }
+            }
+        }
+
+        void inspect(List<Runnable> reports) {
+            if (isBusy()) {
+                lastBusySample = sample;
+            }
+            Runner runner = active;
+            Task task = runner == null ? null : runner.current;
+            if (runner == null || task == null) {
+                return;
+            }
+            runner.samples++;
+            runner.waitingSamples += runner.getState() == Thread.State.RUNNABLE ? 0 : 1;
+            if (runner.samples >= RUNNING_SAMPLES
+                    || runner.waitingSamples >= (previousBlocked ? REPEATED_WAITING_SAMPLES : WAITING_SAMPLES)) {
+                replace(runner, task, reports);
+            } else if (this == shared && isDelayed()) {
+                lastIsolationSample = sample;
+                runner.slow = true;
+                reports.add(() -> log.stack(
+                        "callback_slow", runner, "slow completions delay others; move the work to your own executor"));
+            }
+        }
+
+        private boolean isDelayed() {
+            Task oldest = tasks.peek();
+            return oldest != null && sample - Math.max(oldest.queuedAt, lastIsolationSample) >= DELAY_SAMPLES;
+        }
+
+        private void replace(Runner runner, Task task, List<Runnable> reports) {
+            active = null;
+            previousBlocked = true;
+            if (this == shared) {
+                isolatedCallers.merge(task.caller, 1, Integer::sum);
+                isolate(task.caller);
+            }
+            updateCongestion();
+            reports.add(
+                    () -> log.stack(
+                            "callback_blocked",
+                            runner,
+                            "a completion or codec blocks, and later completions overtake it; move the work to your own executor"));
+            if (isSuspended() && !suspensionLogged) {
+                suspensionLogged = true;
+                reports.add(() -> LOG.error(
+                        "event=callbacks_suspended {} threads {} are blocked; asynchronous calls of {} are refused until one returns",
+                        MAX_THREADS,
+                        name,
+                        this == shared ? "all threads" : "the threads that caused this"));
+            }
+        }
+    }
+
+    private final class Runner extends Thread {
+        private final TaskQueue queue;
+        volatile @Nullable Task current;
+        int samples;
+        int waitingSamples;
+
+        /** Isolates the caller when the current task returns. Doing so earlier would reorder that caller's tasks. */
+        boolean slow;
+
+        Runner(TaskQueue queue) {
+            super(name);
+            this.queue = queue;
+            setDaemon(true);
+        }
+
+        @Override
+        public void run() {
+            while (advance()) {
+                Thread.interrupted();
+                setContextClassLoader(loader);
+                Task task = current;
+                if (task == null) {
+                    LockSupport.park(CallbackExecutor.this);
+                    continue;
+                }
+                try {
+                    task.body.run();
+                } catch (Throwable e) {
+                    log.failure("callback_failed", e, "a completion failed");
+                }
+            }
+        }
+
+        /** Finishes the current task and takes the next one, if any. Returns false if this thread must end. */
+        private boolean advance() {
+            synchronized (CallbackExecutor.this) {
+                Task done = current;
+                if (done != null) {
+                    finish(done);
+                }
+                Task next = queue.active == this ? queue.tasks.poll() : null;
+                current = next;
+                boolean ends = next == null && (closed || queue.active != this);
+                if (next != null) {
+                    queue.bytes -= next.bytes;
+                } else if (ends) {
+                    retire();
+                } else {
+                    queue.suspensionLogged = false;
+                }
+                updateCongestion();
+                return !ends;
+            }
+        }
+
+        private void finish(Task done) {
+            boolean replaced = queue.active != this;
+            if (replaced || queue == isolated) {
+                isolatedCallers.computeIfPresent(done.caller, (caller, count) -> count == 1 ? null : count - 1);
+            } else if (slow) {
+                isolate(done.caller);
+            }
+            if (!replaced) {
+                queue.previousBlocked = false;
+            }
+            slow = false;
+            samples = 0;
+            waitingSamples = 0;
+        }
+
+        private void retire() {
+            queue.runners.remove(this);
+            if (queue.active == this) {
+                queue.active = null;
+            }
+            LockSupport.unpark(watchdog);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.ngrid.spi.callback;
+
+import java.util.concurrent.TimeUnit;
+
+/** Creates and joins the threads of this package. */
+final class Threads {
+    /** How long a close waits for application code, both before and after interrupting it. */
+    static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private Threads() {}
+
+    static Thread daemon(String name, Runnable body) {
+        Thread thread = new Thread(null, body, name, 0, false);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** Waits up to {@link #GRACE_NANOS} in total. Skips the current thread and preserves its interrupt flag. */
+    static void join(Iterable<Thread> threads) {
+        long deadline = System.nanoTime() + GRACE_NANOS;
+        boolean interrupted = false;
+        for (Thread thread : threads) {
+            while (thread != Thread.currentThread() && thread.isAlive() && deadline - System.nanoTime() > 0) {
+                try {
+                    TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
