@@ -182,12 +182,12 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     @Override
     public String restore(Path backup, Selection selection, boolean append, Consumer<String> progress) {
-        return backups.restore(this, backup, selection, append, progress);
+        return backups.restore(backup, selection, append, progress);
     }
 
     @Override
     public String importLines(Path file, boolean append, Consumer<String> progress) {
-        return backups.importLines(this, file, append, progress);
+        return backups.importLines(file, append, progress);
     }
 
     private static <T> T await(CompletableFuture<T> answer, String when) {

@@ -137,7 +137,7 @@ class ExportImportTest {
             assertThatThrownBy(() -> view.importLines(lines, false, line -> {}))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining(
-                            "line 1: queue bytes is not empty, it has 3: empty it with ngrid:queue-purge");
+                            "line 2: queue bytes is not empty, it has 3: empty it with ngrid:queue-purge");
             assertFilled(imported);
             view.restore(backup, new Selection("texts", null, null), true, line -> {});
             assertThat(imported.queue("texts", Codecs.string())).hasSize(2 * TEXTS.size() + 2);
@@ -181,6 +181,7 @@ class ExportImportTest {
         List<String> notes = new ArrayList<>();
         assertThat(export(config.dataDirectory(), new Selection("orders", null, null), classes, notes))
                 .satisfiesExactly(
+                        line -> assertThat(line).isEqualTo("{\"export\":2,\"queues\":1,\"maps\":0,\"producers\":0}"),
                         line -> assertThat(line)
                                 .isEqualTo("{\"queue\":\"orders\",\"codec\":\"kryo\",\"classes\":[\""
                                         + Order.class.getName()
@@ -191,7 +192,7 @@ class ExportImportTest {
                                         + "\"elementBase64\":\""),
                         line -> assertThat(line).contains("\"text\":\"two\""));
         assertThat(export(config.dataDirectory(), new Selection(null, "texts", null), null, notes))
-                .hasSize(1 + TEXTS.size())
+                .hasSize(2 + TEXTS.size())
                 .contains("{\"map\":\"texts\",\"key\":\"plain\",\"valueBase64\":\"cGxhaW4=\"}");
         assertThat(export(config.dataDirectory(), new Selection("bytes", null, null), null, notes))
                 .contains("{\"queue\":\"bytes\",\"elementBase64\":\"/w==\"}");
@@ -217,7 +218,7 @@ class ExportImportTest {
                 settings + element + "{\"queue\":\"q\"",
                 "line 3: this is no JSON, at character 13",
                 element,
-                "line 1: it is of queue q, whose settings do not stand before it",
+                "line 1: a line with the codec of queue q must precede its content",
                 "{\"queue\":\"a b\",\"codec\":\"string\"}",
                 "line 1: queue name 'a b' is not allowed",
                 "{\"queue\":\"q\",\"codec\":\"string\",\"capacity\":1,\"elements\":0,\"fullPolicy\":\"drop\"}",

@@ -1,12 +1,14 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.api.NGridConfig;
-import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.RateLimiter;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.StateContents;
 import io.ngrid.spi.storage.Backup;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -149,7 +152,7 @@ public final class Backups {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("interrupted; nothing was written", e);
             } catch (ExecutionException e) {
-                throw told(e);
+                throw cause(e);
             }
         }
     }
@@ -193,7 +196,7 @@ public final class Backups {
                 if (copying.cancelled) {
                     Thread.currentThread().interrupt();
                 }
-                throw told(e);
+                throw cause(e);
             }
         }
     }
@@ -205,11 +208,11 @@ public final class Backups {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted; nothing was written", e);
         } catch (ExecutionException e) {
-            throw told(e);
+            throw cause(e);
         }
     }
 
-    private static RuntimeException told(ExecutionException e) {
+    static RuntimeException cause(ExecutionException e) {
         return e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());
     }
 
@@ -224,20 +227,18 @@ public final class Backups {
     /**
      * Puts queues and maps of a backup into the cluster.
      *
-     * @param node the node
      * @param backup the backup, or the data directory of a node that is not running
      * @param selection which of them
      * @param append whether those here may have elements and entries already
      * @param listener told how far it is
      * @return what was done, as a sentence
      */
-    public String restore(NGridNode node, Path backup, Selection selection, boolean append, Consumer<String> listener) {
+    public String restore(Path backup, Selection selection, boolean append, Consumer<String> listener) {
         Progress progress = new Progress(listener);
         try (SavedGrid grid =
                 SavedGrid.open(storage, backup, true, file -> progress.now(() -> "checking " + backup + ": " + file))) {
             grid.uncertain().forEach(progress::tell);
             return load(
-                    node,
                     append,
                     progress,
                     to -> grid.send(selection, to, damage -> {
@@ -249,24 +250,51 @@ public final class Backups {
     /**
      * Puts the queues and maps of an exported file into the cluster.
      *
-     * @param node the node
      * @param file the file, as {@link JsonLines} writes it
      * @param append whether those here may have elements and entries already
      * @param listener told how far it is
      * @return what was done, as a sentence
      */
-    public String importLines(NGridNode node, Path file, boolean append, Consumer<String> listener) {
+    public String importLines(Path file, boolean append, Consumer<String> listener) {
         Path absolute = file.toAbsolutePath().normalize();
-        return load(node, append, new Progress(listener), to -> JsonLinesFile.send(absolute, to));
+        return load(append, new Progress(listener), to -> JsonLinesFile.send(absolute, to));
     }
 
-    /** All of it is read once before anything is changed. */
-    private String load(NGridNode node, boolean append, Progress progress, Consumer<Content> source) {
-        get(client.read(
-                new Query.QueueSize("any"), config.operationTimeout().toNanos())); // without a quorum it ends here
-        source.accept(new ClusterCheck(node, client, append));
-        ClusterLoad load = new ClusterLoad(node, append, client::level, progress);
-        source.accept(load);
-        return load.summary();
+    /** A dry run comes first, so that invalid input or a limit is reported before anything changes. */
+    private String load(boolean append, Progress progress, Consumer<Content> source) {
+        dryRun(append, progress, source);
+        ClusterLoad load = new ClusterLoad(currentState(), RestoreTarget.cluster(client, progress), append, progress);
+        try {
+            source.accept(load);
+        } catch (RuntimeException e) {
+            throw new IllegalStateException(
+                    "incomplete: " + e.getMessage() + ". Loaded so far: " + load.counts()
+                            + (e instanceof OutcomeUnknownException ? ", and possibly one more batch" : "")
+                            + ". Remove that data before you repeat the command",
+                    e);
+        }
+        return "put here: " + load.counts()
+                + load.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
+    }
+
+    private void dryRun(boolean append, Progress progress, Consumer<Content> source) {
+        GridState state = currentState();
+        RestoreTarget copy = RestoreTarget.dryRun(state, new MemoryLimits(config.mapsMemoryMax()));
+        source.accept(new ClusterLoad(state, copy, append, new Progress(line -> progress.tell("checking " + line))));
+    }
+
+    /** The state of this node once it has applied every acknowledged write. Fails without a quorum. */
+    private GridState currentState() {
+        long timeout = config.operationTimeout().toNanos();
+        long index = get(client.read(new Query.QueueSize("any"), timeout)).index();
+        for (long deadline = System.nanoTime() + timeout; deadline - System.nanoTime() > 0; ) {
+            GridState state = engine.state();
+            if (state != null && state.appliedIndex() >= Math.max(1, index)) {
+                return state;
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+        throw new IllegalStateException("this node has not applied entry " + index
+                + " yet; nothing was written. Run the command on the leader, or when this node has caught up");
     }
 }

@@ -1,208 +1,302 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.api.Codecs;
-import io.ngrid.api.DistributedMap;
-import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NGridException;
-import io.ngrid.api.NGridNode;
-import io.ngrid.api.NodeClosedException;
-import io.ngrid.api.NotExecutedException;
-import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.api.StorageFullException;
+import io.ngrid.node.state.Action;
 import io.ngrid.node.state.DeadLetterNames;
+import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.DryRun;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MapState;
+import io.ngrid.node.state.Producers;
+import io.ngrid.node.state.QueueState;
+import io.ngrid.node.state.RestoreAction;
+import io.ngrid.node.state.Result;
+import io.ngrid.node.state.SavedElement;
+import io.ngrid.node.state.SavedEntry;
+import io.ngrid.node.state.SavedProducer;
 import io.ngrid.spi.FeatureLevel;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Puts queues and maps into the running cluster, in their order, as bytes. */
+/** Converts saved data to batches of actions and executes them in order, on the cluster or in a dry run [Q22]. */
 final class ClusterLoad implements Content {
     private static final int BATCH_BYTES = 1 << 20;
-    private static final int BATCH = 1_000;
+    private static final SavedElement.DeadLetter NO_REASON =
+            new SavedElement.DeadLetter("restored from a source that did not record the reason", 0, 0);
 
-    /** So long a batch that was not executed is tried again, as while there is no quorum. */
-    private static final long PATIENCE_NANOS = 300_000_000_000L;
-
-    private final NGridNode node;
+    private final GridState before;
+    private final RestoreTarget target;
     private final boolean append;
-    private final IntSupplier level;
     private final Progress progress;
-    private final List<byte[]> elements = new ArrayList<>();
 
-    @SuppressWarnings("ArrayAsKeyOfSetOrMap") // a list of pairs, in their order
-    private final java.util.Map<byte[], byte[]> entries = new LinkedHashMap<>();
+    /** The state with the definitions of this load. On a follower, the applied state can lag behind them. */
+    private final DryRun catalog;
 
+    private final List<String> notes = new ArrayList<>();
+    private final TargetSettings settings;
+    private final Set<String> sections = new HashSet<>();
+    private final LinkedHashMap<String, Long> loaded = new LinkedHashMap<>();
+    private final List<SavedElement> elements = new ArrayList<>();
+    private final List<SavedEntry> entries = new ArrayList<>();
+    private final List<SavedProducer> producers = new ArrayList<>();
+    private final Set<ByteBuffer> keys = new HashSet<>();
+    private long repeatedKeys;
     private long bytes;
 
+    private String name = "";
     private String section = "";
-    private @Nullable DistributedQueue<byte[]> queue;
-    private @Nullable DistributedMap<byte[], byte[]> map;
-    private long announced;
-    private long done;
-    private final List<String> sections = new ArrayList<>();
+    private long expected;
+    private boolean onlyDeadLetters;
+    private @Nullable Duration savedTtl;
 
     /**
-     * @param append whether there may be elements and entries already
-     * @param level the feature level of the cluster
+     * Prepares a load.
+     *
+     * @param before the state of the target
+     * @param append whether its queues and maps may have content
      */
-    ClusterLoad(NGridNode node, boolean append, IntSupplier level, Progress progress) {
-        this.node = node;
+    ClusterLoad(GridState before, RestoreTarget target, boolean append, Progress progress) {
+        this.before = before;
+        this.target = target;
         this.append = append;
-        this.level = level;
         this.progress = progress;
+        this.catalog = new DryRun(before);
+        this.settings = new TargetSettings(before.level(), notes::add);
     }
 
-    /** What was done, as a sentence. */
-    String summary() {
-        return "put here: " + String.join(", ", sections);
+    /** The counts that the target has acknowledged, as in {@code queue orders = 2, map prices = 1}. */
+    String counts() {
+        return loaded.isEmpty()
+                ? "nothing"
+                : loaded.entrySet().stream()
+                        .map(count -> count.getKey() + " = " + count.getValue())
+                        .collect(Collectors.joining(", "));
+    }
+
+    /** The differences between the result and the source. */
+    List<String> notes() {
+        return notes;
     }
 
     @Override
     public void queue(Queue next) {
-        QueueSettings settings = offerable(next.settings());
-        begin("queue " + settings.name(), next.elements());
-        boolean isNew = node.queues().stream().noneMatch(there -> there.name().equals(settings.name()));
-        if (isNew && level.getAsInt() > FeatureLevel.FIRST) {
-            node.createQueue(settings); // also if it was deleted
+        QueueSettings saved = next.settings();
+        begin("queue " + saved.name(), next.elements());
+        requireEmpty(saved.name());
+        name = owner(saved.name());
+        onlyDeadLetters = !name.equals(saved.name());
+        savedTtl = saved.deliveries().elementTtl();
+        QueueState existing = catalog.state().queues().get(name).getOrNull();
+        if (onlyDeadLetters) {
+            QueueSettings own = existing == null ? QueueSettings.of(name, saved.codec()) : existing.settings();
+            // Below feature level 4, dead letters of every codec were kept in a queue of codec bytes.
+            String codec = saved.codec().equals(Codecs.bytes().name()) ? own.codec() : saved.codec();
+            saved = new QueueSettings(name, codec, saved.classes(), own.capacity(), own.fullPolicy(), own.deliveries());
         }
-        DistributedQueue<byte[]> opened = node.queue(settings, Codecs.bytes());
-        checkEmpty(opened.sizeAsLong()); // which creates it, also if it is to stay empty
-        queue = opened;
-        map = null;
+        define(settings.define(saved, next.level(), existing));
     }
 
-    /** A dead-letter queue takes no offers [Q13]: dead letters of old come into an ordinary queue, {@code orders-dlq}. */
-    private QueueSettings offerable(QueueSettings asked) {
-        if (level.getAsInt() < FeatureLevel.DELIVERIES || !DeadLetterNames.isReserved(asked.name())) {
-            return asked;
+    /** Exports without a header, and backups below feature level 4, contain dead letters as a separate queue. */
+    private String owner(String queue) {
+        QueueState existing = catalog.state().queues().get(queue).getOrNull();
+        if (existing != null) {
+            return Objects.requireNonNullElse(existing.origin(), queue);
         }
-        return new QueueSettings(
-                DeadLetterNames.ordinary(asked.name()),
-                asked.codec(),
-                asked.classes(),
-                asked.capacity(),
-                asked.fullPolicy());
+        return before.level() < FeatureLevel.DELIVERIES ? queue : DeadLetterNames.origin(queue);
+    }
+
+    private QueueState currentQueue() {
+        return catalog.state().queues().get(name).get();
+    }
+
+    @Override
+    public void element(SavedElement element) {
+        reserve(element.body().length);
+        if (onlyDeadLetters && element.deadLetter() == null) {
+            elements.add(new SavedElement(element.body(), 0, 0, false, RestoreAction.DEFAULT_TTL, null, NO_REASON));
+            return;
+        }
+        if (element.deadLetter() == null && !element.isPlain()) {
+            checkTtl(element);
+        }
+        elements.add(element);
+    }
+
+    private void checkTtl(SavedElement element) {
+        Duration ttl = currentQueue().settings().deliveries().elementTtl();
+        if (ttl == null && savedTtl == null && element.ttlNanos() > 0) {
+            throw new IllegalArgumentException("an element has a ttl, but " + section + " has no elementTtl");
+        }
+        if (ttl != null
+                && !element.retry()
+                && element.ttlNanos() != RestoreAction.NO_TTL
+                && element.delayNanos() >= ttl.toNanos()
+                && !(ttl.equals(savedTtl) && element.ttlNanos() > 0)) { // that one would have expired at the source too
+            throw new IllegalArgumentException(
+                    section + " has element.ttl = " + ttl + ", so an element that is delayed by "
+                            + Duration.ofNanos(element.delayNanos()) + " would expire first: raise the TTL");
+        }
     }
 
     @Override
     public void map(Map next) {
         begin("map " + next.settings().name(), next.entries());
-        boolean isNew = node.maps().stream()
-                .noneMatch(there -> there.name().equals(next.settings().name()));
-        if (isNew && level.getAsInt() > FeatureLevel.FIRST) {
-            node.createMap(next.settings());
-        }
-        DistributedMap<byte[], byte[]> opened = node.map(next.settings(), Codecs.bytes(), Codecs.bytes());
-        checkEmpty(opened.size());
-        map = opened;
-        queue = null;
+        name = next.settings().name();
+        onlyDeadLetters = false;
+        requireEmpty(section, before.maps().get(name).map(MapState::size).getOrElse(0), "ngrid:map-delete " + name);
+        define(settings.define(next, catalog.state().maps().get(name).getOrNull()));
     }
 
-    /** {@link ClusterCheck} may have asked before this node knew what others have created. */
-    private void checkEmpty(long size) {
-        if (size > 0 && !append) {
-            throw new IllegalStateException(
-                    section + " is not empty any more, it has " + size + "; nothing was put there");
+    @Override
+    public void entry(SavedEntry entry) {
+        reserve((long) entry.key().length + entry.value().length);
+        entries.add(entry);
+        repeatedKeys += keys.add(ByteBuffer.wrap(entry.key())) ? 0 : 1;
+    }
+
+    @Override
+    public void producer(SavedProducer producer) {
+        if (producers.size() == Producers.MOST) {
+            throw new IllegalArgumentException("a cluster holds at most " + Producers.MOST + " producers");
+        }
+        producers.add(producer);
+    }
+
+    /** Producers come last: after an incomplete load, their retries must not be discarded as duplicates. */
+    @Override
+    public void end() {
+        begin("producers", producers.size());
+        for (int first = 0; first < producers.size(); first += RestoreAction.MAX_ITEMS) {
+            List<SavedProducer> batch =
+                    producers.subList(first, Math.min(producers.size(), first + RestoreAction.MAX_ITEMS));
+            execute(new RestoreAction.MergeProducers(List.copyOf(batch)));
+            count(section, batch.size());
         }
     }
 
     private void begin(String next, long count) {
-        endSection();
+        flush();
+        if (repeatedKeys > 0) {
+            notes.add(section + ": " + repeatedKeys + " of these entries replaced an earlier one with the same key");
+        }
+        keys.clear();
+        repeatedKeys = 0;
+        if (!sections.add(next) && !append) {
+            throw new IllegalArgumentException(next + " occurs twice: remove one, or load both with --append");
+        }
         section = next;
-        announced = count;
-        done = 0;
+        expected = count;
     }
 
-    @Override
-    public void element(byte[] body) {
-        makeRoom(body.length);
-        elements.add(body);
+    private void define(Action definition) {
+        execute(definition);
+        check(catalog.execute(definition));
+        if (!onlyDeadLetters) {
+            loaded.putIfAbsent(section, 0L);
+        }
     }
 
-    @Override
-    public void entry(byte[] key, byte[] value) {
-        makeRoom(key.length + value.length);
-        entries.put(key, value);
+    private void requireEmpty(String queue) {
+        requireEmpty(
+                "queue " + queue,
+                before.queues().get(queue).map(QueueState::present).getOrElse(0L),
+                "ngrid:queue-purge " + queue);
     }
 
-    /** Sends what waits, if there would be too much of it. What is larger than that goes alone. */
-    private void makeRoom(long size) {
-        if (bytes + size > BATCH_BYTES || elements.size() + entries.size() >= BATCH) {
-            send();
+    private void requireEmpty(String what, long size, String command) {
+        if (size > 0 && !append) {
+            throw new IllegalArgumentException(what + " is not empty, it has " + size + ": empty it with " + command
+                    + ", choose another name, or add to what there is with --append");
+        }
+    }
+
+    /** Sends the current batch if an item of this size does not fit into it. */
+    private void reserve(long size) {
+        if (size > Action.MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "an element or entry has " + size + " bytes, and the limit is " + Action.MAX_BYTES + " (8 MiB)");
+        }
+        if (bytes + size > BATCH_BYTES || elements.size() + entries.size() == RestoreAction.MAX_ITEMS) {
+            flush();
         }
         bytes += size;
     }
 
-    @Override
-    public void end() {
-        endSection();
-    }
-
-    private void endSection() {
-        send();
-        if (!section.isEmpty()) {
-            sections.add(section + " = " + done);
-        }
-    }
-
-    private void send() {
-        int size = elements.size() + entries.size();
-        if (size == 0) {
-            return;
-        }
-        DistributedQueue<byte[]> toQueue = queue;
-        DistributedMap<byte[], byte[]> toMap = map;
-        if (toQueue != null) {
-            if (!patiently(() -> toQueue.offerAll(elements))) {
-                throw new IllegalStateException(
-                        where() + ": the queue is full; enlarge it with ngrid:queue-set --capacity");
+    private void flush() {
+        if (!elements.isEmpty()) {
+            long dead = elements.stream()
+                    .filter(element -> element.deadLetter() != null)
+                    .count();
+            String deadLetters = currentQueue().deadLetters();
+            if (dead > 0 && deadLetters != null) {
+                requireEmpty(deadLetters);
             }
-        } else if (toMap != null) {
-            patiently(() -> {
-                toMap.putAll(entries);
-                return true;
-            });
+            execute(addElements());
+            count(section, elements.size() - dead);
+            count("queue " + deadLetters, dead);
+        } else if (!entries.isEmpty()) {
+            RestoreAction.PutEntries put = new RestoreAction.PutEntries(name, List.copyOf(entries));
+            execute(
+                    entries.stream().allMatch(entry -> entry.ttlNanos() == RestoreAction.DEFAULT_TTL)
+                            ? put.withoutTtl()
+                            : put);
+            count(section, entries.size());
         }
-        done += size;
         elements.clear();
         entries.clear();
         bytes = 0;
-        progress.now(() -> section + ": " + done + (announced < 0 ? "" : " of " + announced));
     }
 
-    /** What was certainly not executed is tried again: nothing is doubled, and the order stays. */
-    private boolean patiently(BooleanSupplier batch) {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (true) {
-            if (Thread.interrupted()) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException(where() + ": interrupted");
+    /** A cluster at an older feature level can still load everything that its own actions express. */
+    private Action addElements() {
+        if (before.level() < FeatureLevel.FULL_RESTORE) {
+            List<byte[]> bodies = elements.stream().map(SavedElement::body).toList();
+            if (elements.stream().allMatch(SavedElement::isPlain)) {
+                return new Action.Offer(name, bodies);
             }
-            try {
-                return batch.getAsBoolean();
-            } catch (StorageFullException | NodeClosedException e) {
-                throw new IllegalStateException(where() + ": " + e.getMessage(), e);
-            } catch (NotExecutedException e) {
-                if (System.nanoTime() - end >= 0) {
-                    throw new IllegalStateException(where() + ": " + e.getMessage(), e);
-                }
-                progress.tell(where() + ", and goes on: " + e.getMessage());
-            } catch (OutcomeUnknownException e) {
-                throw new IllegalStateException(
-                        where() + ", and perhaps the next " + (elements.size() + entries.size()) + ": "
-                                + e.getMessage(),
-                        e);
-            } catch (NGridException e) {
-                throw new IllegalStateException(where() + ": " + e.getMessage(), e);
+            if (elements.stream().allMatch(element -> NO_REASON.equals(element.deadLetter()))) {
+                return new DeliveryAction.Bury(name, bodies, NO_REASON.reason());
             }
+        }
+        return new RestoreAction.AddElements(name, List.copyOf(elements));
+    }
+
+    private void count(String what, long more) {
+        if (more > 0) {
+            long total = loaded.merge(what, more, Long::sum);
+            progress.now(
+                    () -> what + ": " + total + (what.equals(section) && expected != UNKNOWN ? " of " + expected : ""));
         }
     }
 
-    private String where() {
-        return section + " has got " + done + (announced < 0 ? "" : " of " + announced);
+    private void execute(Action action) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new IllegalStateException("interrupted");
+        }
+        check(target.execute(action));
+    }
+
+    private void check(Result result) {
+        if (result instanceof Result.Failed failed) {
+            throw new IllegalArgumentException(section + ": " + failed.message());
+        }
+        if (result instanceof Result.Flag fits && !fits.value()) {
+            QueueSettings own = currentQueue().settings();
+            throw new IllegalArgumentException(section + " is too small for its elements (capacity = "
+                    + (own.capacity() == Long.MAX_VALUE ? "none" : own.capacity())
+                    + ", capacity.bytes = " + Objects.toString(own.deliveries().capacityBytes(), "none") + "): "
+                    + (before.queues().containsKey(name)
+                            ? "enlarge it with ngrid:queue-set"
+                            : "create it with larger limits first, with ngrid:queue-create"));
+        }
     }
 }

@@ -2,38 +2,54 @@ package io.ngrid.node.backup;
 
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.state.SavedElement;
+import io.ngrid.node.state.SavedEntry;
+import io.ngrid.node.state.SavedProducer;
+import org.jspecify.annotations.Nullable;
 
-/** Takes queues and maps one behind the other, each followed by all that is in it, and {@link #end} at last. */
+/** Receives saved data as a stream: each queue or map followed by its content, and the producers. */
 interface Content {
-    /** In the place of a number of elements or entries. */
+    /** In place of a count that the source does not specify. */
     long UNKNOWN = -1;
 
     /**
-     * A queue; its elements follow.
+     * A queue. Its elements and dead letters follow, in the order in which they were offered.
      *
      * @param settings its settings
      * @param level feature level that readers of its elements need [U1]
-     * @param elements how many follow, or {@link #UNKNOWN}
+     * @param elements number of elements, or {@link #UNKNOWN}
+     * @param deadLetters number of dead letters, or {@link #UNKNOWN}
+     * @param deadLetterQueue name of its dead-letter queue at the source, if known
      */
-    record Queue(QueueSettings settings, int level, long elements) {}
+    record Queue(
+            QueueSettings settings,
+            int level,
+            long elements,
+            long deadLetters,
+            @Nullable String deadLetterQueue) {}
 
     /**
-     * A map; its entries follow.
+     * A map. Its entries follow.
      *
      * @param settings its settings
      * @param level feature level that readers of its values need
      * @param keyLevel feature level for which its keys are encoded
-     * @param entries how many follow, or {@link #UNKNOWN}
+     * @param entries number of entries, or {@link #UNKNOWN}
      */
     record Map(MapSettings settings, int level, int keyLevel, long entries) {}
 
+    /** Called first, if the source knows these totals. */
+    default void begin(long queues, long maps, long producers) {}
+
     void queue(Queue queue);
 
-    void element(byte[] body);
+    void element(SavedElement element);
 
     void map(Map map);
 
-    void entry(byte[] key, byte[] value);
+    void entry(SavedEntry entry);
+
+    void producer(SavedProducer producer);
 
     void end();
 }

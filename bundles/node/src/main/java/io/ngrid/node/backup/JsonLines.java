@@ -4,21 +4,33 @@ import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.node.state.RestoreAction;
+import io.ngrid.node.state.Result;
+import io.ngrid.node.state.SavedElement;
+import io.ngrid.node.state.SavedEntry;
+import io.ngrid.node.state.SavedProducer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes queues and maps as JSON Lines: for each a line with its settings, then a line for each element or entry. What a member
+ * Writes queues and maps as JSON Lines: a header with the totals, a line with the settings of each queue or map followed by a line
+ * for each element or entry, and a line for each producer. What a member
  * {@code elementBase64}, {@code keyBase64} or {@code valueBase64} holds are the stored bytes; beside it, the name without {@code
  * Base64} only shows them. Alone, that is the text of codec {@code string}.
  */
 final class JsonLines implements Content {
+    /** The version in the header. Version 1 had no header. */
+    static final int VERSION = 2;
+
     static final String BASE64 = "Base64";
 
     /** What a longer text would show of an object is left out. */
@@ -28,6 +40,7 @@ final class JsonLines implements Content {
     private final @Nullable ClassLoader classes;
     private final Consumer<String> notes;
     private String name = "";
+    private String deadLetterQueue = "";
     private Codec<?> elements = Codecs.bytes();
     private Codec<?> keys = Codecs.bytes();
     private boolean noted;
@@ -43,8 +56,19 @@ final class JsonLines implements Content {
     }
 
     @Override
+    public void begin(long queues, long maps, long producers) {
+        write(new JsonText()
+                .raw("{")
+                .member("export", VERSION)
+                .member("queues", queues)
+                .member("maps", maps)
+                .member("producers", producers));
+    }
+
+    @Override
     public void queue(Queue queue) {
         name = queue.settings().name();
+        deadLetterQueue = Objects.requireNonNullElse(queue.deadLetterQueue(), name + ".dlq");
         noted = false;
         elements = codec(
                 "queue " + name, queue.settings().codec(), queue.settings().classes());
@@ -55,12 +79,42 @@ final class JsonLines implements Content {
             line.name("capacity").raw(queue.settings().capacity());
         }
         line.name("fullPolicy").string(policy(queue.settings().fullPolicy()));
-        write(line.name("level").raw(queue.level()).name("elements").raw(queue.elements()));
+        DeliverySettings deliveries = queue.settings().deliveries();
+        write(line.member("maxDeliveries", deliveries.maxDeliveries())
+                .member("elementTtl", deliveries.elementTtl())
+                .member("capacityBytes", deliveries.capacityBytes())
+                .member("strict", deliveries.strict())
+                .member("deadLetterQueue", deliveries.deadLetters())
+                .member("level", queue.level())
+                .member("elements", queue.elements())
+                .member("deadLetters", queue.deadLetters() > 0 ? queue.deadLetters() : null));
     }
 
     @Override
-    public void element(byte[] body) {
-        write(value(line("queue"), "element", elements, body));
+    public void element(SavedElement element) {
+        SavedElement.DeadLetter letter = element.deadLetter();
+        // Scripts select lines by "queue", and must not mistake a dead letter for an element.
+        JsonText line = new JsonText().raw("{").member("queue", letter == null ? name : deadLetterQueue);
+        value(line, "element", elements, element.body());
+        if (letter != null) {
+            line.member("deadLetterOf", name)
+                    .member("reason", letter.reason())
+                    .member("failedAttempts", letter.attempts())
+                    .member("age", Duration.ofNanos(letter.ageNanos()));
+        }
+        if (element.attempts() > 0) {
+            line.member("attempts", element.attempts());
+        }
+        if (element.delayNanos() > 0) {
+            line.member(element.retry() ? "retryDelay" : "delay", Duration.ofNanos(element.delayNanos()));
+        }
+        write(ttl(line, element.ttlNanos()).member("node", element.node()));
+    }
+
+    private static JsonText ttl(JsonText line, long nanos) {
+        return nanos == RestoreAction.DEFAULT_TTL
+                ? line
+                : line.member("ttl", nanos == RestoreAction.NO_TTL ? "none" : Duration.ofNanos(nanos));
     }
 
     @Override
@@ -75,7 +129,8 @@ final class JsonLines implements Content {
         list(line, "keyClasses", map.settings().keyClasses());
         line.name("valueCodec").string(map.settings().valueCodec());
         list(line, "valueClasses", map.settings().valueClasses());
-        write(line.name("level")
+        write(line.member("ttl", map.settings().ttl())
+                .name("level")
                 .raw(map.level())
                 .name("keyLevel")
                 .raw(map.keyLevel())
@@ -84,8 +139,30 @@ final class JsonLines implements Content {
     }
 
     @Override
-    public void entry(byte[] key, byte[] value) {
-        write(value(value(line("map"), "key", keys, key), "value", elements, value));
+    public void entry(SavedEntry entry) {
+        JsonText line = value(line("map"), "key", keys, entry.key());
+        write(ttl(value(line, "value", elements, entry.value()), entry.ttlNanos()));
+    }
+
+    @Override
+    public void producer(SavedProducer producer) {
+        JsonText line =
+                new JsonText().raw("{").member("producer", producer.name()).member("sequence", producer.sequence());
+        if (producer.result() instanceof Result.Step step) {
+            line.member("status", status(step.verdict())).member("position", step.position());
+        } else {
+            line.member("offeredTo", producer.target()).member("added", ((Result.Flag) producer.result()).value());
+        }
+        write(line.member("idle", Duration.ofNanos(producer.idleNanos())));
+    }
+
+    static String status(Result.Verdict verdict) {
+        return switch (verdict) {
+            case DONE -> "done";
+            case CHANGED -> "changed";
+            case FULL -> "full";
+            case STALE -> "stale";
+        };
     }
 
     @Override

@@ -1,69 +1,101 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.api.CodecException;
-import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.OperationId;
+import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.RestoreAction;
+import io.ngrid.node.state.Result;
+import io.ngrid.node.state.SavedElement;
+import io.ngrid.node.state.SavedEntry;
+import io.ngrid.node.state.SavedProducer;
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link JsonLines} wrote. What is wrong is refused with the file and the line. */
+/** Reads the format that {@link JsonLines} writes. Errors name the file and the line. */
 final class JsonLinesFile {
-    /** An element of 8 MiB has no longer line, whatever its characters. */
+    /** Enough for an element of 8 MiB in which every character is escaped. */
     private static final int LONGEST_LINE = 64 << 20;
 
-    private final Path file;
+    private static final char BYTE_ORDER_MARK = 0xFEFF;
+
     private final Content to;
     private long lines;
+    private boolean empty = true;
 
-    /** The queue or map whose lines come, as {@code queue orders}. */
+    /** The current queue or map, as in {@code queue orders}. */
     private String section = "";
 
-    private boolean isMap;
     private String keyCodec = "";
     private String codec = "";
-    private long announced = Content.UNKNOWN;
-    private long left;
+    private final Count queues = new Count("queues");
+    private final Count maps = new Count("maps");
+    private final Count producers = new Count("producers");
+    private final Count items = new Count("lines");
+    private final Count deadLetters = new Count("dead letters");
 
-    private JsonLinesFile(Path file, Content to) {
-        this.file = file;
+    private JsonLinesFile(Content to) {
         this.to = to;
     }
 
     /**
-     * Gives all that is in a file.
+     * Reads a file.
      *
-     * @throws IllegalArgumentException if it is not as it has to be; what came before was given
+     * @throws IllegalArgumentException if it is invalid; the lines before the error have been passed on
      */
     static void send(Path file, Content to) {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file + (Files.exists(file) ? " is no file" : " does not exist"));
         }
-        JsonLinesFile reader = new JsonLinesFile(file, to);
-        try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            for (String line = reader.next(in); line != null; line = reader.next(in)) {
-                if (!line.isBlank()) {
-                    reader.line(line);
-                }
-            }
-            reader.endSection();
+        JsonLinesFile reader = new JsonLinesFile(to);
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            reader.read(new BufferedReader(new InputStreamReader(in, charset(in).newDecoder())));
+        } catch (IllegalArgumentException | ConfigurationException | CodecException e) {
+            throw new IllegalArgumentException(file + ", line " + Math.max(1, reader.lines) + ": " + e.getMessage(), e);
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(file + " is not encoded in UTF-8, near line " + (reader.lines + 1), e);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Windows PowerShell redirects output as UTF-16 with a byte order mark. */
+    private static Charset charset(InputStream in) throws IOException {
+        in.mark(2);
+        int mark = (in.read() << 8) | in.read();
+        in.reset();
+        return mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    }
+
+    private void read(BufferedReader in) throws IOException {
+        for (String line = next(in); line != null; line = next(in)) {
+            if (!line.isBlank()) {
+                empty = false;
+                line(new JsonMembers(line));
+            }
+        }
+        if (empty) {
+            throw new IllegalArgumentException("the file is empty. Check that the export and the copy succeeded");
+        }
+        endExport();
         to.end();
     }
 
@@ -74,141 +106,187 @@ final class JsonLinesFile {
             return null;
         }
         lines++;
-        for (; c >= 0 && c != '\n'; c = in.read()) {
+        for (c = c == BYTE_ORDER_MARK ? in.read() : c; c >= 0 && c != '\n'; c = in.read()) {
             if (line.length() == LONGEST_LINE) {
-                throw wrong("it has more than " + LONGEST_LINE + " characters", null);
+                throw new IllegalArgumentException("it has more than " + LONGEST_LINE + " characters");
             }
             line.append((char) c);
         }
         return line.toString();
     }
 
-    private void line(String line) {
-        try {
-            Map<String, @Nullable Object> members = JsonReader.object(line);
-            if (members.containsKey("codec") || members.containsKey("keyCodec")) {
-                endSection();
-                begin(members);
+    private void line(JsonMembers line) {
+        if (line.contains("map")) {
+            if (line.contains("keyCodec") || line.contains("valueCodec")) {
+                map(line);
             } else {
-                item(members);
+                entry(line);
             }
-        } catch (ConfigurationException | CodecException e) {
-            throw wrong(String.valueOf(e.getMessage()), e);
-        } catch (IllegalArgumentException e) {
-            throw e instanceof Wrong ? e : wrong(String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    private void begin(Map<String, @Nullable Object> members) {
-        isMap = members.containsKey("map");
-        String name = text(members, isMap ? "map" : "queue");
-        section = (isMap ? "map " : "queue ") + name;
-        int level = (int) number(members, "level", 0);
-        announced = number(members, isMap ? "entries" : "elements", Content.UNKNOWN);
-        left = announced;
-        if (isMap) {
-            keyCodec = text(members, "keyCodec");
-            codec = text(members, "valueCodec");
-            MapSettings settings =
-                    new MapSettings(name, keyCodec, list(members, "keyClasses"), codec, list(members, "valueClasses"));
-            to.map(new Content.Map(settings, level, (int) number(members, "keyLevel", level), announced));
+        } else if (line.contains("codec")) {
+            queue(line);
+        } else if (line.contains("queue")) {
+            element(line);
+        } else if (line.contains("producer")) {
+            producer(line);
+        } else if (line.contains("export")) {
+            header(line);
         } else {
-            codec = text(members, "codec");
-            QueueSettings settings = new QueueSettings(
-                    name,
-                    codec,
-                    list(members, "classes"),
-                    number(members, "capacity", Long.MAX_VALUE),
-                    policy(members));
-            to.queue(new Content.Queue(settings, level, announced));
+            throw new IllegalArgumentException("a line needs one of the members queue, map, producer and export");
         }
+        line.refuseUnknown();
     }
 
-    private void item(Map<String, @Nullable Object> members) {
-        String own = members.containsKey("map") ? "map " + text(members, "map") : "queue " + text(members, "queue");
-        if (!own.equals(section)) {
-            throw new IllegalArgumentException("it is of " + own + ", whose settings do not stand before it");
-        }
-        if (announced != Content.UNKNOWN && left-- == 0) {
+    private void header(JsonMembers line) {
+        endExport(); // exports may be concatenated
+        if (line.number("export") > JsonLines.VERSION) {
             throw new IllegalArgumentException(
-                    section + " has more lines than the " + announced + " that its settings announce");
+                    "export format " + line.number("export") + " requires a newer version of NGrid");
         }
-        if (isMap) {
-            to.entry(bytes(members, "key", keyCodec), bytes(members, "value", codec));
+        for (Count total : List.of(queues, maps, producers)) {
+            total.expect("the export", line.number(total.unit));
+        }
+    }
+
+    private void queue(JsonMembers line) {
+        endSection();
+        queues.add();
+        codec = line.text("codec");
+        DeliverySettings deliveries = new DeliverySettings(
+                line.has("maxDeliveries") ? line.integer("maxDeliveries", 0) : null,
+                line.duration("elementTtl"),
+                line.has("capacityBytes") ? line.number("capacityBytes") : null,
+                line.has("strict") ? line.bool("strict") : null,
+                line.has("deadLetterQueue") ? line.text("deadLetterQueue") : null);
+        QueueSettings settings = new QueueSettings(
+                line.text("queue"),
+                codec,
+                line.list("classes"),
+                line.number("capacity", Long.MAX_VALUE),
+                line.has("fullPolicy")
+                        ? line.choice("fullPolicy", FullPolicy.values(), JsonLines::policy)
+                        : FullPolicy.REJECT,
+                deliveries);
+        section = "queue " + settings.name();
+        items.expect(section, line.number("elements", Content.UNKNOWN));
+        deadLetters.expect(section, line.number("deadLetters", Content.UNKNOWN));
+        to.queue(new Content.Queue(settings, line.integer("level", 0), items.expected, deadLetters.expected, null));
+    }
+
+    private void element(JsonMembers line) {
+        String queue = line.text("queue");
+        SavedElement.DeadLetter letter = null;
+        if (line.has("deadLetterOf")) {
+            queue = line.text("deadLetterOf");
+            letter = new SavedElement.DeadLetter(
+                    line.text("reason"), line.integer("failedAttempts", 0), line.nanos("age", RestoreAction.MAX_NANOS));
+        }
+        requireSection("queue " + queue);
+        (letter == null ? items : deadLetters).add();
+        boolean retry = line.has("retryDelay");
+        to.element(new SavedElement(
+                line.bytes("element", codec),
+                line.integer("attempts", 0),
+                line.nanos(retry ? "retryDelay" : "delay", DeliveryAction.MAX_DELAY_NANOS),
+                retry,
+                letter == null ? line.ttl(RestoreAction.MAX_NANOS) : RestoreAction.DEFAULT_TTL,
+                line.has("node") ? new NodeId(line.text("node")).value() : null,
+                letter));
+    }
+
+    private void map(JsonMembers line) {
+        endSection();
+        maps.add();
+        keyCodec = line.text("keyCodec");
+        codec = line.text("valueCodec");
+        MapSettings settings = new MapSettings(
+                line.text("map"),
+                keyCodec,
+                line.list("keyClasses"),
+                codec,
+                line.list("valueClasses"),
+                line.duration("ttl"));
+        section = "map " + settings.name();
+        items.expect(section, line.number("entries", Content.UNKNOWN));
+        int level = line.integer("level", 0);
+        to.map(new Content.Map(settings, level, line.integer("keyLevel", level), items.expected));
+    }
+
+    private void entry(JsonMembers line) {
+        requireSection("map " + line.text("map"));
+        items.add();
+        to.entry(new SavedEntry(
+                line.bytes("key", keyCodec), line.bytes("value", codec), line.ttl(DeliveryAction.MAX_DELAY_NANOS)));
+    }
+
+    private void producer(JsonMembers line) {
+        producers.add();
+        OperationId id = new OperationId(line.text("producer"), line.number("sequence"));
+        String target = "";
+        Result result;
+        if (line.has("status")) {
+            result = new Result.Step(
+                    line.choice("status", Result.Verdict.values(), JsonLines::status), line.integer("position", 0));
         } else {
-            to.element(bytes(members, "element", codec));
+            target = line.text("offeredTo");
+            Names.check("queue", target);
+            result = new Result.Flag(line.bool("added"));
+        }
+        to.producer(new SavedProducer(
+                id.producer(), id.sequence(), target, result, line.nanos("idle", RestoreAction.MAX_NANOS)));
+    }
+
+    private void requireSection(String own) {
+        if (!own.equals(section)) {
+            throw new IllegalArgumentException(
+                    "a line with the codec of " + Printable.value(own) + " must precede its content");
         }
     }
 
-    /** Part of the lines may be lost: better to ask than to take the rest for all. */
     private void endSection() {
-        if (left > 0) {
-            throw wrong(
-                    section + " ends here with " + (announced - left) + " of " + announced
-                            + " lines: the file is cut short. To import what there is, correct the number in the line with its"
-                            + " settings",
-                    null);
-        }
+        items.end();
+        deadLetters.end();
+        section = "";
     }
 
-    private static byte[] bytes(Map<String, @Nullable Object> members, String name, String codec) {
-        if (members.containsKey(name + JsonLines.BASE64)) {
-            return Base64.getDecoder().decode(text(members, name + JsonLines.BASE64));
-        }
-        if (!codec.equals(Codecs.string().name())) {
-            throw new IllegalArgumentException("codec " + codec + " needs a member " + name + JsonLines.BASE64);
-        }
-        return Codecs.string().encode(text(members, name));
+    private void endExport() {
+        endSection();
+        queues.end();
+        maps.end();
+        producers.end();
     }
 
-    private static String text(Map<String, @Nullable Object> members, String name) {
-        if (members.get(name) instanceof String text) {
-            return text;
-        }
-        throw new IllegalArgumentException("it needs a member " + name + " with a text");
-    }
+    /** Compares a count that the file declares with its content. */
+    private final class Count {
+        final String unit;
+        long expected = Content.UNKNOWN;
+        private String owner = "";
+        private long declaredAt;
+        private long seen;
 
-    private static long number(Map<String, @Nullable Object> members, String name, long otherwise) {
-        Object value = members.get(name);
-        if (value == null && !members.containsKey(name)) {
-            return otherwise;
+        Count(String unit) {
+            this.unit = unit;
         }
-        if (value instanceof Long number && number >= 0) {
-            return number;
-        }
-        throw new IllegalArgumentException(name + " = " + value + " is not allowed: a whole number from 0 on");
-    }
 
-    private static List<String> list(Map<String, @Nullable Object> members, String name) {
-        List<String> texts = new ArrayList<>();
-        if (members.containsKey(name)) {
-            if (!(members.get(name) instanceof List<?> list)) {
-                throw new IllegalArgumentException(name + " has to be a list of texts");
-            }
-            list.forEach(element -> texts.add(String.valueOf(element)));
+        void expect(String of, long count) {
+            owner = of;
+            expected = count;
+            declaredAt = lines;
+            seen = 0;
         }
-        return texts;
-    }
 
-    private static FullPolicy policy(Map<String, @Nullable Object> members) {
-        Object value = members.getOrDefault("fullPolicy", "reject");
-        for (FullPolicy policy : FullPolicy.values()) {
-            if (JsonLines.policy(policy).equals(value)) {
-                return policy;
+        void add() {
+            if (seen++ == expected) {
+                throw new IllegalArgumentException(owner + " has more " + unit + " than the " + expected + " that line "
+                        + declaredAt + " declares");
             }
         }
-        throw new IllegalArgumentException("fullPolicy = " + value + " is not allowed: reject, drop-oldest");
-    }
 
-    private static final class Wrong extends IllegalArgumentException {
-        private static final long serialVersionUID = 1L;
-
-        Wrong(String message, @Nullable Throwable cause) {
-            super(message, cause);
+        void end() {
+            if (seen < expected) {
+                throw new IllegalArgumentException(owner + " ends here with " + seen + " of " + expected + " " + unit
+                        + ": the file is cut short. To import the incomplete data, correct the number in line "
+                        + declaredAt);
+            }
         }
-    }
-
-    private IllegalArgumentException wrong(String what, @Nullable Throwable cause) {
-        return new Wrong(file + ", line " + lines + ": " + what, cause);
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.node.backup;
 
+import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,7 +21,7 @@ final class JsonReader {
     static final int DEEPEST = 10_000;
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
-    private static final Pattern LONG = Pattern.compile("-?[0-9]{1,18}");
+    private static final Pattern LONG = Pattern.compile("-?[0-9]{1,19}");
 
     private final String text;
     private int at;
@@ -151,7 +152,7 @@ final class JsonReader {
         }
         at = number.end();
         String digits = number.group();
-        if (LONG.matcher(digits).matches()) {
+        if (LONG.matcher(digits).matches() && new BigInteger(digits).bitLength() < Long.SIZE) {
             return Long.parseLong(digits);
         }
         double fraction = Double.parseDouble(digits);

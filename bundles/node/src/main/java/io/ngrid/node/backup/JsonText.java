@@ -1,6 +1,7 @@
 package io.ngrid.node.backup;
 
 import io.ngrid.api.Printable;
+import org.jspecify.annotations.Nullable;
 
 /** Writes JSON [RFC 8259] that fits on one line. */
 final class JsonText {
@@ -19,6 +20,16 @@ final class JsonText {
             text.append(',');
         }
         return string(name).raw(":");
+    }
+
+    /** Appends a member unless its value is null. Values other than numbers and booleans are written as strings. */
+    JsonText member(String name, @Nullable Object value) {
+        if (value == null) {
+            return this;
+        }
+        return value instanceof Number || value instanceof Boolean
+                ? name(name).raw(value)
+                : name(name).string(value.toString());
     }
 
     /** Appends a string; what is no character by itself is escaped, so that it comes back as it was. */

@@ -7,6 +7,9 @@ import io.ngrid.node.state.BodyChange;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapState;
 import io.ngrid.node.state.QueueState;
+import io.ngrid.node.state.SavedElement;
+import io.ngrid.node.state.SavedEntry;
+import io.ngrid.node.state.SavedProducer;
 import io.ngrid.node.state.StateCodec;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
@@ -243,38 +246,81 @@ public final class SavedGrid implements AutoCloseable {
             damaged.accept(damagedLog);
         }
         check(selection);
-        for (QueueState queue : state.queues().values()) {
-            QueueSettings there = queue.settings();
-            boolean isNothing = queue.origin() != null && queue.present() == 0; // it comes with its queue
-            if (selection.hasQueue(there.name()) && !isNothing) {
-                QueueSettings settings = new QueueSettings(
-                        selection.nameFor(there.name()),
-                        there.codec(),
-                        there.classes(),
-                        there.capacity(),
-                        there.fullPolicy());
-                to.queue(new Content.Queue(settings, state.level(), queue.present()));
-                try {
-                    bodies(queue, (sequence, body) -> to.element(body));
-                } catch (CorruptionException e) {
-                    damaged.accept(e);
-                }
+        List<QueueState> queues = state.queues()
+                .values()
+                .filter(queue -> selection.hasQueue(queue.settings().name()))
+                .filter(queue -> selection.queue() != null
+                        || queue.origin() == null
+                        || (origin(queue) == null && queue.present() > 0))
+                .toJavaList();
+        List<MapState> maps = state.maps()
+                .values()
+                .filter(map -> selection.hasMap(map.settings().name()))
+                .toJavaList();
+        // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
+        List<SavedProducer> producers = selection.equals(Selection.ALL) ? SavedProducer.all(state) : List.of();
+        to.begin(queues.size(), maps.size(), producers.size());
+        for (QueueState queue : queues) {
+            try {
+                send(queue, selection.nameFor(queue.settings().name()), to);
+            } catch (CorruptionException e) {
+                damaged.accept(e);
+                producers = List.of();
             }
         }
-        for (MapState map : state.maps().values()) {
-            MapSettings there = map.settings();
-            if (selection.hasMap(there.name())) {
-                MapSettings settings = new MapSettings(
-                        selection.nameFor(there.name()),
-                        there.keyCodec(),
-                        there.keyClasses(),
-                        there.valueCodec(),
-                        there.valueClasses());
-                to.map(new Content.Map(settings, state.level(), map.keyLevel(), map.size()));
-                map.forEach(to::entry);
-            }
+        for (MapState map : maps) {
+            MapSettings saved = map.settings();
+            MapSettings settings = new MapSettings(
+                    selection.nameFor(saved.name()),
+                    saved.keyCodec(),
+                    saved.keyClasses(),
+                    saved.valueCodec(),
+                    saved.valueClasses(),
+                    saved.ttl());
+            to.map(new Content.Map(settings, state.level(), map.keyLevel(), map.size()));
+            SavedEntry.forEach(state, map, to::entry);
         }
+        producers.forEach(to::producer);
         to.end();
+    }
+
+    private void send(QueueState queue, String name, Content to) {
+        QueueSettings saved = queue.settings();
+        boolean renamed = !name.equals(saved.name());
+        // A copy cannot share the dead-letter queue of its original.
+        QueueSettings settings = renamed
+                ? new QueueSettings(
+                        name,
+                        saved.codec(),
+                        saved.classes(),
+                        saved.capacity(),
+                        saved.fullPolicy(),
+                        saved.deliveries().withDeadLetters(null))
+                : saved;
+        SavedState.BodySink withState = (sequence, body) -> to.element(SavedElement.of(state, queue, sequence, body));
+        QueueState origin = origin(queue);
+        if (queue.origin() == null) {
+            to.queue(new Content.Queue(
+                    settings,
+                    state.level(),
+                    queue.present(),
+                    state.counts(queue).dead(),
+                    renamed ? null : queue.deadLetters()));
+            bodies(queue.created(), withState);
+        } else if (origin != null && !renamed) {
+            to.queue(new Content.Queue(origin.settings(), state.level(), 0, queue.present(), name));
+            bodies(queue, withState);
+        } else {
+            to.queue(new Content.Queue(settings, state.level(), queue.present(), 0, null));
+            bodies(queue, (sequence, body) -> to.element(SavedElement.plain(body)));
+        }
+    }
+
+    /** The queue that a dead-letter queue belongs to; null for an ordinary queue, or if that queue no longer exists. */
+    private @Nullable QueueState origin(QueueState queue) {
+        return queue.origin() == null
+                ? null
+                : state.queues().get(queue.origin()).getOrNull();
     }
 
     private void check(Selection selection) {

@@ -5,7 +5,7 @@
  *   <li>{@link Backups}: what a running node does of it
  *   <li>{@link SavedGrid}: the queues and maps of a backup, or of a node that is not running
  *   <li>{@link Content}: takes queues and maps one behind the other, wherever they come from
- *   <li>{@link ClusterCheck}: finds out whether the cluster can take them; {@link ClusterLoad} puts them there
+ *   <li>{@link ClusterLoad}: loads them into a {@link RestoreTarget}, with the settings that {@link TargetSettings} decides
  *   <li>{@link JsonLines}: writes them as JSON Lines; {@link JsonLinesFile} reads those
  *   <li>{@link JsonReader}, {@link JsonText}: JSON itself; {@link ObjectText}: objects of a codec as JSON; {@link
  *       NamedClasses}: their classes

@@ -1,6 +1,7 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.Codec;
+import io.ngrid.node.state.Action;
 import io.ngrid.node.state.DeliveryAction;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +14,7 @@ import java.util.function.ToLongFunction;
  */
 final class Payloads {
     /** Most bytes of one operation, every part counted with {@value #PART_OVERHEAD} bytes more. */
-    static final int MAX_BYTES = 8 << 20;
+    static final int MAX_BYTES = Action.MAX_BYTES;
 
     static final int PART_OVERHEAD = 16;
 

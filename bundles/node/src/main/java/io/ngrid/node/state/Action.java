@@ -26,9 +26,13 @@ public sealed interface Action
                 Action.PutAll,
                 Action.Remove,
                 Action.ClearMap,
-                DeliveryAction {
+                DeliveryAction,
+                RestoreAction {
     /** The feature level that brought {@link Move}, and the actions that delete queues and maps and define them anew. */
     int SECOND_LEVEL = 1;
+
+    /** Maximum size of the elements, keys and values of one action. */
+    int MAX_BYTES = 8 << 20;
 
     /**
      * Size of the elements, keys and values that it brings.

@@ -5,6 +5,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Opcodes and decoding of an {@link Action}. The codes are stored and sent; never reuse one. */
 public final class ActionCodec {
@@ -26,6 +27,9 @@ public final class ActionCodec {
     static final int DEFINE_QUEUE_WITH_DELIVERIES = 16;
     static final int CREATE_MAP_WITH_TTL = 17;
     static final int DEFINE_MAP_WITH_TTL = 18;
+    static final int RESTORE_ELEMENTS = 19;
+    static final int RESTORE_ENTRIES = 20;
+    static final int RESTORE_PRODUCERS = 21;
     static final int RECEIVE = 32;
     static final int ACK = 33;
     static final int NACK = 34;
@@ -90,6 +94,9 @@ public final class ActionCodec {
             case DEFINE_QUEUE_WITH_DELIVERIES -> new Action.DefineQueue(SettingsCodec.readAllOfQueue(in), in.bool());
             case CREATE_MAP_WITH_TTL -> new Action.CreateMap(SettingsCodec.readAllOfMap(in));
             case DEFINE_MAP_WITH_TTL -> new Action.DefineMap(SettingsCodec.readAllOfMap(in), in.bool());
+            case RESTORE_ELEMENTS -> new RestoreAction.AddElements(in.string(), items(in, SavedElement::read));
+            case RESTORE_ENTRIES -> new RestoreAction.PutEntries(in.string(), items(in, SavedEntry::read));
+            case RESTORE_PRODUCERS -> new RestoreAction.MergeProducers(items(in, SavedProducer::read));
             case RECEIVE -> new DeliveryAction.Receive(in.string(), in.integer(), in.varint());
             case ACK -> new DeliveryAction.Ack(delivery(in));
             case NACK -> new DeliveryAction.Nack(delivery(in), in.varint(), in.bool(), in.string());
@@ -183,5 +190,15 @@ public final class ActionCodec {
             throw new IllegalArgumentException("an action of code " + code + " within another");
         }
         return read(code, in);
+    }
+
+    private static <T> List<T> items(ByteReader in, Function<ByteReader, T> item) {
+        int count = in.integer();
+        RestoreAction.checkRange("number of restored items", count, 1, RestoreAction.MAX_ITEMS);
+        List<T> items = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            items.add(item.apply(in));
+        }
+        return items;
     }
 }

@@ -19,14 +19,9 @@ public final class DeadLetterNames {
         return name.endsWith(SUFFIX);
     }
 
-    /**
-     * A name for an ordinary queue with what was in a dead-letter queue.
-     *
-     * @param reserved a reserved name
-     * @return a name of the same length that is not reserved
-     */
-    public static String ordinary(String reserved) {
-        return reserved.substring(0, reserved.length() - SUFFIX.length()) + "-dlq";
+    /** The name of the queue that a reserved name belongs to. Any other name is returned unchanged. */
+    public static String origin(String name) {
+        return isReserved(name) ? origin(name.substring(0, name.length() - SUFFIX.length())) : name;
     }
 
     /** The name of a queue's dead-letter queue: the first that is free. One that would be too long is cut. */

@@ -2,6 +2,7 @@ package io.ngrid.node.state;
 
 import io.ngrid.api.MapSettings;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What an entry does with the entries of maps. */
@@ -24,10 +25,23 @@ final class MapExecution {
         Versioned before = map.entries().get(key);
         boolean holds = MapState.takes(put, before);
         if (holds) {
-            long end = ttlNanos == 0 ? end(map.settings()) : Agenda.roundedUp(now + ttlNanos);
-            put(map, key, before, new Versioned(put.value(), index, end));
+            put(map, key, before, new Versioned(put.value(), index, end(map, ttlNanos)));
         }
         return previous(holds, before);
+    }
+
+    Result restore(MapState map, List<SavedEntry> entries) {
+        MapState after = map;
+        for (SavedEntry entry : entries) {
+            Key key = new Key(entry.key());
+            long end = entry.ttlNanos() == RestoreAction.NO_TTL ? Versioned.NO_END : end(map, entry.ttlNanos());
+            after = put(after, key, after.entries().get(key), new Versioned(entry.value(), index, end));
+        }
+        return new Result.Done();
+    }
+
+    private long end(MapState map, long ttlNanos) {
+        return ttlNanos == 0 ? end(map.settings()) : Agenda.roundedUp(now + ttlNanos);
     }
 
     /** When a value ends that is put now without a time of its own. */

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,16 +52,6 @@ public record MapState(
      */
     public long memory() {
         return bytes + ENTRY_BYTES * size();
-    }
-
-    /**
-     * Gives all entries, in the order of their keys' bytes.
-     *
-     * @param to given each key and value, which nobody changes
-     */
-    public void forEach(BiConsumer<byte[], byte[]> to) {
-        entries.forEach(
-                entry -> to.accept(entry.getKey().bytes(), entry.getValue().value()));
     }
 
     /** Whether the condition of a put holds where there is this value, or none. */

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * The last sequence of each producer and what it came to [Q18]. Immutable.
  *
  * @param last by the producers' names
- * @param byUse their names by the index of the entry that used them last
+ * @param byUse their names by {@link Producer#index}
  */
 public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) {
     /** Most producers; beyond, new ones are refused. */
-    static final int MOST = 100_000;
+    public static final int MOST = 100_000;
 
     /** A producer is forgotten so long after its last use: 7 days of log time. */
     static final long RETENTION_NANOS = 7L * 24 * 3_600 * 1_000_000_000;
@@ -42,8 +42,8 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
      * @param sequence its sequence
      * @param target the queue that it offered to; empty for a step of several parts
      * @param result what that came to
-     * @param index index of the entry that used it last
-     * @param time that entry's log time
+     * @param index its position in the order of use, from {@link #nextIndex}
+     * @param time log time of its last use
      */
     public record Producer(long sequence, String target, Result result, long index, long time) {}
 
@@ -55,6 +55,12 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
     /** A producer that is there. */
     Producer known(String name) {
         return last.get(name).get();
+    }
+
+    /** The index of the current entry, or a higher number after one entry has restored several producers. */
+    long nextIndex(long entryIndex) {
+        SequenceTree.Node<String> newest = byUse.floor(Long.MAX_VALUE);
+        return newest == null ? entryIndex : Math.max(entryIndex, newest.key + 1);
     }
 
     Producers with(String name, Producer now) {

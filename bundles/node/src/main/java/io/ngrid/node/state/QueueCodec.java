@@ -202,14 +202,14 @@ final class QueueCodec {
         };
     }
 
-    private static void optional(ByteWriter out, @Nullable String text) {
+    static void optional(ByteWriter out, @Nullable String text) {
         out.bool(text != null);
         if (text != null) {
             out.string(text);
         }
     }
 
-    private static @Nullable String optional(ByteReader in) {
+    static @Nullable String optional(ByteReader in) {
         return in.bool() ? in.string() : null;
     }
 

@@ -75,6 +75,47 @@ final class QueueExecution {
                                 + Duration.ofNanos(delay) + " would expire first");
     }
 
+    /** Dead letters take a sequence of the queue too, so that a redrive returns them to their original positions [Q14]. */
+    Result restore(QueueState queue, List<SavedElement> elements) {
+        if (queue.origin() != null) {
+            return takesNoOffers(queue);
+        }
+        List<byte[]> live = elements.stream()
+                .filter(element -> element.deadLetter() == null)
+                .map(SavedElement::body)
+                .toList();
+        if (!live.isEmpty() && !queue.hasRoom(live.size(), Action.total(live))) {
+            return new Result.Flag(false);
+        }
+        QueueState after = queue;
+        QueueState letters = execution.deadLetters(queue);
+        for (SavedElement element : elements) {
+            long sequence = after.tail();
+            DeliveryRecord record = element.toRecord(now);
+            if (element.deadLetter() != null) {
+                after = after.passed(1);
+                letters = insert(letters, sequence, record);
+            } else {
+                after = stamped(after, element);
+                after = record.isTrivial() ? after.append(1) : insert(after.passed(1), sequence, record);
+                after = after.withSize(sequence, element.body().length);
+            }
+        }
+        execution.put(new BodyChange.PutAll(
+                queue.created(),
+                queue.tail(),
+                Elements.of(elements.stream().map(SavedElement::body).toList())));
+        execution.store(execution.deadLetters(queue), letters);
+        execution.store(queue, after);
+        return new Result.Flag(true);
+    }
+
+    private static QueueState insert(QueueState queue, long sequence, DeliveryRecord record) {
+        return record.place() == DeliveryRecord.Place.READY
+                ? queue.ready(sequence, record)
+                : queue.with(queue.deliveries().with(sequence, record));
+    }
+
     private static Result takesNoOffers(QueueState queue) {
         return Execution.refused(
                 Reason.NOT_ALLOWED,
@@ -84,6 +125,19 @@ final class QueueExecution {
 
     private QueueState stamped(QueueState queue) {
         return level < FeatureLevel.DELIVERIES ? queue : queue.stamped(now);
+    }
+
+    private QueueState stamped(QueueState queue, SavedElement next) {
+        long ttl = queue.ttlNanos();
+        if (ttl == 0 || next.ttlNanos() == RestoreAction.DEFAULT_TTL) {
+            return stamped(queue);
+        }
+        if (next.ttlNanos() == RestoreAction.NO_TTL) {
+            // Expiry proceeds in sequence order, so a recent stamp would postpone it for the older elements that
+            // follow.
+            return queue.present() > 0 ? queue : queue.backdated(now - ttl);
+        }
+        return queue.backdated(now - Math.max(0, ttl - next.ttlNanos()));
     }
 
     /** The queue with room for so much, perhaps without its oldest elements; null if there cannot be room. */

@@ -124,7 +124,7 @@ public record QueueState(
         return most > 0 && attempts >= most ? deadLetters : null;
     }
 
-    private long ttlNanos() {
+    long ttlNanos() {
         Duration ttl = settings.deliveries().elementTtl();
         return ttl == null ? 0 : ttl.toNanos();
     }
@@ -275,9 +275,15 @@ public record QueueState(
 
     /** A stamp for elements that come now, if they need one [Q11]. */
     QueueState stamped(long now) {
-        if (!deliveries.stamps().isDue(now)) {
-            return this;
-        }
+        return deliveries.stamps().isDue(now) ? withStamp(now) : this;
+    }
+
+    /** A stamp for restored elements, which can be older than the elements before them. */
+    QueueState backdated(long offeredAt) {
+        return deliveries.stamps().covers(offeredAt) ? this : withStamp(offeredAt);
+    }
+
+    private QueueState withStamp(long now) {
         Node<DeliveryRecord> known = deliveries.records().ceiling(0);
         long lowest = Math.min(readyFrom(0), known == null ? tail : known.key);
         return with(deliveries.with(deliveries.stamps().with(tail, now, Math.min(lowest, tail), ttlNanos())));

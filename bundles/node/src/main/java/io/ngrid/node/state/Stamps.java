@@ -50,6 +50,11 @@ final class Stamps {
         return times.length == 0 || now > times[times.length - 1];
     }
 
+    /** Whether the last stamp is accurate for an element that was offered at the given time. */
+    boolean covers(long time) {
+        return !isDue(time) && times[times.length - 1] - time <= grain;
+    }
+
     /**
      * With a stamp for the elements that come from now on.
      *
@@ -71,7 +76,7 @@ final class Stamps {
             int half = MOST / 2;
             for (int i = 0; i < half; i++) { // the later time of two: nothing gets too old
                 kept[i] = kept[2 * i];
-                until[i] = until[2 * i + 1];
+                until[i] = Math.max(until[2 * i], until[2 * i + 1]);
             }
             kept = Arrays.copyOf(kept, half);
             until = Arrays.copyOf(until, half);

@@ -90,8 +90,7 @@ final class StepExecution {
                             + before.sequence() + ", and nobody knows any more what became of " + once.sequence());
         }
         if (before == null && producers.last().size() >= Producers.MOST) {
-            return Execution.refused(
-                    Reason.TOO_MANY, "there are " + Producers.MOST + " producers, and none is forgotten yet");
+            return tooManyProducers();
         }
         Result result = once.action().execute(execution);
         return result instanceof Result.Failed
@@ -99,9 +98,37 @@ final class StepExecution {
                 : used(producers, once, new Producers.Producer(once.sequence(), target, result, index, now));
     }
 
+    Result merge(List<SavedProducer> saved) {
+        Producers producers = execution.producers();
+        for (SavedProducer next : saved) {
+            producers = producers.forget(now);
+            Producers.Producer known = producers.get(next.name());
+            if (known == null && producers.last().size() >= Producers.MOST) {
+                return tooManyProducers();
+            }
+            if (known == null || known.sequence() < next.sequence()) {
+                long usedAt = Math.max(now - next.idleNanos(), known == null ? Long.MIN_VALUE : known.time());
+                producers = producers.with(
+                        next.name(),
+                        new Producers.Producer(
+                                next.sequence(), next.target(), next.result(), producers.nextIndex(index), usedAt));
+            }
+        }
+        execution.use();
+        execution.store(producers);
+        return new Result.Done();
+    }
+
+    private static Result tooManyProducers() {
+        return Execution.refused(
+                Reason.TOO_MANY, "there are " + Producers.MOST + " producers, and none is forgotten yet");
+    }
+
     private Result used(Producers producers, DeliveryAction.Once once, Producers.Producer last) {
         execution.store(producers.with(
-                once.producer(), new Producers.Producer(last.sequence(), last.target(), last.result(), index, now)));
+                once.producer(),
+                new Producers.Producer(
+                        last.sequence(), last.target(), last.result(), producers.nextIndex(index), now)));
         return last.result();
     }
 

@@ -13,9 +13,15 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.state.RestoreAction;
+import io.ngrid.node.state.Result;
+import io.ngrid.node.state.SavedElement;
+import io.ngrid.node.state.SavedEntry;
+import io.ngrid.node.state.SavedProducer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Every action with its feature level and the limits that refuse it, in the state that {@link ActionLimitsTest} prepares. */
 final class ActionTable {
@@ -91,7 +97,28 @@ final class ActionTable {
             row("idempotent-offer", 4, once(OFFER), DISK, CAPACITY, CAPACITY_BYTES),
             row("idempotent-delayed", 4, once(DELAYED), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
             row("idempotent-atomic-put", 4, once(atomically(put('b', 1))), DISK, MAP_MEMORY),
-            row("idempotent-duplicate", 4, new DeliveryAction.Once("known", 1, DELAYED), DISK));
+            row("idempotent-duplicate", 4, new DeliveryAction.Once("known", 1, DELAYED), DISK),
+            row("restore-element", 6, restore(0, null), DISK, CAPACITY, CAPACITY_BYTES),
+            row("restore-delayed", 6, restore(MINUTE, null), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
+            row(
+                    "restore-dead-letter",
+                    6,
+                    restore(0, new SavedElement.DeadLetter("why", 2, MINUTE)),
+                    DISK,
+                    HELD,
+                    HELD_RESERVE),
+            row(
+                    "restore-entry",
+                    6,
+                    new RestoreAction.PutEntries("m", List.of(new SavedEntry(key('b'), key('v'), MINUTE))),
+                    DISK,
+                    MAP_MEMORY),
+            row(
+                    "restore-producer",
+                    6,
+                    new RestoreAction.MergeProducers(
+                            List.of(new SavedProducer("p", 7, "q", new Result.Flag(true), MINUTE))),
+                    DISK));
 
     private ActionTable() {}
 
@@ -117,5 +144,10 @@ final class ActionTable {
 
     private static Action once(Action action) {
         return new DeliveryAction.Once("producer", 7, action);
+    }
+
+    private static Action restore(long delay, SavedElement.@Nullable DeadLetter letter) {
+        return new RestoreAction.AddElements(
+                "q", List.of(new SavedElement(BODY.get(0), 3, delay, true, RestoreAction.NO_TTL, "n", letter)));
     }
 }

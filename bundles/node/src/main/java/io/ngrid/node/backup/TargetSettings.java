@@ -1,0 +1,136 @@
+package io.ngrid.node.backup;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.state.Action;
+import io.ngrid.node.state.MapState;
+import io.ngrid.node.state.QueueState;
+import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the settings of a queue or map that is being restored. A new one gets the saved settings. An existing one keeps those that it
+ * has, and each difference is reported. It adopts the others only while it is empty, because a TTL would also apply to its content.
+ */
+final class TargetSettings {
+    private final int clusterLevel;
+    private final Consumer<String> notes;
+
+    TargetSettings(int clusterLevel, Consumer<String> notes) {
+        this.clusterLevel = clusterLevel;
+        this.notes = notes;
+    }
+
+    /** The action that creates or completes the target queue. */
+    Action define(QueueSettings saved, int level, @Nullable QueueState target) {
+        String what = "queue " + saved.name();
+        checkLevel(what, saved.codec(), level);
+        if (target == null) {
+            return clusterLevel == FeatureLevel.FIRST
+                    ? new Action.CreateQueue(saved)
+                    : new Action.DefineQueue(saved, false);
+        }
+        QueueSettings own = target.settings();
+        refuseOther(what, "codec", own.codec(), saved.codec());
+        refuseOther(what, own.classes(), saved.classes());
+        DeliverySettings wanted = saved.deliveries();
+        DeliverySettings result =
+                target.present() > 0 ? own.deliveries() : own.deliveries().orElse(wanted.withDeadLetters(null));
+        compare(what, "capacity", bound(own), bound(saved));
+        compare(what, "full.policy", JsonLines.policy(own.fullPolicy()), JsonLines.policy(saved.fullPolicy()));
+        compare(what, "max.deliveries", maxDeliveries(result), maxDeliveries(wanted));
+        compare(what, "element.ttl", result.elementTtl(), wanted.elementTtl());
+        compare(what, "capacity.bytes", result.capacityBytes(), wanted.capacityBytes());
+        compare(what, "strict order", Objects.equals(result.strict(), true), Objects.equals(wanted.strict(), true));
+        if (wanted.deadLetters() != null) {
+            compare(what, "dead-letter queue", target.deadLetters(), wanted.deadLetters());
+        }
+        return new Action.CreateQueue(
+                new QueueSettings(own.name(), own.codec(), saved.classes(), own.capacity(), own.fullPolicy(), result));
+    }
+
+    private static @Nullable Long bound(QueueSettings settings) {
+        return settings.capacity() == Long.MAX_VALUE ? null : settings.capacity();
+    }
+
+    private static int maxDeliveries(DeliverySettings settings) {
+        return Objects.requireNonNullElse(settings.maxDeliveries(), DeliverySettings.DEFAULT_MAX_DELIVERIES);
+    }
+
+    /** The action that creates or completes the target map. */
+    Action define(Content.Map map, @Nullable MapState target) {
+        MapSettings saved = map.settings();
+        String what = "map " + saved.name();
+        checkLevel(what, saved.valueCodec(), map.level());
+        checkLevel(what, saved.keyCodec(), map.level());
+        int keyLevel = target == null ? FeatureLevel.ofKeys(clusterLevel) : target.keyLevel();
+        if (!hasOneFormat(saved.keyCodec(), keyLevel, map.keyLevel())) {
+            throw new IllegalArgumentException(
+                    what + " would not find its entries: its keys are encoded for feature level "
+                            + map.keyLevel() + ", and those of the map here are for " + keyLevel
+                            + ". Make a new cluster of the backup with bin/ngrid-restore, or copy the entries in a program");
+        }
+        if (target == null) {
+            return clusterLevel == FeatureLevel.FIRST
+                    ? new Action.CreateMap(saved)
+                    : new Action.DefineMap(saved, false);
+        }
+        MapSettings own = target.settings();
+        refuseOther(what, "codec of its keys", own.keyCodec(), saved.keyCodec());
+        refuseOther(what, "codec of its values", own.valueCodec(), saved.valueCodec());
+        refuseOther(what, own.keyClasses(), saved.keyClasses());
+        refuseOther(what, own.valueClasses(), saved.valueClasses());
+        Duration ttl = target.size() > 0 || own.ttl() != null ? own.ttl() : saved.ttl();
+        compare(what, "ttl", ttl, saved.ttl());
+        return new Action.CreateMap(saved.withTtl(ttl));
+    }
+
+    private void compare(String what, String setting, @Nullable Object own, @Nullable Object saved) {
+        if (!Objects.equals(own, saved)) {
+            notes.accept(what + " keeps its " + setting + " = " + Objects.toString(own, "none") + " (source: "
+                    + Objects.toString(saved, "none") + ")");
+        }
+    }
+
+    private static void refuseOther(String what, String setting, String there, String asked) {
+        if (!there.equals(asked)) {
+            throw new IllegalArgumentException(what + " has another " + setting + " here, " + there + " instead of "
+                    + asked + ": choose another name, or delete it first");
+        }
+    }
+
+    /** Stored bytes name a class by its position: one list has to be the beginning of the other. */
+    private static void refuseOther(String what, List<String> there, List<String> asked) {
+        int both = Math.min(there.size(), asked.size());
+        if (!there.subList(0, both).equals(asked.subList(0, both))) {
+            throw new IllegalArgumentException(what + " has other classes here, " + there + " instead of " + asked
+                    + ": choose another name, or delete it first");
+        }
+    }
+
+    private void checkLevel(String what, String codec, int level) {
+        if (!isPlain(codec) && level > clusterLevel) {
+            throw new IllegalArgumentException(what + " needs feature level " + level + ", and the cluster is at "
+                    + clusterLevel + ": see ngrid:upgrade");
+        }
+    }
+
+    /** Whether a codec is known to write the same bytes for two levels. Kryo's format has changed once, at level 1. */
+    private static boolean hasOneFormat(String codec, int level, int other) {
+        return level == other
+                || isPlain(codec)
+                || (codec.equals("kryo") && Math.min(level, other) > FeatureLevel.FIRST);
+    }
+
+    /** Whether a codec has one format for all levels. */
+    private static boolean isPlain(String codec) {
+        return codec.equals(Codecs.string().name())
+                || codec.equals(Codecs.bytes().name());
+    }
+}

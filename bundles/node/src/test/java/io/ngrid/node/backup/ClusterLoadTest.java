@@ -1,0 +1,267 @@
+package io.ngrid.node.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.OperationId;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.NGridBackups;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.node.state.Action;
+import io.ngrid.node.state.DryRun;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MemoryLimits;
+import io.ngrid.node.state.Result;
+import io.ngrid.node.state.SavedProducer;
+import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.StorageId;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.Selection;
+import io.ngrid.testkit.Ports;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Online restore and import either load everything or report what they did not. */
+@Timeout(120)
+class ClusterLoadTest {
+    private static final String QUEUE = "{'queue':'q','codec':'string'}\n";
+    private static final String ELEMENT = "{'queue':'q','element':'a'}\n";
+    private static final String DEAD = "{'queue':'q.dlq','element':'d','deadLetterOf':'q','reason':'why'}\n";
+    private static final String MAP = "{'map':'m','keyCodec':'string','valueCodec':'string'}\n";
+    private static final String ENTRY = "{'map':'m','key':'k','value':'v'}\n";
+    private static final String PRODUCER = "{'producer':'p','sequence':7,'offeredTo':'q','added':true}\n";
+
+    @TempDir
+    Path directory;
+
+    private NGridNode node;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = NGridNodes.start(NGridConfig.builder()
+                .port(Ports.free(1)[0])
+                .dataDirectory(Files.createTempDirectory(directory, "data"))
+                .mapsMemoryMax(100_000)
+                .operationTimeout(Duration.ofSeconds(60))
+                .build());
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private Path file(String lines) throws IOException {
+        return Files.writeString(directory.resolve("lines"), lines.replace('\'', '"'));
+    }
+
+    private String load(String lines, boolean append) throws IOException {
+        return ((NodeView) node).importLines(file(lines), append, line -> {});
+    }
+
+    private void assertRefused(String lines, String message) {
+        List<QueueSettings> queues = node.queues();
+        assertThatThrownBy(() -> load(lines, false))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
+        assertThat(node.queues()).isEqualTo(queues);
+        assertThat(node.maps()).isEmpty();
+    }
+
+    private DistributedQueue<String> queue(String name) {
+        return node.queue(name, Codecs.string());
+    }
+
+    /** Returns a backup with this content, and continues with an empty node. */
+    private Path backupOf(String lines) throws IOException {
+        load(lines, false);
+        ((NodeView) node).backup(directory.resolve("backup"), line -> {});
+        stop();
+        start();
+        return directory.resolve("backup");
+    }
+
+    private String restore(Path backup, String queue, @Nullable String as) {
+        return ((NodeView) node).restore(backup, new Selection(queue, null, as), false, line -> {});
+    }
+
+    @Test
+    void anExportThatIsCutAtAnyByteIsRefused() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        NGridBackups.export(
+                backupOf("{'queue':'a','codec':'string'}\n" + QUEUE + ELEMENT + DEAD + MAP + ENTRY + PRODUCER),
+                Selection.ALL,
+                null,
+                out,
+                line -> {});
+        String export = out.toString(StandardCharsets.UTF_8).strip();
+        for (int length = 0; length < export.length(); length++) {
+            assertRefused(export.substring(0, length), ", line ");
+        }
+        assertThat(load(export, false))
+                .isEqualTo("put here: queue a = 0, queue q = 1, queue q.dlq = 1, map m = 1, producers = 1");
+    }
+
+    @Test
+    void invalidInputChangesNothing() {
+        assertRefused("\uFEFF \n", "the file is empty");
+        for (String line : List.of(QUEUE, QUEUE + ELEMENT, QUEUE + DEAD, MAP, MAP + ENTRY, PRODUCER)) {
+            assertRefused(line.replaceFirst("}\n$", ",'capcity':3}"), "unknown member capcity; allowed in this line: ");
+        }
+        assertRefused(QUEUE.replace("}", ",'strict':'yes'}"), "strict = yes is not allowed");
+        assertRefused(QUEUE.replace("}", ",'maxDeliveries':4294967297}"), "at most 2147483647");
+        assertRefused(QUEUE + ELEMENT.replace("}", ",'delay':'1h'}"), "an ISO 8601 duration");
+        assertRefused(QUEUE + ELEMENT.replace("}", ",'delay':'P367D'}"), "from 0 to 366 days");
+        assertRefused(QUEUE + ELEMENT.replace("}", ",'ttl':'PT1H'}"), "has no elementTtl");
+        assertRefused(
+                QUEUE.replace("}", ",'elementTtl':'PT1H'}") + ELEMENT.replace("}", ",'delay':'PT2H'}"),
+                "would expire first");
+        assertRefused(QUEUE + ELEMENT + QUEUE + ELEMENT, "queue q occurs twice");
+        assertRefused(QUEUE + ELEMENT.replace("'a'", "'" + "a".repeat((8 << 20) + 1) + "'"), "8 MiB");
+        assertRefused("{'export':3}", "requires a newer version");
+        assertRefused(
+                QUEUE
+                        + MAP
+                        + IntStream.range(0, 2_000)
+                                .mapToObj(i -> ENTRY.replace("'k'", "'" + i + "'"))
+                                .collect(Collectors.joining()),
+                "maps.memory.max");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"capacity,reject", "capacity,drop-oldest", "capacityBytes,reject", "capacityBytes,drop-oldest"})
+    void aQueueThatIsTooSmallIsRefused(String bound, String policy) throws IOException {
+        String small = QUEUE.replace("}", ",'" + bound + "':1500,'fullPolicy':'" + policy + "'}");
+        assertRefused(small + ELEMENT.repeat(1_501), "queue q is too small");
+        load(small, false);
+        assertRefused(QUEUE + ELEMENT.repeat(1_501), "enlarge it with ngrid:queue-set");
+        load(QUEUE + ELEMENT.repeat(1_500), false);
+        assertThat(queue("q").size()).isEqualTo(1_500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aByteOrderMarkIsAccepted(Charset charset) throws IOException {
+        Path file = Files.writeString(file(""), ("\uFEFF" + QUEUE + ELEMENT).replace('\'', '"'), charset);
+        ((NodeView) node).importLines(file, false, line -> {});
+        assertThat(queue("q")).containsExactly("a");
+    }
+
+    @Test
+    void delayedElementsAndDeadLettersCountAsContent() throws IOException {
+        load(QUEUE + DEAD, false);
+        assertRefused(QUEUE + DEAD, "queue q.dlq is not empty");
+        queue("q").offerDelayed("later", Duration.ofHours(1));
+        assertRefused(QUEUE + ELEMENT, "queue q is not empty");
+    }
+
+    @Test
+    void anExistingQueueAdoptsSettingsOnlyWhileEmptyAndDifferencesAreReported() throws IOException {
+        load(QUEUE.replace("}", ",'maxDeliveries':5}"), false);
+        assertThat(load(QUEUE.replace("}", ",'maxDeliveries':3,'strict':true}") + ELEMENT, false))
+                .isEqualTo("put here: queue q = 1; queue q keeps its max.deliveries = 5 (source: 3)");
+        assertThat(load(QUEUE.replace("}", ",'elementTtl':'PT1S'}"), true))
+                .contains("keeps its element.ttl = none (source: PT1S)", "keeps its strict order = true");
+        assertThat(load(MAP + ENTRY + ENTRY, false)).contains("1 of these entries replaced an earlier one");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"string", "bytes"})
+    void deadLettersOfAnOldExportCanBeRedriven(String codec) throws IOException {
+        assertThat(load(
+                        QUEUE + ELEMENT + "{'queue':'q.dlq','codec':'" + codec
+                                + "'}\n{'queue':'q.dlq','elementBase64':'ZA=='}",
+                        false))
+                .isEqualTo("put here: queue q = 1, queue q.dlq = 1");
+        assertThat(queue("q").redrive(9)).isEqualTo(1);
+        assertThat(queue("q")).containsExactly("a", "d");
+    }
+
+    @Test
+    void aSelectedQueueBringsItsDeadLettersAndNoProducers() throws IOException {
+        Path backup = backupOf(QUEUE.replace("}", ",'deadLetterQueue':'failed'}") + DEAD + ELEMENT + PRODUCER);
+        assertThat(restore(backup, "failed", null)).isEqualTo("put here: queue q = 0, queue failed = 1");
+        assertThat(restore(backup, "failed", "plain")).isEqualTo("put here: queue plain = 1");
+        assertThat(restore(backup, "q", "copy")).isEqualTo("put here: queue copy = 1, queue copy.dlq = 1");
+        queue("copy").redrive(9);
+        queue("copy").offer("new", new OperationId("p", 7));
+        assertThat(queue("copy")).containsExactly("d", "a", "new");
+    }
+
+    @Test
+    void producersOnlyMoveForwards() throws IOException {
+        queue("q").offer("9", new OperationId("p", 9));
+        queue("q").offer("1", new OperationId("behind", 1));
+        load(PRODUCER + PRODUCER.replace("'p'", "'behind'"), false);
+        queue("q").offer("duplicate", new OperationId("p", 9));
+        queue("q").offer("duplicate", new OperationId("behind", 7));
+        assertThat(queue("q")).containsExactly("9", "1");
+    }
+
+    private static GridState emptyAt(int level) {
+        Member self = new Member(new NodeId("n"), new StorageId(new UUID(1, 1)));
+        return GridState.EMPTY.inNewCluster(
+                new LogPosition(1, 2), new Configuration(new ClusterId(new UUID(1, 1)), List.of(self), 0, level));
+    }
+
+    @Test
+    void anIncompleteLoadMergesNoProducer() {
+        DryRun cluster = new DryRun(emptyAt(FeatureLevel.LATEST));
+        RestoreTarget failing = action -> action instanceof Action.PutAll
+                ? new Result.Failed(Result.Reason.STORAGE_FULL, "full")
+                : cluster.execute(action);
+        ClusterLoad load = new ClusterLoad(cluster.state(), failing, false, new Progress(line -> {}));
+        assertThatThrownBy(() -> JsonLinesFile.send(file(PRODUCER + QUEUE + ELEMENT + MAP + ENTRY), load))
+                .hasMessageContaining("map m: full");
+        assertThat(load.counts()).isEqualTo("queue q = 1, map m = 0");
+        assertThat(SavedProducer.all(cluster.state())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "3", "5"})
+    void anOlderClusterLoadsPlainDataAndRefusesTheRest(int level) throws IOException {
+        assertThat(dryRun(level, QUEUE + ELEMENT + (QUEUE + ELEMENT).replace("'q'", "'q.dlq'") + MAP + ENTRY))
+                .isEqualTo("queue q = 1, queue q.dlq = 1, map m = 1");
+        for (String lines : List.of(QUEUE + DEAD, MAP + ENTRY.replace("}", ",'ttl':'PT1H'}"), PRODUCER)) {
+            assertThatThrownBy(() -> dryRun(level, lines)).hasMessageContaining("requires feature level 6");
+        }
+        assertThatThrownBy(() -> dryRun(
+                        level,
+                        QUEUE.replace("}", ",'capacity':1500,'fullPolicy':'drop-oldest'}") + ELEMENT.repeat(1_501)))
+                .hasMessageContaining("too small");
+    }
+
+    private String dryRun(int level, String lines) throws IOException {
+        GridState state = emptyAt(level);
+        ClusterLoad load = new ClusterLoad(
+                state, RestoreTarget.dryRun(state, new MemoryLimits(1_000)), false, new Progress(line -> {}));
+        JsonLinesFile.send(file(lines), load);
+        return load.counts();
+    }
+}

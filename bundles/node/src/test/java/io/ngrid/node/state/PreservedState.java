@@ -1,0 +1,232 @@
+package io.ngrid.node.state;
+
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.state.DeliveryRecord.Letter;
+import io.ngrid.node.state.DeliveryRecord.Place;
+import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/** A state with every setting and element state, and the table of values that must survive. Times are in whole hours. */
+final class PreservedState {
+    /**
+     * A value in the state.
+     *
+     * @param covers the record component or enum constant that it checks
+     * @param offline the value after a restart, a snapshot or an offline restore
+     * @param online the value after an online restore or an import
+     */
+    record Row(String covers, Function<GridState, Object> probe, Object offline, Object online) {}
+
+    /** Each component or constant of these types needs a row, or an entry in {@link #NOT_TRANSFERRED}. */
+    static final List<Class<?>> TYPES = List.of(
+            GridState.class,
+            QueueState.class,
+            QueueSettings.class,
+            DeliverySettings.class,
+            Deliveries.class,
+            DeliveryRecord.class,
+            Place.class,
+            Letter.class,
+            MapState.class,
+            MapSettings.class,
+            Versioned.class,
+            Producers.Producer.class);
+
+    /** These describe one cluster's log and members, or are derived from values that have a row. */
+    static final List<String> NOT_TRANSFERRED = List.of(
+            "GridState.appliedIndex",
+            "GridState.appliedEpoch",
+            "GridState.time",
+            "GridState.configuration",
+            "GridState.formation",
+            "GridState.sessions",
+            "GridState.ended",
+            "GridState.hash",
+            "QueueState.created",
+            "QueueState.head",
+            "QueueState.tail",
+            "Deliveries.expiredBelow",
+            "MapState.created",
+            "MapState.history",
+            "Producer.index");
+
+    /** The elements of queue {@code q}, in order. */
+    static final List<String> ELEMENTS =
+            List.of("redriven", "dead", "retrying", "in flight", "retried", "delayed", "old", "young");
+
+    private static final long HOUR = 3_600_000_000_000L;
+    private static final QueueSettings QUEUE = new QueueSettings(
+            "q",
+            "kryo",
+            List.of("com.acme.Order"),
+            50,
+            FullPolicy.DROP_OLDEST,
+            new DeliverySettings(7, Duration.ofHours(100), 5_000L, true, "failed"));
+    private static final MapSettings MAP = new MapSettings(
+            "m", "kryo", List.of("com.acme.Key"), "own", List.of("com.acme.Value"), Duration.ofHours(50));
+
+    static final List<Row> ROWS = List.of(
+            same("GridState.queues", s -> s.queues().keySet().mkString(" "), "failed q"),
+            same("GridState.maps", s -> s.maps().keySet().mkString(" "), "m"),
+            same("GridState.used", GridState::used, true),
+            same("GridState.producers", s -> s.producers().byUse().size(), 3),
+            new Row("GridState.agenda", s -> s.agenda().held(), 4, 3),
+            new Row("GridState.deleted", s -> s.deleted().maps().containsKey("deleted"), true, false),
+            same("QueueState.settings", s -> queue(s).settings(), QUEUE),
+            same("QueueSettings.name", s -> queue(s).settings().name(), "q"),
+            same("QueueSettings.codec", s -> letters(s).settings().codec(), "kryo"),
+            same("QueueSettings.classes", s -> letters(s).settings().classes(), "[com.acme.Order]"),
+            same("QueueSettings.capacity", s -> queue(s).room(), 43),
+            same("QueueSettings.fullPolicy", s -> queue(s).settings().fullPolicy(), FullPolicy.DROP_OLDEST),
+            same("QueueSettings.deliveries", s -> queue(s).settings().deliveries(), QUEUE.deliveries()),
+            same("DeliverySettings.maxDeliveries", s -> queue(s).mostDeliveries(), 7),
+            same("DeliverySettings.elementTtl", s -> hours(queue(s).ttlNanos()), 100),
+            same("DeliverySettings.capacityBytes", s -> queue(s).hasRoom(1, 4_999), false),
+            same("DeliverySettings.strict", s -> queue(s).isBlocked(), true),
+            same("DeliverySettings.deadLetters", s -> letters(s).size(), 1),
+            same("QueueState.deadLetters", s -> queue(s).deadLetters(), "failed"),
+            same("QueueState.origin", s -> letters(s).origin(), "q"),
+            same("QueueState.deliveries", s -> queue(s).present(), 7),
+            new Row("QueueState.offered", s -> queue(s).offered(), 9, 8),
+            new Row("QueueState.polled", s -> queue(s).polled(), 1, 0),
+            new Row("Deliveries.totals", s -> s.counts(queue(s)).redelivered(), 1, 0),
+            new Row("Deliveries.early", s -> queue(s).size(), 4, 5),
+            new Row(
+                    "Deliveries.held",
+                    s -> queue(s).deliveries().held(),
+                    new Deliveries.Held(1, 1, 1),
+                    new Deliveries.Held(0, 1, 1)),
+            same("Deliveries.records", s -> queue(s).deliveries().records().size(), 5),
+            same("Deliveries.sizes", s -> queue(s).deliveries().sizes().bytes(), 47),
+            same("Deliveries.stamps", s -> left(s, queue(s).expiry(sequence(s, "old"))), 90),
+            same("Deliveries.stamps", s -> left(s, queue(s).expiry(sequence(s, "young"))), 96),
+            same("Place.READY", s -> element(s, "retried").place(), Place.READY),
+            same("Place.DELAYED", s -> element(s, "delayed").place(), Place.DELAYED),
+            same("Place.RETURNED", s -> element(s, "retrying").place(), Place.RETURNED),
+            new Row("Place.IN_FLIGHT", s -> element(s, "in flight").place(), Place.IN_FLIGHT, Place.READY),
+            same("DeliveryRecord.place", s -> element(s, "dead").place(), Place.READY),
+            same("DeliveryRecord.attempts", s -> element(s, "in flight").attempts(), 2),
+            same("DeliveryRecord.attempts", s -> element(s, "retried").attempts(), 1),
+            same("DeliveryRecord.attempts", s -> element(s, "retrying").attempts(), 1),
+            new Row("DeliveryRecord.receipt", s -> element(s, "in flight").receipt(), 2, 0),
+            same("DeliveryRecord.end", s -> left(s, element(s, "delayed").end()), 20),
+            same("DeliveryRecord.end", s -> left(s, element(s, "retrying").end()), 5),
+            same("DeliveryRecord.node", s -> element(s, "dead").node(), "node-1"),
+            same("DeliveryRecord.lasting", s -> element(s, "redriven").lasting(), true),
+            same("DeliveryRecord.letter", s -> element(s, "redriven").letter(), "null"),
+            same("Letter.reason", s -> element(s, "dead").letter().reason(), "bad \"IBAN\"\n"),
+            same("Letter.time", s -> left(s, element(s, "dead").letter().time()), -10),
+            same("Letter.attempts", s -> element(s, "dead").letter().attempts(), 1),
+            same("Letter.size", s -> element(s, "dead").letter().size(), 4),
+            same("MapState.settings", s -> map(s).settings(), MAP),
+            same("MapSettings.name", s -> map(s).settings().name(), "m"),
+            same("MapSettings.keyCodec", s -> map(s).settings().keyCodec(), "kryo"),
+            same("MapSettings.keyClasses", s -> map(s).settings().keyClasses(), "[com.acme.Key]"),
+            same("MapSettings.valueCodec", s -> map(s).settings().valueCodec(), "own"),
+            same("MapSettings.valueClasses", s -> map(s).settings().valueClasses(), "[com.acme.Value]"),
+            same("MapSettings.ttl", s -> map(s).settings().ttl(), "PT50H"),
+            same("MapState.entries", s -> map(s).size(), 3),
+            same("MapState.bytes", s -> map(s).bytes(), 22),
+            same("MapState.keyLevel", s -> map(s).keyLevel(), 4),
+            new Row("MapState.puts", s -> map(s).puts(), 4, 3),
+            new Row("MapState.removes", s -> map(s).removes(), 1, 0),
+            same("Versioned.value", s -> Grid.text(entry(s, "own").value()), "3"),
+            same(
+                    "Versioned.version",
+                    s -> entry(s, "own").version() > map(s).created()
+                            && entry(s, "own").version() <= s.appliedIndex(),
+                    true),
+            same("Versioned.end", s -> entry(s, "permanent").end(), Versioned.NO_END),
+            same("Versioned.end", s -> left(s, entry(s, "default").end()), 40),
+            same("Versioned.end", s -> left(s, entry(s, "own").end()), 60),
+            same("Producer.sequence", s -> s.producers().known("shop").sequence(), Long.MAX_VALUE),
+            same("Producer.target", s -> s.producers().known("shop").target(), "q"),
+            same("Producer.time", s -> left(s, s.producers().known("shop").time()), -4),
+            same("Producer.result", s -> s.producers().known("shop").result(), new Result.Flag(true)),
+            same("Producer.result", s -> s.producers().known("full").result(), new Result.Flag(false)),
+            same(
+                    "Producer.result",
+                    s -> s.producers().known("step").result(),
+                    new Result.Step(Result.Verdict.FULL, 1)));
+
+    private PreservedState() {}
+
+    /** Ten hours of history, so that a timer that starts again has a different value. */
+    static Grid build() {
+        Grid grid = Grid.withSession();
+        grid.raise(FeatureLevel.LATEST);
+        grid.run(new Action.CreateMap(MapSettings.of("deleted", "bytes", "bytes")));
+        grid.run(new Action.DeleteMap("deleted", true));
+        grid.run(new Action.CreateMap(MAP.withTtl(null)));
+        grid.run(Grid.put("m", "permanent", "1"));
+        grid.run(new Action.DefineMap(MAP, true));
+        grid.run(Grid.put("m", "default", "2"));
+        grid.run(new DeliveryAction.PutForATime((Action.Put) Grid.put("m", "own", "3"), 70 * HOUR));
+        grid.run(new DeliveryAction.PutForATime((Action.Put) Grid.put("m", "expired", "4"), HOUR));
+
+        grid.run(new Action.CreateQueue(QUEUE.with(QUEUE.deliveries().withStrict(false))));
+        grid.run(Grid.offer("q", "polled", "redriven", "dead", "retrying", "in flight", "retried"));
+        grid.run(new DeliveryAction.OfferDelayed("q", List.of(Grid.bytes("delayed")), 30 * HOUR));
+        grid.run(Grid.offer("q", "old"));
+        grid.run(Grid.poll("q"));
+        long created = ((Result.Received) grid.run(new DeliveryAction.Receive("q", 5, HOUR))).queue();
+        grid.run(new DeliveryAction.Reject(new DeliveryId("q", created, 2, 1), "first"));
+        grid.run(new DeliveryAction.Reject(new DeliveryId("q", created, 3, 1), "bad \"IBAN\"\n"));
+        grid.run(new DeliveryAction.Nack(new DeliveryId("q", created, 4, 1), 15 * HOUR, true, "later"));
+        grid.pass(6 * HOUR);
+        Action tooLarge = Grid.offer("q", "x".repeat(6_000));
+        grid.run(new DeliveryAction.Once("shop", Long.MAX_VALUE, Grid.offer("q", "young")));
+        grid.run(new DeliveryAction.Once("full", 1, tooLarge));
+        grid.run(new DeliveryAction.Once(
+                "step", 1, new DeliveryAction.Atomically(List.of(), List.of(Grid.put("m", "k", "v"), tooLarge))));
+        grid.pass(4 * HOUR);
+        grid.run(new DeliveryAction.Receive("q", 1, HOUR));
+        grid.run(new DeliveryAction.Redrive("q", 1));
+        grid.run(new Action.DefineQueue(QUEUE, true));
+        return grid;
+    }
+
+    private static Row same(String covers, Function<GridState, Object> probe, Object value) {
+        return new Row(covers, probe, value, value);
+    }
+
+    static QueueState queue(GridState state) {
+        return state.queues().get("q").get();
+    }
+
+    private static QueueState letters(GridState state) {
+        return state.queues().get("failed").get();
+    }
+
+    private static MapState map(GridState state) {
+        return state.maps().get("m").get();
+    }
+
+    static long sequence(GridState state, String element) {
+        return queue(state).tail() - ELEMENTS.size() + ELEMENTS.indexOf(element);
+    }
+
+    private static DeliveryRecord element(GridState state, String element) {
+        return (element.equals("dead") ? letters(state) : queue(state))
+                .deliveries()
+                .records()
+                .get(sequence(state, element));
+    }
+
+    private static Versioned entry(GridState state, String key) {
+        return map(state).entries().get(new Key(Grid.bytes(key)));
+    }
+
+    private static long left(GridState state, long time) {
+        return hours(time - state.time());
+    }
+
+    private static long hours(long nanos) {
+        return Math.round((double) nanos / HOUR);
+    }
+}

@@ -1,0 +1,178 @@
+package io.ngrid.node.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.NodeId;
+import io.ngrid.node.NGridBackups;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.node.state.PreservedState.Row;
+import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.StorageId;
+import io.ngrid.spi.storage.Identity;
+import io.ngrid.spi.storage.SavedState;
+import io.ngrid.spi.storage.Seed;
+import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.view.NodeView;
+import io.ngrid.spi.view.Selection;
+import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.testkit.Ports;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every setting and element state through a restart, a snapshot and the three restore routes, on real nodes and disks. */
+@Timeout(120)
+class PreservedStateTest {
+    private final StorageFactory storage = new NqueueStorageFactory();
+    private final List<NGridNode> nodes = new ArrayList<>();
+    private final int[] ports = Ports.free(3);
+    private int backups;
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void closeAll() {
+        nodes.forEach(NGridNode::close);
+        nodes.clear();
+    }
+
+    @Test
+    void everyPartOfTheStateHasARow() {
+        Stream<String> parts = PreservedState.TYPES.stream()
+                .flatMap(type -> (type.isEnum()
+                                ? Stream.of(type.getEnumConstants()).map(Object::toString)
+                                : Stream.of(type.getRecordComponents()).map(RecordComponent::getName))
+                        .map(name -> type.getSimpleName() + "." + name));
+        assertThat(parts.filter(part -> !PreservedState.NOT_TRANSFERRED.contains(part)))
+                .hasSameElementsAs(PreservedState.ROWS.stream().map(Row::covers).toList());
+    }
+
+    @Test
+    void restart() throws IOException {
+        backUp(source());
+        closeAll();
+        verify(start("source", 0), Row::offline);
+    }
+
+    /** The log of the source begins after its data, so a new node can only get a snapshot. */
+    @Test
+    void snapshot() throws IOException {
+        backUp(source());
+        verify(start("learner", 1, 0), Row::offline);
+    }
+
+    @Test
+    void offlineRestore() throws IOException {
+        NGridBackups.restore(backUp(source()), new NodeId("restored"), directory.resolve("restored"), line -> {});
+        verify(start("restored", 1), Row::offline);
+    }
+
+    @Test
+    void onlineRestoreThroughAFollower() throws IOException {
+        Path backup = backUp(source());
+        closeAll();
+        List<NodeView> cluster = IntStream.range(0, 3)
+                .mapToObj(i -> start("node-" + i, i, 0, 1, 2))
+                .toList();
+        assertThat(cluster.get(0).restore(backup, Selection.ALL, false, line -> {}))
+                .isEqualTo("put here: queue q = 7, queue failed = 1, map m = 3, producers = 3");
+        for (NodeView node : cluster) {
+            verify(node, Row::online);
+        }
+    }
+
+    @Test
+    void exportImportAndRestart() throws IOException {
+        Path file = directory.resolve("export.jsonl");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            NGridBackups.export(backUp(source()), Selection.ALL, null, out, line -> {});
+        }
+        start("imported", 1).importLines(file, false, line -> {});
+        closeAll();
+        verify(start("imported", 1), Row::online);
+    }
+
+    private NodeView source() {
+        Grid grid = PreservedState.build();
+        Member self = new Member(new NodeId("source"), new StorageId(UUID.randomUUID()));
+        ClusterId cluster = new ClusterId(UUID.randomUUID());
+        LogPosition position = new LogPosition(2, grid.state.appliedIndex() + 1);
+        GridState state =
+                grid.state.inNewCluster(position, new Configuration(cluster, List.of(self), 0, FeatureLevel.LATEST));
+        Consumer<SavedState.BodySink> bodies = sink -> PreservedState.ELEMENTS.forEach(
+                element -> sink.body(PreservedState.sequence(state, element), Grid.bytes(element)));
+        storage.create(
+                directory.resolve("source"),
+                new Identity(self.node(), self.storage(), cluster, 0, FeatureLevel.LATEST),
+                new Seed(
+                        position,
+                        state.time(),
+                        out -> StateCodec.write(state, out),
+                        Map.of(PreservedState.queue(state).created(), bodies)),
+                new Random(1));
+        return start("source", 0);
+    }
+
+    private NodeView start(String id, int port, int... peers) {
+        NGridNode node = NGridNodes.start(NGridConfig.builder()
+                .nodeId(id)
+                .port(ports[port])
+                .peers(IntStream.of(peers)
+                        .mapToObj(peer -> "127.0.0.1:" + ports[peer])
+                        .toArray(String[]::new))
+                .operationTimeout(Duration.ofSeconds(60))
+                .dataDirectory(directory.resolve(id))
+                .build());
+        nodes.add(node);
+        return (NodeView) node;
+    }
+
+    private Path backUp(NodeView node) {
+        Path backup = directory.resolve("backup-" + ++backups);
+        node.backup(backup, line -> {});
+        return backup;
+    }
+
+    /** A backup is a copy of the node's own checkpoint. */
+    private void verify(NodeView node, Function<Row, Object> expected) throws IOException {
+        try (SavedState files = storage.saved(backUp(node), file -> {})) {
+            GridState state = StateCodec.read(files.checkpoint().state());
+            SoftAssertions.assertSoftly(softly -> PreservedState.ROWS.forEach(
+                    row -> softly.assertThat(String.valueOf(row.probe().apply(state)))
+                            .as(row.covers())
+                            .isEqualTo(String.valueOf(expected.apply(row)))));
+            QueueState queue = PreservedState.queue(state);
+            List<String> bodies = new ArrayList<>();
+            files.bodies(
+                    queue.created(),
+                    PreservedState.sequence(state, "redriven"),
+                    queue.tail(),
+                    (sequence, body) -> bodies.add(Grid.text(body)));
+            assertThat(bodies).isEqualTo(PreservedState.ELEMENTS);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.ngrid.node.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The behaviour of restored state over time [Q22]. */
+class RestoreActionTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final Grid grid = Grid.withSession();
+
+    @BeforeEach
+    void createQueue() {
+        grid.raise(FeatureLevel.FULL_RESTORE);
+        grid.run(new Action.CreateQueue(
+                QueueSettings.of("q", "bytes").with(DeliverySettings.UNSET.withElementTtl(Duration.ofSeconds(1_000)))));
+    }
+
+    private void restore(long ttlNanos) {
+        grid.run(new RestoreAction.AddElements(
+                "q", List.of(new SavedElement(new byte[1], 0, 0, false, ttlNanos, null, null))));
+    }
+
+    private long readyAfter(long seconds) {
+        grid.pass(seconds * SECOND);
+        grid.tick();
+        return grid.state.readyCount("q");
+    }
+
+    @Test
+    void elementsThatAreOlderThanTheClusterExpireWithTheirRemainingTime() {
+        restore(RestoreAction.NO_TTL);
+        restore(10 * SECOND);
+        for (int batch = 0; batch < 3 * Stamps.MOST; batch++) {
+            restore(500 * SECOND);
+        }
+        grid.run(Grid.offer("q", "new"));
+        assertThat(readyAfter(9)).isEqualTo(3 * Stamps.MOST + 3);
+        assertThat(readyAfter(3)).isEqualTo(3 * Stamps.MOST + 2);
+        assertThat(readyAfter(490)).isEqualTo(2);
+        assertThat(readyAfter(500)).isEqualTo(1);
+    }
+
+    @Test
+    void appendingOlderElementsExpiresNoOtherElementEarly() {
+        for (int i = 0; i < Stamps.MOST; i++) {
+            grid.run(Grid.offer("q", "new"));
+            restore(SECOND);
+        }
+        readyAfter(999);
+        assertThat(grid.elements(grid.run(new Action.Poll("q", 10_000))))
+                .filteredOn("new"::equals)
+                .hasSize(Stamps.MOST);
+    }
+
+    @Test
+    void producersAreMergedUpToTheirLimitAndForgottenAfterTheirRetention() {
+        for (int first = 0; first < Producers.MOST; first += RestoreAction.MAX_ITEMS) {
+            assertThat(merge(first, RestoreAction.MAX_ITEMS)).isEqualTo(new Result.Done());
+        }
+        assertThat(grid.run(new DeliveryAction.Once("p5", 2, Grid.offer("q", "next"))))
+                .isEqualTo(new Result.Flag(true));
+        assertThat(SavedProducer.all(grid.state)).hasSize(Producers.MOST);
+        assertThat(((Result.Failed) merge(Producers.MOST, 1)).reason()).isEqualTo(Result.Reason.TOO_MANY);
+        grid.pass(Producers.RETENTION_NANOS);
+        assertThat(merge(Producers.MOST, 1)).isEqualTo(new Result.Done());
+    }
+
+    private Result merge(int first, int count) {
+        return grid.run(new RestoreAction.MergeProducers(IntStream.range(first, first + count)
+                .mapToObj(i -> new SavedProducer("p" + i, 1, "q", new Result.Flag(true), 0))
+                .toList()));
+    }
+}
