@@ -24,6 +24,8 @@ class StoredBackupTest {
         ClassLoader classes = getClass().getClassLoader();
         assertThat(NGridBackups.export(resource("backup-1"), Selection.ALL, classes, lines, note -> {}))
                 .isTrue();
-        assertThat(lines.toString(StandardCharsets.UTF_8)).isEqualTo(Files.readString(resource("backup-1.jsonl")));
+        assertThat(lines.toString(StandardCharsets.UTF_8))
+                .isEqualTo("{\"export\":2,\"queues\":4,\"maps\":2,\"producers\":0}\n"
+                        + Files.readString(resource("backup-1.jsonl")));
     }
 }

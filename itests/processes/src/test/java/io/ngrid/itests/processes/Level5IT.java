@@ -99,6 +99,7 @@ class Level5IT {
         start(PRESENT).ask("restore " + backup());
 
         assertElementsAndEntries();
+        assertTimers(state());
     }
 
     /** An export of this release has no delivery state, so every element arrives ready. */
@@ -145,8 +146,7 @@ class Level5IT {
                     .map(name -> state.queues().get(prefix + name).get().present())
                     .as("elements, ready or not")
                     .containsExactly(7L, 2L, 1L);
-            assertThat(List.of("-orders.dlq", "-orders-dlq"))
-                    .flatMap(name -> Content.elements(content, prefix + name))
+            assertThat(Content.elements(content, prefix + "-orders.dlq"))
                     .isEqualTo(texts("rejected", "out of attempts"));
         }
         return content;
