@@ -1,12 +1,17 @@
 package io.ngrid.api;
 
 /**
- * Tells a producer's operation from its others, also after the producer's process has started again: what is sent a second time
- * under the same ID is not done twice.
+ * Makes an operation idempotent, even across a restart of the producer's process.
  *
- * <p>The sequence of a producer rises. A producer knows the result of one sequence before it goes on to the next: a lower one than
- * the last is never executed. The cluster remembers each producer's last sequence and result for {@code producer.retention}
- * after its last use, for 100,000 producers at most.
+ * <p>A producer is one sequential sender: it must know the result of one sequence before it uses a higher one. Threads that send
+ * concurrently need different producer names. The cluster keeps only the last sequence and result of each producer, for 7 days
+ * after its last use, and for at most 100,000 producers.
+ *
+ * <ul>
+ *   <li>Repeating the last sequence returns the stored result. The element is not compared: a different element is not added.
+ *   <li>{@code false} (the queue was full) is a stored result too. Retry that offer with the {@link #next} ID.
+ *   <li>A lower sequence is never executed, and fails with an {@link OutcomeUnknownException}.
+ * </ul>
  *
  * @param producer name of the producer, one for the whole cluster; see {@link Names}
  * @param sequence number of the operation, from 1; gaps are allowed
