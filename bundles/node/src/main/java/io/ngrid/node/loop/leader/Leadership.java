@@ -509,7 +509,7 @@ public final class Leadership {
 
     /** When {@link #tick} has to be called at the latest. */
     public long nextNanos() {
-        return late.isEmpty() ? Long.MAX_VALUE : late.element().dueNanos;
+        return late.isEmpty() || !suspended.isEmpty() ? Long.MAX_VALUE : late.element().dueNanos;
     }
 
     /** C voters have confirmed that this node still led when the read came [L1]. */

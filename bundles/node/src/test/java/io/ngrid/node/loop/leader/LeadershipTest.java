@@ -78,6 +78,22 @@ class LeadershipTest {
         assertThat(leader.answers()).isEmpty();
     }
 
+    /** An expired deadline that no tick clears would make the event loop spin. */
+    @Test
+    void aSuspendedLeaderSetsNoTimerForAnswersThatItWithholds() {
+        LeaderScript leader = LeaderScript.ready();
+        leader.known = Long.MAX_VALUE;
+        leader.write(1, offer("a"));
+        leader.commit();
+        leader.leader.suspend("states differ");
+        leader.pass(LeaderScript.SECOND);
+        assertThat(leader.leader.nextNanos()).isEqualTo(Long.MAX_VALUE);
+        leader.leader.suspend("");
+        assertThat(leader.leader.nextNanos()).isLessThanOrEqualTo(leader.now);
+        leader.pass(1);
+        assertThat(leader.answers()).containsExactly(executed(1, new Result.Flag(true)));
+    }
+
     private static Action put(String key, int bytes) {
         return new Action.Put("m", key.getBytes(US_ASCII), new byte[bytes], Action.Condition.ALWAYS, 0);
     }
