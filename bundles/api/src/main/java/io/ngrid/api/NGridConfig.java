@@ -2,7 +2,9 @@ package io.ngrid.api;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param membership which nodes become voters without an operator
  * @param tls how the traffic between nodes is protected; {@link Tls#NONE} for not at all
  * @param insecure allows connections without TLS: beyond loopback, or beside TLS while a cluster changes to it
+ * @param options further settings by their keys, see {@link Builder#option}
  */
 public record NGridConfig(
         String cluster,
@@ -59,7 +62,8 @@ public record NGridConfig(
         Duration upgradeSettle,
         Membership membership,
         Tls tls,
-        boolean insecure) {
+        boolean insecure,
+        Map<String, String> options) {
     /** The port of a node that names none. */
     public static final int DEFAULT_PORT = 7400;
 
@@ -81,6 +85,7 @@ public record NGridConfig(
     public NGridConfig {
         Names.check("cluster", cluster);
         peers = List.copyOf(peers);
+        options = Map.copyOf(options);
         require(!host.isBlank(), "host", host, "a host name or address");
         require(port >= 0 && port <= 65_535, "port", port, "0 to 65535");
         require(
@@ -126,6 +131,81 @@ public record NGridConfig(
                 sessionTimeout,
                 "at least 10 election time-outs (" + electionTimeout.multipliedBy(10) + "), and at most 30 d");
         require(within(upgradeSettle, Duration.ZERO), "upgrade.settle", upgradeSettle, "0 to 30 d");
+    }
+
+    /**
+     * Settings without {@code options}.
+     *
+     * @param cluster see the record
+     * @param nodeId see the record
+     * @param host see the record
+     * @param port see the record
+     * @param peers see the record
+     * @param dataDirectory see the record
+     * @param replicationQuorum see the record
+     * @param durability see the record
+     * @param heartbeat see the record
+     * @param electionTimeout see the record
+     * @param electionCatchupMax see the record
+     * @param replicationLagMax see the record
+     * @param snapshotRate see the record
+     * @param mapsMemoryMax see the record
+     * @param handback see the record
+     * @param handbackDelay see the record
+     * @param operationTimeout see the record
+     * @param sessionTimeout see the record
+     * @param upgradeSettle see the record
+     * @param membership see the record
+     * @param tls see the record
+     * @param insecure see the record
+     */
+    public NGridConfig(
+            String cluster,
+            NodeId nodeId,
+            String host,
+            int port,
+            List<PeerAddress> peers,
+            Path dataDirectory,
+            int replicationQuorum,
+            Durability durability,
+            Duration heartbeat,
+            Duration electionTimeout,
+            int electionCatchupMax,
+            long replicationLagMax,
+            long snapshotRate,
+            long mapsMemoryMax,
+            Handback handback,
+            Duration handbackDelay,
+            Duration operationTimeout,
+            Duration sessionTimeout,
+            Duration upgradeSettle,
+            Membership membership,
+            Tls tls,
+            boolean insecure) {
+        this(
+                cluster,
+                nodeId,
+                host,
+                port,
+                peers,
+                dataDirectory,
+                replicationQuorum,
+                durability,
+                heartbeat,
+                electionTimeout,
+                electionCatchupMax,
+                replicationLagMax,
+                snapshotRate,
+                mapsMemoryMax,
+                handback,
+                handbackDelay,
+                operationTimeout,
+                sessionTimeout,
+                upgradeSettle,
+                membership,
+                tls,
+                insecure,
+                Map.of());
     }
 
     /**
@@ -414,6 +494,7 @@ public record NGridConfig(
         private List<String> tlsProtocols = List.of();
         private List<String> tlsCiphers = List.of();
         private boolean insecure;
+        private final Map<String, String> options = new HashMap<>();
 
         private Builder() {}
 
@@ -776,6 +857,19 @@ public record NGridConfig(
         }
 
         /**
+         * Sets a key of {@code io.ngrid.node.cfg} that has no method here, as in {@code option("downtime.max", "7d")}. A node refuses
+         * to start with an unknown key or an invalid value.
+         *
+         * @param key the key
+         * @param value the value, written as in that file
+         * @return this
+         */
+        public Builder option(String key, String value) {
+            options.put(Objects.requireNonNull(key), Objects.requireNonNull(value));
+            return this;
+        }
+
+        /**
          * Checks the settings.
          *
          * @return the settings
@@ -804,7 +898,8 @@ public record NGridConfig(
                     upgradeSettle,
                     membership,
                     new Tls(tlsCertificate, tlsKey, tlsTrusted, tlsPasswordFile, tlsVerify, tlsProtocols, tlsCiphers),
-                    insecure);
+                    insecure,
+                    options);
         }
     }
 }

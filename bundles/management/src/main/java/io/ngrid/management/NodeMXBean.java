@@ -356,6 +356,14 @@ public interface NodeMXBean {
     int getFeatureLevel();
 
     /**
+     * The effective value of {@code downtime.max} on this node.
+     *
+     * @return milliseconds
+     */
+    @Description("Longest downtime of the cluster that counts towards delays and TTLs if this node is elected.")
+    long getDowntimeMaxMillis();
+
+    /**
      * Time since start.
      *
      * @return its value

@@ -6,6 +6,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
+import io.ngrid.node.loop.NodeOptions;
 import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.lanes.ThreadLanes;
 import io.ngrid.spi.election.ElectionFactory;
@@ -26,9 +27,10 @@ public final class NGridNodes {
      *
      * @param config the settings
      * @throws ConfigurationException if the node would listen beyond loopback with neither {@linkplain NGridConfig#tls TLS} nor
-     *     {@linkplain NGridConfig#insecure leave} to do without
+     *     {@linkplain NGridConfig#insecure leave} to do without, or if an {@linkplain NGridConfig#options option} is invalid
      */
     public static void check(NGridConfig config) {
+        NodeOptions.check(config);
         if (config.insecure() || config.tls().isOn()) {
             return;
         }

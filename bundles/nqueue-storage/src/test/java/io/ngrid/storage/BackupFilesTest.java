@@ -66,6 +66,7 @@ class BackupFilesTest {
                     spareBytes,
                     "ngrid",
                     Instant.EPOCH,
+                    0,
                     state -> List.of("queue q = 50"),
                     copying);
             return BackupWriter.write(disk, snapshot, OWNER, order);
@@ -136,7 +137,7 @@ class BackupFilesTest {
         Manifest manifest = Manifest.read(target);
         Identity identity = new Identity(OWNER.node(), OWNER.storage(), OWNER.cluster(), 1, 99);
         target.delete(Manifest.NAME);
-        new Manifest(identity, "ngrid", manifest.position(), "", List.of(), manifest.files()).write(target);
+        new Manifest(identity, "ngrid", manifest.position(), "", 0, List.of(), manifest.files()).write(target);
         assertThatThrownBy(() -> SavedFiles.open(target, file -> {}))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("needs feature level 99");

@@ -2,7 +2,7 @@ package io.ngrid.spi;
 
 /** What an entry of the log is. The code is stored and sent; never reuse one. */
 public enum EntryKind {
-    /** First entry of every leader [R2]; no payload. */
+    /** First entry of every leader [R2]; its payload is empty or an {@link EpochStart}. */
     NO_OP(1),
     /** A {@link Configuration}; the first of a log forms the cluster [M1]. */
     CONFIGURATION(2),

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index its index, from 1, without gaps
  * @param epoch the epoch of the leader that made it
- * @param time log time in nanoseconds [R6]: never falls along the log; no wall clock
+ * @param time log time in nanoseconds [R6]: never falls along the log
  * @param kind what it is
  * @param payload its content; belongs to the log, nobody changes it
  */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Membership;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.Tls;
+import io.ngrid.node.loop.NodeOptions;
 import io.ngrid.spi.settings.ConfigFile;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -198,6 +199,9 @@ class ConfigurationPageTest {
             Object value = component.getAccessor().invoke(config);
             if (value instanceof Membership members) {
                 addComponents(members, prefix, settings);
+            } else if (value instanceof Map<?, ?> options) {
+                NodeOptions.ALL.forEach(
+                        option -> settings.put(option.key(), String.valueOf(options.get(option.key()))));
             } else if (value instanceof Tls tls) {
                 addComponents(tls, "tls.", settings);
             } else {

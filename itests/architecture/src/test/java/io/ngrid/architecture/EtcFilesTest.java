@@ -119,6 +119,9 @@ class EtcFilesTest {
         Path file = Files.writeString(etc.resolve(kind + ".cfg"), text, charset);
         try {
             Object settings = parse.invoke(null, new ConfigFile(delivered(file)));
+            if (settings instanceof NGridConfig config && config.options().containsKey(key)) {
+                return config.options().get(key);
+            }
             Object owner = key.startsWith("tls.") ? ((NGridConfig) settings).tls() : settings;
             String name = camelCase(key.replaceFirst("^tls\\.", ""));
             return String.valueOf(component(owner, name.equals("order") ? "strict" : name));

@@ -7,6 +7,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueState;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ final class DeliveryWatch {
     private static final long QUIET = 5_000_000_000L;
 
     /**
-     * Somebody has an element; its lease ends between two times, as ends are rounded up. A queue and its dead letters count their
+     * A consumer holds an element. A queue and its dead letters count their
      * receipts each for itself.
      */
     private record Lease(String queue, long receipt, long end) {
@@ -66,7 +67,16 @@ final class DeliveryWatch {
         blind = true;
     }
 
+    private long leaseEnd(long leaseNanos) {
+        return (time + leaseNanos + GRAIN - 1) / GRAIN * GRAIN; // [Q7]
+    }
+
     void begins(LogEntry entry) {
+        long bridged = EpochStart.bridgedBy(entry);
+        if (bridged > 0) { // [T5]
+            leases.replaceAll((sequence, lease) ->
+                    isOver(lease.end) ? lease : new Lease(lease.queue, lease.receipt, lease.end + bridged));
+        }
         if (entry.kind() == EntryKind.NO_OP && watch.levels.committed() >= FeatureLevel.DELIVERIES) { // [Q8]
             quietSince = time < quietUntil ? quietSince : time;
             quietUntil = entry.time() + QUIET;
@@ -149,7 +159,7 @@ final class DeliveryWatch {
             } else {
                 countAttempt(sequence);
             }
-            leases.put(sequence, new Lease(receive.queue(), received.receipt(), time + receive.leaseNanos()));
+            leases.put(sequence, new Lease(receive.queue(), received.receipt(), leaseEnd(receive.leaseNanos())));
         }
     }
 
@@ -184,12 +194,10 @@ final class DeliveryWatch {
                     () -> action + " is refused at " + time + ", within its lease until " + lease);
             return;
         }
-        require(
-                has && !isOver(end + GRAIN),
-                "[Q4]",
-                () -> action + " counts at " + time + ", the element has " + lease);
+        require(has && !isOver(end), "[Q4]", () -> action + " counts at " + time + ", the element has " + lease);
         if (action instanceof DeliveryAction.Extend extend) {
-            leases.put(id.sequence(), new Lease(id.queue(), id.receipt(), Math.max(end, time + extend.leaseNanos())));
+            leases.put(
+                    id.sequence(), new Lease(id.queue(), id.receipt(), Math.max(end, leaseEnd(extend.leaseNanos()))));
             return;
         }
         leases.remove(id.sequence());

@@ -55,7 +55,11 @@ enum Fault {
     /** An operator changes W. */
     CHANGED_QUORUM(15, 1),
     /** An operator removes a node, and lets it join again later. */
-    REMOVAL(15, 2);
+    REMOVAL(15, 2),
+    /** All nodes are down for up to three days. */
+    DOWNTIME(20, 2),
+    /** A wall clock is set forwards or backwards by up to two months. */
+    WALL_CLOCK_JUMP(40, 2);
 
     /** In so many of a hundred runs. */
     final int percent;

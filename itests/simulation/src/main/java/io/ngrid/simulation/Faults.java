@@ -7,8 +7,11 @@ import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
 import io.ngrid.testkit.Loss;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** Makes the faults of a plan, each kind at random times, and takes them back. */
 final class Faults {
     private static final long MILLI = 1_000_000;
+
+    /** After these, a node may take an old message for a recent one, and so lose log time [T1]. */
+    private static final Set<Fault> DELAYING =
+            EnumSet.of(Fault.PAUSE, Fault.LATE_LEADER, Fault.SLOW_LINE, Fault.SLOW_DISK, Fault.HINDERED_HAND_OVER);
 
     private final SimulatedCluster cluster;
     private final Plan plan;
@@ -42,6 +49,13 @@ final class Faults {
 
     void begin() {
         plan.meanIntervals().forEach(this::next);
+        cluster.watch().time.tolerate(2 * plan.faultNanos() / 1_000_000 * plan.drift());
+        if (!Collections.disjoint(plan.meanIntervals().keySet(), DELAYING)) {
+            cluster.watch().time.tolerate(plan.faultNanos());
+        }
+        if (plan.meanIntervals().containsKey(Fault.HOSTILE_LINE)) {
+            cluster.watch().time.allowPauses();
+        }
         if (plan.meanIntervals().containsKey(Fault.REMOVAL)) {
             letRemovedJoin();
         }
@@ -101,6 +115,8 @@ final class Faults {
             case WIPE -> wipe();
             case CHANGED_QUORUM -> changeQuorum();
             case REMOVAL -> remove();
+            case DOWNTIME -> downtime();
+            case WALL_CLOCK_JUMP -> jumpWallClock();
         }
         made.merge(fault, 1, Integer::sum);
     }
@@ -363,6 +379,20 @@ final class Faults {
         long by = random.nextLong(5 * plan.electionTimeout().toNanos());
         cluster.trace().note("clock of " + node + " jumps by " + by / MILLI + " ms");
         node.clock().jump(by);
+        cluster.watch().time.tolerate(by);
+    }
+
+    private void downtime() {
+        cluster.nodes().forEach(node -> crash(node, random.nextBoolean() ? Loss.NONE : anyLoss()));
+        cluster.skip(Duration.ofSeconds(random.nextLong(1L << random.nextInt(6, 19))));
+        if (plan.meanIntervals().containsKey(Fault.WALL_CLOCK_JUMP)) {
+            jumpWallClock(); // a running node would notice it
+        }
+    }
+
+    private void jumpWallClock() {
+        long most = Duration.ofDays(60).toSeconds() >> random.nextInt(20);
+        any().jumpWallClock(Duration.ofSeconds(random.nextLong(-most, most)));
     }
 
     private void slowDisk() {

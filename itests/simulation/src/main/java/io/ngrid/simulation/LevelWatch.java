@@ -10,6 +10,7 @@ import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.Message;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,6 +67,12 @@ final class LevelWatch {
     /** A message is sent to a node. */
     void sent(NodeId to, Message message) {
         int level = known.getOrDefault(to, FeatureLevel.FIRST);
+        if (message instanceof ClockReport) {
+            watch.require(
+                    highestKnown.getOrDefault(to, FeatureLevel.FIRST) >= FeatureLevel.DOWNTIME,
+                    "[U1]",
+                    () -> to + " knows level " + level + ", and gets a clock report");
+        }
         if (level < FeatureLevel.JOINED_READS && committed < FeatureLevel.JOINED_READS) {
             watch.require(!isJoined(message), "[U1]", () -> to + " knows level " + level + ", and gets joined reads");
         }

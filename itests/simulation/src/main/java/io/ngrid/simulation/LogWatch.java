@@ -133,6 +133,7 @@ final class LogWatch {
                     "[R3]",
                     () -> copy.member + " appends " + first.position() + " behind " + end);
             for (LogEntry entry : added) {
+                watch.time.appended(entry, copy.staged.epoch(entry.index() - 1));
                 known(copy.member, copy.staged, entry);
                 if (copy.leads > 0 && entry.kind() == EntryKind.CONFIGURATION) {
                     configures(copy, entry);

@@ -81,9 +81,12 @@ record Plan(
         long timeoutMillis = pick(random, 300, 500, 1_000, 1_000);
         long faultNanos = options.faultNanos() > 0 ? options.faultNanos() : (8 + random.nextInt(20)) * SECOND;
         Map<Fault, Long> intervals = new EnumMap<>(Fault.class);
+        // A separate stream, so that appending a fault keeps the rest of the plan for seeds that tests name.
+        SplittableRandom appended = new SplittableRandom(~seed);
         for (Fault fault : Fault.values()) {
-            long interval = (1_000 + random.nextInt(8_000)) * MILLI;
-            if (random.nextInt(100) < fault.percent) {
+            SplittableRandom source = fault.compareTo(Fault.REMOVAL) > 0 ? appended : random;
+            long interval = (1_000 + source.nextInt(8_000)) * MILLI;
+            if (source.nextInt(100) < fault.percent) {
                 intervals.put(fault, interval * fault.rarity);
             }
         }

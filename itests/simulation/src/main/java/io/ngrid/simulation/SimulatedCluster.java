@@ -44,6 +44,7 @@ final class SimulatedCluster {
     boolean mayLoseWrites;
 
     private long caller;
+    private long skippedNanos;
     private final StringBuilder notes = new StringBuilder();
 
     /** A cluster of ordinary machines, with real parts. */
@@ -75,6 +76,21 @@ final class SimulatedCluster {
         }
         template = NGridConfig.builder().electionTimeout(electionTimeout).heartbeat(electionTimeout.dividedBy(10));
         time.afterEach(this::watchNodes);
+        watch.time.measureBy(() -> time.now() + skippedNanos);
+    }
+
+    /** Lets true time pass in one step, which only wall clocks notice. Every node must be down. */
+    void skip(Duration downtime) {
+        if (nodes.stream().anyMatch(SimulatedNode::isUp)) {
+            throw new IllegalStateException("a node is running: " + states());
+        }
+        trace.note("downtime of " + downtime);
+        skippedNanos += downtime.toNanos();
+    }
+
+    /** True time minus virtual time. */
+    long skippedNanos() {
+        return skippedNanos;
     }
 
     /** What nodes that are added later have in common. */

@@ -17,6 +17,8 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +62,9 @@ final class SimulatedNode {
     private @Nullable RuntimeException refusedToStart;
     private int starts;
 
+    /** What its wall clock shows at true time 0. */
+    private Instant wallBase;
+
     /** The feature level that its version knows. */
     private int version = FeatureLevel.LATEST;
 
@@ -85,6 +90,7 @@ final class SimulatedNode {
         this.cluster = cluster;
         this.config = config;
         this.machine = machine;
+        this.wallBase = Instant.parse("2030-01-01T00:00:00Z").plusNanos(machine.clockBase);
         this.clock = new Clock(cluster.time().now(), machine.clockBase, machine.clockRate);
         this.disk = new MemoryDisk(cluster.time().random().nextLong());
     }
@@ -110,6 +116,16 @@ final class SimulatedNode {
     void version(int knownLevel) {
         cluster.trace().note(id() + " gets the version of feature level " + knownLevel);
         version = knownLevel;
+        if (knownLevel < FeatureLevel.DOWNTIME) {
+            cluster.watch().time.allowPauses();
+        }
+    }
+
+    /** Sets its wall clock forwards or backwards, whether or not the node is running. */
+    void jumpWallClock(Duration by) {
+        cluster.trace().note("wall clock of " + id() + " jumps by " + by);
+        cluster.watch().time.wallClockJumped(id());
+        wallBase = wallBase.plus(by);
     }
 
     /** How often it was started. */
@@ -140,7 +156,8 @@ final class SimulatedNode {
                 () -> mounted,
                 own,
                 new Random(time.random().nextLong()),
-                version);
+                version,
+                () -> wallBase.plusNanos(own.present() + cluster.skippedNanos()));
         watch.levels.started(id(), version);
         starts++;
         failed = false;

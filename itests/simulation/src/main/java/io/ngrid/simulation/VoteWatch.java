@@ -8,6 +8,7 @@ import io.ngrid.spi.election.Vote;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Promises: durable before anything that depends on them, never two votes an epoch, never back [E1]. */
 final class VoteWatch {
@@ -94,6 +95,10 @@ final class VoteWatch {
                 .filter(voter -> voter.equals(leader) // its own is written before anybody hears of this
                         || leader.equals(given.get(new Ballot(epoch, voter))))
                 .toList();
+        watch.time.elected(
+                epoch,
+                Stream.concat(Stream.of(leader), votes.stream()).distinct().toList(),
+                configuration);
         boolean isElected = configuration.voterSets().stream()
                 .allMatch(set -> set.members().stream().filter(votes::contains).count()
                         >= set.quorums().election());

@@ -30,6 +30,7 @@ final class Watch {
     final StateWatch states = new StateWatch(this);
     final LevelWatch levels = new LevelWatch(this);
     final MemberWatch members = new MemberWatch(this);
+    final TimeWatch time = new TimeWatch(this);
 
     private final Map<Member, LogCopy> running = new HashMap<>();
     private final Set<Member> degraded = new HashSet<>();

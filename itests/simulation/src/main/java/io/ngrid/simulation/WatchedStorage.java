@@ -16,6 +16,7 @@ import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.SavedClock;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageFactory;
@@ -138,6 +139,19 @@ final class WatchedStorage implements Storage {
         @Override
         public void keepHistories(List<StorageHistories.Known> known) {
             group.keepHistories(known);
+        }
+
+        @Override
+        public SavedClock savedClock() {
+            SavedClock clock = group.savedClock();
+            watch.time.saved(copy.member, clock);
+            return clock;
+        }
+
+        @Override
+        public void saveClock(SavedClock clock) {
+            group.saveClock(clock);
+            watch.time.saved(copy.member, clock);
         }
 
         @Override

@@ -44,7 +44,7 @@ class GoldenTraceTest {
         private void hear(String line) {
             String what = line.strip().split(" ", 2)[1];
             boolean internal = what.matches(
-                    "\\S+ -> \\S+ (Heartbeat|Election|Replication|LogFetch|LogEntries|Formation|StorageHistories).*");
+                    "\\S+ -> \\S+ (Heartbeat|Election|Replication|LogFetch|LogEntries|Formation|StorageHistories|ClockReport).*");
             if (what.contains(" -> ") && !internal) {
                 lines.add("  " + what.replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UUID"));
             }

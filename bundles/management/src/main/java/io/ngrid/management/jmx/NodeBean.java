@@ -288,6 +288,11 @@ final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationE
     }
 
     @Override
+    public long getDowntimeMaxMillis() {
+        return status().downtimeMax().toMillis();
+    }
+
+    @Override
     public long getAgreedIndex() {
         return status().applied().agreedIndex();
     }

@@ -85,6 +85,7 @@ public final class Backups {
         long began = System.nanoTime();
         Progress progress = new Progress(listener);
         awaitCheckpoint(acknowledgedIndex(), progress);
+        long logTime = get(engine.operations().logTime());
         Copying copying = new Copying();
         CompletableFuture<Backup> written = engine.operations()
                 .copy((group, step) -> group.backUp(new BackupOrder(
@@ -92,6 +93,7 @@ public final class Backups {
                         spare,
                         config.cluster(),
                         Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                        logTime,
                         Backups::describe,
                         pace(copying, step))));
         Backup backup = await(written, copying, progress);

@@ -64,6 +64,7 @@ public final class SavedGrid implements AutoCloseable {
             if (withLog) {
                 grid.replay();
             }
+            grid.state = grid.state.at(files.logTime(grid.state.appliedEpoch()));
             done = true;
             return grid;
         } finally {

@@ -19,6 +19,8 @@ import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Storage;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ record MemberStart(
         Group group, GridState state, Configuration applied, List<LogEntry> configurations, boolean dropsProvisional) {
     private static final Logger LOG = LoggerFactory.getLogger(MemberStart.class);
     private static final int SCAN_BYTES = 1 << 20;
+    private static final Duration DEFAULT_DOWNTIME_MAX = Duration.ofDays(30);
 
     /** So many election time-outs a leader waits for a connected voter that is too far behind and takes nothing [R7]. */
     private static final int PATIENCE_TIMEOUTS = 5;
@@ -205,5 +208,13 @@ record MemberStart(
                 config.replicationLagMax(),
                 PATIENCE_TIMEOUTS * config.electionTimeout().toNanos(),
                 config.electionTimeout().toNanos());
+    }
+
+    /** An upgrade must not make stored data expire, so an upgraded cluster counts no downtime by default [T4]. */
+    Timekeeper.Options time(NGridConfig config, InstantSource wallClock) {
+        Configuration formation = state.formation() == null ? applied : state.formation();
+        Duration byDefault = formation.level() < FeatureLevel.DOWNTIME ? Duration.ZERO : DEFAULT_DOWNTIME_MAX;
+        Duration configured = NodeOptions.DOWNTIME_MAX.in(config);
+        return new Timekeeper.Options(wallClock, configured == null ? byDefault : configured);
     }
 }

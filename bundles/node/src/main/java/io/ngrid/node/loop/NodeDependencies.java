@@ -8,6 +8,7 @@ import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.transport.TransportFactory;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
 /**
@@ -21,6 +22,7 @@ import java.util.random.RandomGenerator;
  * @param lanes threads and time
  * @param random random numbers, asked by the event loop only
  * @param knownLevel the highest {@link FeatureLevel} that the node knows
+ * @param wallClock the wall clock, used only to estimate downtime [T3]
  */
 public record NodeDependencies(
         TransportFactory transport,
@@ -30,7 +32,21 @@ public record NodeDependencies(
         DiskSource disk,
         Lanes lanes,
         RandomGenerator random,
-        int knownLevel) {
+        int knownLevel,
+        InstantSource wallClock) {
+    /** The parts of a node that uses the system's wall clock. */
+    public NodeDependencies(
+            TransportFactory transport,
+            ElectionFactory election,
+            ReplicationFactory replication,
+            StorageFactory storage,
+            DiskSource disk,
+            Lanes lanes,
+            RandomGenerator random,
+            int knownLevel) {
+        this(transport, election, replication, storage, disk, lanes, random, knownLevel, InstantSource.system());
+    }
+
     /**
      * The parts of a node that knows all feature levels of this version.
      *

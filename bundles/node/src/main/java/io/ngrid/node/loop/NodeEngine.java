@@ -125,7 +125,10 @@ public final class NodeEngine implements LoopClient.Inbox {
         this.forming = new Forming(config, here, this::adopt);
         this.watch = new MapWatch(config.nodeId());
         this.callback = seams.lanes()
-                .start("callback", now -> Long.MAX_VALUE, e -> LOG.error("a callback failed", Printable.trace(e)));
+                .start(
+                        "completion",
+                        now -> Long.MAX_VALUE,
+                        e -> LOG.error("a call could not be completed", Printable.trace(e)));
         // At once: a promise whose write has failed must not be acted upon by the next task [E1].
         this.loop = seams.lanes().start("loop", this::tick, this::degrade);
         this.quorum = new QuorumWatch(
@@ -268,6 +271,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                 new GroupHost(),
                 Objects.requireNonNull(link),
                 seams.random()::nextLong,
+                start.time(config, seams.wallClock()),
                 now);
         group = joined;
         applied = start.state();

@@ -204,6 +204,11 @@ public final class NodeOperations {
         return ask(answer -> member().checkpoint(index, answer));
     }
 
+    /** The current log time, which also advances while nothing is written [T1]. */
+    public CompletableFuture<Long> logTime() {
+        return ask(answer -> answer.complete(member().logTime()));
+    }
+
     /**
      * Reads files of the state beside all else, one reader at a time.
      *

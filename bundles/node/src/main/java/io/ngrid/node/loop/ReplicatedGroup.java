@@ -28,6 +28,8 @@ import io.ngrid.spi.election.ElectionEffect;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.election.ElectionView;
 import io.ngrid.spi.election.Vote;
+import io.ngrid.spi.message.ClockReport;
+import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.LogFetch;
 import io.ngrid.spi.message.Message;
@@ -105,6 +107,7 @@ final class ReplicatedGroup {
     private final OldCopies copies;
     private final FollowerAnswers answers;
     final NGridConfig config;
+    final Timekeeper time;
     final CatchingUp catchingUp = new CatchingUp();
 
     private @Nullable LeaderRole role;
@@ -137,6 +140,7 @@ final class ReplicatedGroup {
             Host host,
             Leadership.Out callers,
             LongSupplier random,
+            Timekeeper.Options timeOptions,
             long now) {
         this.self = self;
         this.store = store;
@@ -169,6 +173,7 @@ final class ReplicatedGroup {
                 new StateHash(state.appliedIndex(), state.hash()),
                 config.electionTimeout().toNanos(),
                 now);
+        this.time = new Timekeeper(this, timeOptions, now);
         host.configured(configuration);
     }
 
@@ -179,6 +184,7 @@ final class ReplicatedGroup {
         if (!degraded) {
             copies.connected(peer);
         }
+        time.connected(peer, now);
         elect(new ElectionEvent.Connected(peer));
         replicate(new ReplicationEvent.Connected(peer));
     }
@@ -186,6 +192,7 @@ final class ReplicatedGroup {
     void disconnected(Member peer, long at) {
         now = at;
         copies.disconnected(peer);
+        time.disconnected(peer);
         elect(new ElectionEvent.Disconnected(peer));
         replicate(new ReplicationEvent.Disconnected(peer));
         agreement.disconnected(peer);
@@ -242,7 +249,12 @@ final class ReplicatedGroup {
             if (role != null) {
                 role.snapshots.acked(from, ack, now);
             }
+        } else if (message instanceof ClockReport report) {
+            time.received(from, report, now);
         } else {
+            if (message instanceof ElectionResponse response) {
+                time.received(from, response);
+            }
             elect(new ElectionEvent.Received(from, message));
             if (message instanceof Heartbeat beat) {
                 inTurn(() -> heard(from, beat));
@@ -368,6 +380,9 @@ final class ReplicatedGroup {
         if (!degraded && copies.isUnmarked(state().configuration())) {
             write(store.votes().read());
         }
+        if (!degraded) {
+            time.tick(now);
+        }
         checkpointing.tick(applying.state(), releaseIndex, !full.isEmpty(), now);
         long next = Math.min(election.nextTickNanos(), replicationTickNanos());
         return role == null ? next : Math.min(next, role.nextNanos());
@@ -443,6 +458,9 @@ final class ReplicatedGroup {
     private void perform(ElectionEffect effect) {
         if (effect instanceof ElectionEffect.Send send) {
             shown = send.message() instanceof Heartbeat beat ? beat : shown;
+            if (send.message() instanceof ElectionResponse) {
+                time.sendReport(send.to(), now); // first, so that the candidate has it when it wins [T3]
+            }
             host.send(send.to(), send.message());
         } else if (effect instanceof ElectionEffect.Lead lead) {
             lead(lead.epoch());
@@ -474,7 +492,7 @@ final class ReplicatedGroup {
         leader = self.node();
         endLeadership();
         role = new LeaderRole(newEpoch, this, bodies, now);
-        replicate(new ReplicationEvent.Lead(newEpoch));
+        replicate(time.lead(newEpoch, now));
     }
 
     private void follow(long newEpoch, @Nullable NodeId newLeader) {
@@ -705,6 +723,7 @@ final class ReplicatedGroup {
         end();
         try {
             if (!degraded) {
+                time.close(lanes.nanoTime());
                 copies.end();
             }
         } finally {
@@ -741,7 +760,7 @@ final class ReplicatedGroup {
 
     /** Log time, also while nothing is written [R6]. */
     long logTime() {
-        return replication.logTime(lanes.nanoTime());
+        return time.logTime(lanes.nanoTime());
     }
 
     ReplicationView replicationView() {

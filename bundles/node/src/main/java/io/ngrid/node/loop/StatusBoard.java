@@ -27,6 +27,7 @@ import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.view.DiskHealth;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -195,7 +196,8 @@ final class StatusBoard {
                 state == null ? FeatureLevel.FIRST : state.level(),
                 peers.views(now, links, group == null ? List.of() : group.progress(), configuration, log),
                 group == null || state == null ? List.of() : queues(state.at(group.logTime()), proxy, now),
-                state == null ? List.of() : maps(state));
+                state == null ? List.of() : maps(state),
+                group == null ? Duration.ZERO : group.time.downtimeMax());
     }
 
     /** A node that was removed may hear of it without getting the entry that says so [M5]. */

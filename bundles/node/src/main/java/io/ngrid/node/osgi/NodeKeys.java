@@ -111,6 +111,13 @@ import org.osgi.service.metatype.annotations.Option;
     String session_timeout() default "1h";
 
     @AttributeDefinition(
+            name = "downtime.max",
+            required = false,
+            description = "The longest downtime of the whole cluster that counts towards delays and TTLs: 0 to 3650d."
+                    + " Empty: 30d, or 0 if the cluster was formed below feature level 6. The leader's value applies.")
+    String downtime_max() default "";
+
+    @AttributeDefinition(
             name = "upgrade.settle",
             description =
                     "How long all nodes must have run a newer version before the cluster uses what the older one does"

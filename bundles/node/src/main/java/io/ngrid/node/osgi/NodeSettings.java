@@ -10,6 +10,7 @@ import io.ngrid.api.PeerAddress;
 import io.ngrid.api.Replace;
 import io.ngrid.api.TlsVerify;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.node.loop.NodeOptions;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
 import java.nio.file.Files;
@@ -89,6 +90,7 @@ final class NodeSettings {
         set("tls.protocols", WORDS, config::tlsProtocols);
         set("tls.ciphers", WORDS, config::tlsCiphers);
         set("insecure", Value.FLAG, config::insecure);
+        NodeOptions.ALL.forEach(option -> set(option.key(), option.text(), text -> config.option(option.key(), text)));
         file.refuseOtherKeys();
         try {
             NGridConfig settings = config.build();

@@ -67,6 +67,7 @@ final class Execution {
             return;
         }
         if (entry.kind() == EntryKind.NO_OP) {
+            DowntimeExecution.apply(this, before, entry);
             agenda = agenda.quiet(before.time(), now);
         } else if (agenda.firstDue(now) != null) {
             moveDue();

@@ -136,12 +136,15 @@ public record GridState(
         Execution execution = new Execution(this, first);
         execution.configure(configuration, alone);
         GridState next = execution.stateAfter(this, first, alone, null);
+        // The default of downtime.max depends on the level at formation, and must survive a restore [T4].
+        boolean upgraded = formation != null && formation.level() < FeatureLevel.DOWNTIME;
+        int formedAt = upgraded ? Math.min(alone.level(), FeatureLevel.DOWNTIME - 1) : alone.level();
         return new GridState(
                 next.appliedIndex,
                 next.appliedEpoch,
                 time,
                 alone,
-                alone,
+                alone.atLevel(formedAt),
                 next.queues,
                 next.maps,
                 HashMap.empty(),

@@ -33,6 +33,7 @@ import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.MemoryDisk;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -90,6 +91,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
                 this,
                 this,
                 () -> 1,
+                start.time(config, () -> Instant.EPOCH.plusNanos(now)),
                 now);
         group.connected(one, now);
         group.connected(three, now);

@@ -126,7 +126,8 @@ public final class BackupWriter {
         List<String> content = List.copyOf(order.describer()
                 .describe(new Checkpoints.Loaded(written.index, written.epoch, written.time, written.state())));
         LogPosition at = new LogPosition(snapshot.epoch(), snapshot.index());
-        new Manifest(identity, order.cluster(), at, order.taken().toString(), content, files).write(disk);
+        new Manifest(identity, order.cluster(), at, order.taken().toString(), order.logTime(), content, files)
+                .write(disk);
         return new Backup(at, position, content);
     }
 

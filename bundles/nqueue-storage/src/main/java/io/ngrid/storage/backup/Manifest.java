@@ -32,6 +32,7 @@ import java.util.regex.Pattern;
  * @param cluster name of the cluster
  * @param position the last entry that the state has applied
  * @param taken when, for people
+ * @param logTime the log time at which it was taken; 0 in backups of older versions
  * @param content what is in it, for people
  * @param files SHA-256 of each file, in hexadecimal digits, by its name
  */
@@ -40,6 +41,7 @@ public record Manifest(
         String cluster,
         LogPosition position,
         String taken,
+        long logTime,
         List<String> content,
         SortedMap<String, String> files) {
     /** Name of the file. */
@@ -88,6 +90,8 @@ public record Manifest(
                 identity.storage(),
                 "entry",
                 position.epoch() + ":" + position.index(),
+                "log.time",
+                logTime,
                 "taken",
                 taken));
         keys.forEach((key, value) ->
@@ -165,6 +169,7 @@ public record Manifest(
                     keys.getOrDefault("cluster", ""),
                     new LogPosition(Long.parseLong(position[0]), Long.parseLong(position[1])),
                     keys.getOrDefault("taken", ""),
+                    Long.parseLong(keys.getOrDefault("log.time", "0")),
                     content,
                     files);
         } catch (RuntimeException e) { // its checksum is right: somebody wrote it so

@@ -78,6 +78,25 @@ public final class SlotFile implements AutoCloseable {
         }
     }
 
+    /**
+     * Replaces the older slot of a file that is not open, with one fsync. If that slot is damaged later, the previous value counts, so
+     * this suits only values that may safely go back.
+     */
+    public static void replaceOlder(Disk disk, String path, long magic, int slotBytes, byte[] value)
+            throws IOException {
+        try (DiskFile file = disk.open(path, false)) {
+            long first = counter(decode(file, 0, magic, slotBytes));
+            long second = counter(decode(file, slotBytes, magic, slotBytes));
+            Slot next = new Slot(Math.max(first, second) + 1, value);
+            file.write(new ByteBuffer[] {encode(magic, slotBytes, next)}, first <= second ? 0 : slotBytes);
+            StorageFailures.force(file, path);
+        }
+    }
+
+    private static long counter(@Nullable Slot slot) {
+        return slot == null ? 0 : slot.counter;
+    }
+
     /** How many of the two slots are valid, without touching the file. */
     public static int validSlots(Disk disk, String path, long magic, int slotBytes) throws IOException {
         try (DiskFile file = existing(disk, path)) {

@@ -6,6 +6,7 @@ import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.FileCheck.Verdict;
 import io.ngrid.spi.storage.Identity;
+import io.ngrid.spi.storage.SavedClock;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.storage.checkpoint.CheckpointFile;
 import io.ngrid.storage.checkpoint.CheckpointStore;
@@ -78,6 +79,7 @@ public final class DirectoryCheck {
         } else if (identity == null || identity.cluster() != null) {
             vote(() -> VoteFile.validSlots(disk, GROUP));
             histories();
+            clock();
             group();
         }
         leftOvers("");
@@ -158,6 +160,23 @@ public final class DirectoryCheck {
                 ok(path, content, HistoriesFile.count(disk, GROUP), size(path), "");
             } catch (CorruptionException e) {
                 add(path, content, 0, size(path), Verdict.TORN, "it is damaged: the next start begins it anew");
+            }
+        }
+    }
+
+    private void clock() throws IOException {
+        if (disk.exists(ClockFile.PATH)) {
+            long size = size(ClockFile.PATH);
+            if (ClockFile.read(disk).equals(SavedClock.NONE)) {
+                add(
+                        ClockFile.PATH,
+                        "log time",
+                        0,
+                        size,
+                        Verdict.TORN,
+                        "it is damaged: the node rewrites it after its next start");
+            } else {
+                ok(ClockFile.PATH, "log time", 1, size, "");
             }
         }
     }

@@ -15,6 +15,7 @@ import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.SavedClock;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.storage.StorageReport;
@@ -159,6 +160,23 @@ public final class NodeGroup implements Group {
             HistoriesFile.write(disk, DIRECTORY, known);
         } catch (IOException e) {
             throw StorageFailures.unfinished(disk, "write " + HistoriesFile.NAME, e);
+        } catch (StorageException e) {
+            checkpoints.stop(e);
+            throw e;
+        }
+    }
+
+    @Override
+    public SavedClock savedClock() {
+        return ClockFile.read(disk);
+    }
+
+    @Override
+    public void saveClock(SavedClock clock) {
+        try {
+            ClockFile.write(disk, clock);
+        } catch (IOException e) {
+            throw StorageFailures.unfinished(disk, "write " + ClockFile.PATH, e);
         } catch (StorageException e) {
             checkpoints.stop(e);
             throw e;

@@ -31,6 +31,7 @@ public final class SavedFiles implements SavedState {
     private final Identity identity;
     private final String bodies;
     private final boolean hasLog;
+    private long backupTime;
     private final @Nullable CheckpointFile checkpoint;
     private final Map<Long, List<Listed>> queues;
 
@@ -82,7 +83,9 @@ public final class SavedFiles implements SavedState {
                 .findFirst()
                 .orElseThrow(
                         () -> new CorruptionException(disk.root() + "/" + Manifest.NAME, 0, "it names no checkpoint"));
-        return new SavedFiles(disk, manifest.identity(), checkpoint, "", false);
+        SavedFiles files = new SavedFiles(disk, manifest.identity(), checkpoint, "", false);
+        files.backupTime = manifest.logTime();
+        return files;
     }
 
     private static SavedFiles ofNode(Disk disk) throws IOException {
@@ -120,6 +123,11 @@ public final class SavedFiles implements SavedState {
             throw new IllegalArgumentException(disk.root() + " needs feature level " + identity.level()
                     + ", and this version of NGrid knows " + FeatureLevel.LATEST + " at most: use a newer version");
         }
+    }
+
+    @Override
+    public long logTime(long lastEpoch) {
+        return hasLog ? ClockFile.read(disk).measuredIn(lastEpoch) : backupTime;
     }
 
     @Override

@@ -25,6 +25,7 @@ class ManifestTest {
                 "ngrid",
                 new LogPosition(2, 1416),
                 "2026-01-02T03:04:05Z",
+                77,
                 List.of("queue orders = 702"),
                 new TreeMap<>(java.util.Map.of("checkpoint-000000001416", HASH, file, HASH)));
     }

@@ -9,6 +9,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.Quorums;
 import io.ngrid.spi.message.ReplicationAck;
 import io.ngrid.spi.replication.ReplicationEffect;
+import io.ngrid.spi.replication.ReplicationEvent.Lead;
 import io.ngrid.spi.replication.ReplicationEvent.Proposal;
 import io.ngrid.spi.replication.ReplicationView;
 import java.util.ArrayList;
@@ -51,16 +52,18 @@ final class Leader {
     /** Since when this leader has worked with the present configuration, if that is joint. */
     private long jointSinceNanos;
 
-    Leader(LocalLog local, long epoch, Collection<Member> connected, Effects out, long nowNanos) {
+    Leader(LocalLog local, Lead lead, Collection<Member> connected, Effects out, long nowNanos) {
         this.local = local;
         this.log = local.tail;
-        this.epoch = epoch;
+        this.epoch = lead.epoch();
         this.noOpIndex = log.last().index() + 1;
         this.thrift = new Thrift(nowNanos);
         if (log.last().epoch() >= epoch) {
             throw new IllegalStateException("asked to lead epoch " + epoch + " with a log that ends at " + log.last());
         }
-        append(List.of(new Proposal(EntryKind.NO_OP, new byte[0])), out, nowNanos); // [R2]
+        local.advanceClock(lead.logTime(), nowNanos);
+        byte[] start = lead.start() == null ? new byte[0] : lead.start().encode();
+        append(List.of(new Proposal(EntryKind.NO_OP, start)), out, nowNanos); // [R2]
         admit(connected, noOpIndex, nowNanos);
     }
 

@@ -45,6 +45,10 @@ final class LocalLog {
         return clock.stamp(nowNanos);
     }
 
+    void advanceClock(long logTime, long nowNanos) {
+        clock.advanceTo(logTime, nowNanos);
+    }
+
     /** The earliest deadline in the applied state, in log time [R6]. */
     void deadline(long logTime) {
         deadline = logTime;

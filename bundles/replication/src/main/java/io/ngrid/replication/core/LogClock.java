@@ -23,6 +23,12 @@ final class LogClock {
         return left > Long.MAX_VALUE - Math.max(0, sinceNanos) ? Long.MAX_VALUE : sinceNanos + left;
     }
 
+    /** Adds time that this clock has missed [T3]. An entry must be appended in the same step. */
+    void advanceTo(long logTime, long nowNanos) {
+        time = Math.max(stamp(nowNanos), logTime);
+        sinceNanos = nowNanos;
+    }
+
     /** Log time of the last entry. */
     long last() {
         return time;

@@ -57,7 +57,7 @@ public final class ReplicationCore implements Replication {
         Effects out = new Effects();
         local.tail.begin();
         if (event instanceof ReplicationEvent.Lead lead) {
-            lead(lead.epoch(), out, nowNanos);
+            lead(lead, out, nowNanos);
         } else if (event instanceof ReplicationEvent.Follow follow) {
             follow(follow.epoch(), follow.leader());
         } else if (event instanceof ReplicationEvent.Connected peer) {
@@ -118,7 +118,8 @@ public final class ReplicationCore implements Replication {
         }
     }
 
-    private void lead(long newEpoch, Effects out, long nowNanos) {
+    private void lead(ReplicationEvent.Lead lead, Effects out, long nowNanos) {
+        long newEpoch = lead.epoch();
         if (newEpoch < epoch || newEpoch == ledEpoch) {
             throw new IllegalStateException(
                     "asked to lead epoch " + newEpoch + " in epoch " + epoch + ", having led epoch " + ledEpoch);
@@ -126,7 +127,7 @@ public final class ReplicationCore implements Replication {
         epoch = newEpoch;
         ledEpoch = newEpoch;
         follower = new Follower(local, epoch, null);
-        leader = new Leader(local, epoch, connected.values(), out, nowNanos);
+        leader = new Leader(local, lead, connected.values(), out, nowNanos);
         LOG.debug(
                 "node={} role=leader epoch={} noOp={} commitIndex={}",
                 local.self,

@@ -18,4 +18,5 @@ public sealed interface Message
                 ClientRequest,
                 ClientResponse,
                 FormationNotice,
-                StorageHistories {}
+                StorageHistories,
+                ClockReport {}

@@ -2,6 +2,7 @@ package io.ngrid.spi.replication;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.LogFetch;
@@ -19,8 +20,19 @@ public sealed interface ReplicationEvent {
      * This node leads: append a no-op [R2].
      *
      * @param epoch its epoch, durable
+     * @param logTime the no-op gets at least this log time [T3]
+     * @param start the no-op's payload, or null for none
      */
-    record Lead(long epoch) implements ReplicationEvent {}
+    record Lead(long epoch, long logTime, @Nullable EpochStart start) implements ReplicationEvent {
+        /**
+         * Leads with the log time that the core has measured.
+         *
+         * @param epoch its epoch, durable
+         */
+        public Lead(long epoch) {
+            this(epoch, 0, null);
+        }
+    }
 
     /**
      * This node follows, stands, or knows no leader. <b>Every</b> rise of its epoch is told so, as soon as it is durable

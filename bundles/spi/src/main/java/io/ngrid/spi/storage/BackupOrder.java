@@ -12,11 +12,18 @@ import java.util.List;
  * @param spareBytes so much space has to be left there
  * @param cluster name of the cluster
  * @param taken wall-clock time, for people
+ * @param logTime the current log time, which in a quiet cluster is later than that of the last entry [T6]
  * @param describer says what is in it
  * @param copying hears how far it is
  */
 public record BackupOrder(
-        Path directory, long spareBytes, String cluster, Instant taken, Describer describer, Copying copying) {
+        Path directory,
+        long spareBytes,
+        String cluster,
+        Instant taken,
+        long logTime,
+        Describer describer,
+        Copying copying) {
     /** Says what is in a state. */
     @FunctionalInterface
     public interface Describer {

@@ -30,6 +30,22 @@ public interface Group extends AutoCloseable {
     void keepHistories(List<StorageHistories.Known> known);
 
     /**
+     * Reads the saved clock [T2].
+     *
+     * @return the clock; {@link SavedClock#NONE} if it is missing or unreadable
+     */
+    SavedClock savedClock();
+
+    /**
+     * Saves the clock durably. Only the first call needs free space. Checkpoint thread only.
+     *
+     * @param clock the clock
+     * @throws UnfinishedException if it could not be written; the previous one is still valid
+     * @throws StorageException if an fsync failed [D1]
+     */
+    void saveClock(SavedClock clock);
+
+    /**
      * The log.
      *
      * @return the log, recovered

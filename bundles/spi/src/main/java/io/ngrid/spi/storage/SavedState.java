@@ -17,6 +17,14 @@ public interface SavedState extends AutoCloseable {
     Identity identity();
 
     /**
+     * The log time at which the backup was taken or the node stopped [T6].
+     *
+     * @param lastEpoch the epoch of the last entry that was read
+     * @return the time, or 0 if it is unknown
+     */
+    long logTime(long lastEpoch);
+
+    /**
      * The state at the last checkpoint.
      *
      * @return it, or null if there is none yet: then the log holds all there ever was

@@ -4,6 +4,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param peers the other nodes
  * @param queues the queues
  * @param maps the maps
+ * @param downtimeMax the value of {@code downtime.max} that applies if this node is elected [T4]
  */
 public record NodeStatus(
         NodeId node,
@@ -53,7 +55,77 @@ public record NodeStatus(
         int featureLevel,
         List<PeerView> peers,
         List<QueueView> queues,
-        List<MapView> maps) {
+        List<MapView> maps,
+        Duration downtimeMax) {
+    /**
+     * A status in which no downtime counts.
+     *
+     * @param node see the record
+     * @param address see the record
+     * @param cluster see the record
+     * @param clusterId see the record
+     * @param storageId see the record
+     * @param state see the record
+     * @param reason see the record
+     * @param leader see the record
+     * @param epoch see the record
+     * @param voters see the record
+     * @param role see the record
+     * @param quorums see the record
+     * @param log see the record
+     * @param applied see the record
+     * @param disk see the record
+     * @param activity see the record
+     * @param featureLevel see the record
+     * @param peers see the record
+     * @param queues see the record
+     * @param maps see the record
+     */
+    public NodeStatus(
+            NodeId node,
+            String address,
+            String cluster,
+            String clusterId,
+            String storageId,
+            NodeState state,
+            String reason,
+            @Nullable NodeId leader,
+            long epoch,
+            List<NodeId> voters,
+            MemberRole role,
+            QuorumView quorums,
+            LogView log,
+            AppliedView applied,
+            DiskView disk,
+            ActivityView activity,
+            int featureLevel,
+            List<PeerView> peers,
+            List<QueueView> queues,
+            List<MapView> maps) {
+        this(
+                node,
+                address,
+                cluster,
+                clusterId,
+                storageId,
+                state,
+                reason,
+                leader,
+                epoch,
+                voters,
+                role,
+                quorums,
+                log,
+                applied,
+                disk,
+                activity,
+                featureLevel,
+                peers,
+                queues,
+                maps,
+                Duration.ZERO);
+    }
+
     /**
      * The queues that have dead letters of others.
      *

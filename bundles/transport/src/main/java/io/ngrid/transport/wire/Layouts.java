@@ -2,6 +2,7 @@ package io.ngrid.transport.wire;
 
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.FormationNotice;
@@ -34,6 +35,7 @@ final class Layouts {
         add(FrameType.LOG_FETCH, LogFetch.class, new LogFetchLayout());
         add(FrameType.LOG_ENTRIES, LogEntries.class, new LogEntriesLayout());
         add(FrameType.LEADERSHIP_TRANSFER, LeadershipTransfer.class, new LeadershipTransferLayout());
+        add(FrameType.CLOCK_REPORT, ClockReport.class, new ClockReportLayout());
         add(FrameType.REPLICATION_REQUEST, ReplicationRequest.class, new ReplicationRequestLayout());
         add(FrameType.REPLICATION_ACK, ReplicationAck.class, new ReplicationAckLayout());
         add(FrameType.SNAPSHOT_CHUNK, SnapshotChunk.class, new SnapshotChunkLayout());

@@ -12,6 +12,7 @@ import io.ngrid.spi.StorageHistory;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
+import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.ElectionResponse;
 import io.ngrid.spi.message.FormationNotice;
@@ -71,6 +72,7 @@ final class Messages {
                 new SnapshotAck(number(), position(), number(), SnapshotAck.Outcome.values()[random.nextInt(3)]),
                 new ClientRequest(bytes()),
                 new ClientResponse(bytes()),
+                new ClockReport(number(), number(), number(), number(), number(), flag()),
                 new FormationNotice(
                         new StorageId(uuid()), list(this::node), random.nextInt(8), flag() ? entry() : null),
                 new StorageHistories(list(() -> new StorageHistories.Known(

@@ -4,6 +4,7 @@ import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapChange;
+import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
@@ -112,7 +113,8 @@ public final class Applying {
     private static boolean isBrief(LogEntry entry) {
         return switch (entry.kind()) {
             case COMMAND -> CommandCodec.isBrief(entry.payload());
-            case NO_OP, TICK -> true;
+            case NO_OP -> EpochStart.bridgedBy(entry) == 0; // otherwise it extends every lease
+            case TICK -> true;
             default -> false;
         };
     }

@@ -1,0 +1,48 @@
+package io.ngrid.node.state;
+
+import io.ngrid.node.state.Producers.Producer;
+import io.ngrid.node.state.SequenceTree.Node;
+import io.ngrid.spi.EpochStart;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.LogEntry;
+
+/** Exempts leases and producer IDs from bridged downtime, during which no caller could acknowledge or retry [T5]. */
+final class DowntimeExecution {
+    private DowntimeExecution() {}
+
+    static void apply(Execution execution, GridState before, LogEntry entry) {
+        long bridged = Math.min(EpochStart.bridgedBy(entry), entry.time() - before.time());
+        if (bridged <= 0 || before.level() < FeatureLevel.DOWNTIME) {
+            return;
+        }
+        for (QueueState queue : before.queues().values()) {
+            if (queue.deliveries().held().inFlight() > 0) {
+                execution.store(queue, queue.with(extendLeases(queue.deliveries(), before, bridged)));
+            }
+        }
+        Producers producers = before.producers();
+        execution.store(new Producers(producers.last().mapValues(last -> shifted(last, bridged)), producers.byUse()));
+    }
+
+    private static Deliveries extendLeases(Deliveries deliveries, GridState before, long nanos) {
+        Deliveries extended = deliveries;
+        SequenceTree<DeliveryRecord> records = deliveries.records();
+        int left = deliveries.held().inFlight();
+        for (Node<DeliveryRecord> node = records.ceiling(0);
+                node != null && left > 0;
+                node = records.ceiling(node.key + 1)) {
+            DeliveryRecord record = node.value;
+            if (record.place() == DeliveryRecord.Place.IN_FLIGHT) {
+                left--;
+                if (!before.agenda().isOver(record.end(), before.time())) { // an expired lease stays expired [Q8]
+                    extended = extended.with(node.key, record.extended(record.end() + nanos));
+                }
+            }
+        }
+        return extended;
+    }
+
+    private static Producer shifted(Producer last, long nanos) {
+        return new Producer(last.sequence(), last.target(), last.result(), last.index(), last.time() + nanos);
+    }
+}

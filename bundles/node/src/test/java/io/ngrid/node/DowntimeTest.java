@@ -1,0 +1,177 @@
+package io.ngrid.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeId;
+import io.ngrid.election.CoreElectionFactory;
+import io.ngrid.node.backup.Recovery;
+import io.ngrid.node.loop.NodeDependencies;
+import io.ngrid.node.loop.NodeEngine;
+import io.ngrid.node.loop.lanes.ThreadLanes;
+import io.ngrid.replication.CoreReplicationFactory;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.LogPosition;
+import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.transport.NettyTransportFactory;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Log time across restarts, backups and restores, on real disks and threads. Only the wall clock is injected. */
+@Timeout(120)
+class DowntimeTest {
+    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration WEEKEND = Duration.ofHours(60);
+
+    @TempDir
+    Path directory;
+
+    private final NqueueStorageFactory storage = new NqueueStorageFactory();
+    private int knownLevel = FeatureLevel.LATEST;
+
+    private RunningNode start(String data, Duration later) {
+        NGridConfig config = NGridConfig.builder()
+                .port(0)
+                .dataDirectory(directory.resolve(data))
+                .operationTimeout(SOON)
+                .upgradeSettle(Duration.ZERO)
+                .build();
+        NodeDependencies dependencies = new NodeDependencies(
+                new NettyTransportFactory(),
+                new CoreElectionFactory(),
+                new CoreReplicationFactory(),
+                storage,
+                () -> Recovery.disk(storage, config.dataDirectory(), new Random()),
+                new ThreadLanes(config.nodeId()),
+                new Random(),
+                knownLevel,
+                () -> Instant.now().plus(later));
+        RunningNode node = new RunningNode(config, storage, listener -> new NodeEngine(config, dependencies, listener));
+        node.start();
+        return node;
+    }
+
+    private static DistributedQueue<String> jobs(RunningNode node) {
+        return node.queue("jobs", Codecs.string());
+    }
+
+    private static DistributedMap<String, String> tokens(RunningNode node) {
+        return node.map("tokens", Codecs.string(), Codecs.string());
+    }
+
+    /** The age of the oldest job, once the node leads. */
+    private static Duration age(RunningNode node) {
+        assertThat(jobs(node).size()).isPositive();
+        return Duration.ofMillis(node.status().queues().stream()
+                .mapToLong(queue -> queue.deliveries().oldestMillis())
+                .max()
+                .orElse(0));
+    }
+
+    private void restore(String from, String to) {
+        NGridBackups.restore(directory.resolve(from), new NodeId("node-1"), directory.resolve(to), line -> {});
+    }
+
+    @Test
+    void aWeekendEndsDelaysAndTtlsButNoLease() throws Exception {
+        try (RunningNode node = start("data", Duration.ZERO)) {
+            assertThat(jobs(node).offer("leased")).isTrue();
+            assertThat(jobs(node).receive(1, SOON, HOUR)).hasSize(1);
+            jobs(node).offerDelayed("tomorrow", Duration.ofDays(1));
+            jobs(node).offerDelayed("next week", Duration.ofDays(7));
+            tokens(node).put("short", "x", HOUR);
+            tokens(node).put("long", "x", Duration.ofDays(7));
+        }
+        try (RunningNode node = start("data", WEEKEND)) {
+            assertThat(jobs(node).poll(SOON)).isEqualTo("tomorrow");
+            assertThat(jobs(node).poll()).isNull();
+            assertThat(tokens(node).get("short")).isNull();
+            assertThat(tokens(node).get("long")).isEqualTo("x");
+        }
+    }
+
+    @Test
+    void aGapAboveTheLimitIsLoggedAndNotCounted() {
+        try (RunningNode node = start("data", Duration.ZERO)) {
+            assertThat(jobs(node).offer("a")).isTrue();
+        }
+        PrintStream original = System.err;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        try (RunningNode node = start("data", Duration.ofDays(31))) {
+            assertThat(await().atMost(SOON).until(() -> age(node), age -> !age.isZero()))
+                    .isLessThan(HOUR);
+        } finally {
+            System.setErr(original);
+        }
+        assertThat(log.toString(StandardCharsets.UTF_8))
+                .containsPattern("WARN .*event=downtime_not_counted .*downtime.max");
+    }
+
+    @Test
+    void restoreAndForceRecoverKeepQuietUptimeAndBridgeNothing() {
+        Duration quiet = Duration.ofSeconds(3);
+        try (RunningNode node = start("data", Duration.ZERO)) {
+            assertThat(jobs(node).offer("a")).isTrue();
+            await().atMost(SOON).until(() -> age(node).compareTo(quiet) > 0);
+            node.backup(directory.resolve("backup"), line -> {});
+        }
+        restore("backup", "from-backup");
+        restore("data", "from-directory");
+        Recovery.want(storage, directory.resolve("data"), new LogPosition(99, 99), 99);
+        for (String data : new String[] {"from-backup", "from-directory", "data"}) {
+            try (RunningNode node = start(data, WEEKEND)) {
+                assertThat(age(node)).as(data).isBetween(quiet, HOUR);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0", "6, 30"})
+    void theDefaultLimitDependsOnTheLevelAtFormationAndSurvivesARestore(int formedAt, int days) {
+        knownLevel = formedAt;
+        try (RunningNode node = start("data", Duration.ZERO)) {
+            assertThat(jobs(node).offer("a")).isTrue();
+        }
+        knownLevel = FeatureLevel.LATEST;
+        try (RunningNode node = start("data", Duration.ZERO)) {
+            await().atMost(SOON).until(() -> node.status().featureLevel() == FeatureLevel.LATEST);
+            assertThat(node.status().downtimeMax()).hasDays(days);
+        }
+        restore("data", "restored");
+        try (RunningNode node = start("restored", Duration.ZERO)) {
+            assertThat(node.status().featureLevel()).isEqualTo(FeatureLevel.LATEST);
+            assertThat(node.status().downtimeMax()).hasDays(days);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "downtime.max, 3651d, 0 to 3650d",
+        "downtime.max, -1s, 0 to 3650d",
+        "downtime, 1d, allowed: downtime.max"
+    })
+    void anInvalidOptionIsRefused(String key, String value, String advice) {
+        NGridConfig config = NGridConfig.builder().option(key, value).build();
+        assertThatThrownBy(() -> NGridNodes.check(config))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining(advice);
+    }
+}

@@ -1,0 +1,66 @@
+package io.ngrid.node.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.FullPolicy;
+import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.EpochStart;
+import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What bridged downtime does to the state [T5]. */
+class DowntimeExecutionTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long GAP = Duration.ofDays(10).toNanos();
+
+    private final Grid grid = Grid.withSession();
+
+    private void leaseForAMinute(int level) {
+        grid.raise(level);
+        grid.createQueue("q", 10, FullPolicy.REJECT);
+        grid.run(Grid.offer("q", "a"));
+        grid.run(new DeliveryAction.Receive("q", 1, 60 * SECOND));
+    }
+
+    private void bridge() {
+        grid.pass(GAP);
+        grid.apply(EntryKind.NO_OP, new EpochStart(1, GAP).encode());
+    }
+
+    private long readyAfter(int seconds) {
+        grid.pass(seconds * SECOND);
+        grid.tick();
+        return grid.state.readyCount("q");
+    }
+
+    @Test
+    void aLeaseKeepsTheTimeItHadLeftAndADelayEndsAfterTheGracePeriod() {
+        leaseForAMinute(FeatureLevel.DOWNTIME);
+        grid.run(new DeliveryAction.OfferDelayed("q", List.of(Grid.bytes("b")), 3_600 * SECOND));
+        grid.pass(20 * SECOND);
+        bridge();
+        assertThat(readyAfter(4)).as("[Q8]").isZero();
+        assertThat(readyAfter(2)).as("the delayed element").isEqualTo(1);
+        assertThat(readyAfter(33)).isEqualTo(1);
+        assertThat(readyAfter(2)).as("the leased element too").isEqualTo(2);
+    }
+
+    @Test
+    void belowItsLevelThePayloadIsIgnored() {
+        leaseForAMinute(FeatureLevel.DOWNTIME - 1);
+        bridge();
+        assertThat(readyAfter(6)).isEqualTo(1);
+    }
+
+    @Test
+    void aProducerThatRetriesAfterTheDowntimeIsStillDeduplicated() {
+        leaseForAMinute(FeatureLevel.DOWNTIME);
+        grid.run(new DeliveryAction.Once("shop", 1, Grid.offer("q", "b")));
+        bridge();
+        grid.run(new DeliveryAction.Once("other", 1, Grid.offer("q", "c")));
+        grid.run(new DeliveryAction.Once("shop", 1, Grid.offer("q", "b")));
+        assertThat(grid.state.readyCount("q")).isEqualTo(2);
+    }
+}
