@@ -1,6 +1,7 @@
 package io.ngrid.api;
 
 import io.ngrid.api.kryo.ReaderLevel;
+import java.util.List;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -22,6 +23,17 @@ public interface Codec<T> {
      * @return the name
      */
     String name();
+
+    /**
+     * The names of the classes that this codec stores by position, in order. NGrid records them with a queue or map, and refuses a
+     * codec that has a recorded class at another position. A codec that wraps {@link Codecs#kryo} should delegate this method.
+     *
+     * @return the names; empty by default, which disables the check
+     * @since 1.2
+     */
+    default List<String> registeredClassNames() {
+        return List.of();
+    }
 
     /**
      * Encodes an object.

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** The codecs that come with NGrid. All are safe for any number of threads. */
 public final class Codecs {
@@ -34,7 +35,9 @@ public final class Codecs {
     /**
      * Objects of registered classes. An object is stored under the number of its class, its position in the list, so
      * <b>the list may only grow at its end</b>, and must be the same wherever the codec is used; a class may be renamed or
-     * moved. No class is ever loaded because stored bytes name one.
+     * moved. The cluster records the list with a queue or map, and refuses a codec that has a recorded class at another position.
+     * An unknown class in place of a recorded one is treated as a rename, with a warning unless {@link #withClassNames} declares it.
+     * No class is ever loaded because stored bytes name one.
      *
      * <p>What the codec takes comes back equal; everything else is a {@link CodecException} when it is encoded, which names
      * class and field and says what to do. Known without being registered are the primitive types and their wrappers,
@@ -66,6 +69,26 @@ public final class Codecs {
      */
     public static <T> Codec<T> kryo(ClassLoader loader, Class<?>... classes) {
         return new KryoCodec<>(loader, classes);
+    }
+
+    /**
+     * Declares the names by which the cluster knows the classes of a codec, after classes were renamed or moved. This is the
+     * equivalent of {@code old name = new name} in a configuration file. The encoded bytes do not change.
+     *
+     * @param codec the codec
+     * @param names the recorded name of each of its classes, in order
+     * @param <T> type of the objects
+     * @return a codec with these {@link Codec#registeredClassNames}
+     * @throws ConfigurationException if there is not exactly one name for each class
+     * @since 1.2
+     */
+    public static <T> Codec<T> withClassNames(Codec<T> codec, List<String> names) {
+        int classes = codec.registeredClassNames().size();
+        if (names.size() != classes) {
+            throw new ConfigurationException("codec " + codec.name() + " has " + classes + " classes, but "
+                    + names.size() + " names were given; give one name for each class");
+        }
+        return new RenamedCodec<>(codec, List.copyOf(names));
     }
 
     private static final class Bytes implements Codec<byte[]> {

@@ -65,6 +65,18 @@ public record MapSettings(
     }
 
     /**
+     * The same with other classes.
+     *
+     * @param keys names of the classes of the key codec
+     * @param values names of the classes of the value codec
+     * @return the settings
+     * @since 1.2
+     */
+    public MapSettings withClasses(List<String> keys, List<String> values) {
+        return new MapSettings(name, keyCodec, keys, valueCodec, values, ttl);
+    }
+
+    /**
      * Settings of a map.
      *
      * @param name name of the map

@@ -80,13 +80,13 @@ public interface NGridNode extends AutoCloseable {
     List<MapSettings> maps();
 
     /**
-     * A queue by its name, created with default settings and the codec's name if nobody created it before.
+     * A queue by its name, created with default settings and the codec's name and classes if it does not exist.
      *
      * @param name the queue's name
      * @param codec the codec
      * @param <E> type of the elements
      * @return the queue; the call does not wait for the cluster, the queue's methods do, and throw
-     *     ConfigurationException if the queue exists with another codec
+     *     ConfigurationException if the queue exists with another codec, or has one of its classes at another position
      * @throws ConfigurationException if the name is not allowed
      */
     <E> DistributedQueue<E> queue(String name, Codec<E> codec);
@@ -104,7 +104,7 @@ public interface NGridNode extends AutoCloseable {
     <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec);
 
     /**
-     * A map by its name, created with default settings and the codecs' names if nobody created it before.
+     * A map by its name, created with default settings and the codecs' names and classes if it does not exist.
      *
      * @param name the map's name
      * @param keys codec of the keys
@@ -112,7 +112,7 @@ public interface NGridNode extends AutoCloseable {
      * @param <K> type of the keys
      * @param <V> type of the values
      * @return the map; the call does not wait for the cluster, the map's methods do, and throw
-     *     ConfigurationException if the map exists with other codecs
+     *     ConfigurationException if the map exists with other codecs, or has one of their classes at another position
      * @throws ConfigurationException if the name is not allowed
      */
     <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values);
@@ -144,6 +144,7 @@ public interface NGridNode extends AutoCloseable {
 
     /**
      * Changes the settings of a queue: capacity and full policy at any time, codec and classes while it is empty.
+     * A class list can be set for the first time, or extended, at any time. An empty list keeps the recorded one.
      *
      * @param settings its settings from now on
      * @throws ConfigurationException if its elements are in the way; nothing has changed
@@ -181,6 +182,7 @@ public interface NGridNode extends AutoCloseable {
 
     /**
      * Changes the settings of a map: its time to live at any time, codecs and classes while it is empty.
+     * A class list can be set for the first time, or extended, at any time. An empty list keeps the recorded one.
      *
      * @param settings its settings from now on
      * @throws ConfigurationException if its entries are in the way; nothing has changed
@@ -261,7 +263,8 @@ public interface NGridNode extends AutoCloseable {
     void addListener(NGridListener listener);
 
     /**
-     * Removes a listener.
+     * Removes a listener; it is not called again. Interrupts a call in progress and waits up to a second for it, unless the
+     * listener removes itself.
      *
      * @param listener the listener
      */
@@ -271,6 +274,8 @@ public interface NGridNode extends AutoCloseable {
      * Stops the node: no new calls; those that cannot have taken effect end with {@link NodeClosedException}, the other
      * writes have two seconds to be answered (none if the calling thread is interrupted) and then end with {@link
      * OutcomeUnknownException}; everything is flushed and released. Returns when all of the node's threads have ended.
+     * Completions and listeners that are still running after a second are interrupted; those that ignore the interrupt are logged
+     * and abandoned.
      * Closing again does nothing.
      */
     @Override

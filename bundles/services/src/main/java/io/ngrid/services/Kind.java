@@ -1,5 +1,6 @@
 package io.ngrid.services;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
@@ -86,6 +87,14 @@ interface Kind<S> {
         return agreed;
     }
 
+    /** A consumer's codec under the class names that the cluster knows, so that a rename in the file is not taken for a reordering. */
+    private static Codec<?> codec(Consumer consumer, String name, List<String> entries) {
+        Codec<?> codec = consumer.codec(name, entries);
+        return codec.registeredClassNames().isEmpty()
+                ? codec
+                : Codecs.withClassNames(codec, ClassEntry.stored(entries));
+    }
+
     /** Queues. */
     final class QueueKind implements Kind<QueueSettings> {
         @Override
@@ -132,7 +141,7 @@ interface Kind<S> {
         @Override
         public Object open(NGridNode node, QueueSettings settings, @Nullable QueueSettings file, Consumer consumer) {
             QueueSettings told = file != null && file.codec().equals(settings.codec()) ? file : settings;
-            return node.queue(stored(settings), consumer.codec(settings.codec(), told.classes()));
+            return node.queue(stored(settings), codec(consumer, settings.codec(), told.classes()));
         }
 
         @Override
@@ -226,8 +235,8 @@ interface Kind<S> {
             MapSettings values = file != null && file.valueCodec().equals(settings.valueCodec()) ? file : settings;
             return node.map(
                     stored(settings),
-                    consumer.codec(settings.keyCodec(), keys.keyClasses()).forKeys(),
-                    consumer.codec(settings.valueCodec(), values.valueClasses()));
+                    codec(consumer, settings.keyCodec(), keys.keyClasses()).forKeys(),
+                    codec(consumer, settings.valueCodec(), values.valueClasses()));
         }
 
         @Override

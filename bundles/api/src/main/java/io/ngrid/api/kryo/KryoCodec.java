@@ -81,6 +81,11 @@ public final class KryoCodec<T> implements Codec<T> {
     }
 
     @Override
+    public List<String> registeredClassNames() {
+        return classes.stream().map(Class::getTypeName).toList();
+    }
+
+    @Override
     public Codec<T> forKeys() {
         return keys ? this : new KryoCodec<>(this);
     }

@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.node.state.Action;
@@ -30,10 +31,10 @@ final class ClusterCalls {
     private final Creation creation;
     private final long timeoutNanos;
 
-    ClusterCalls(GridClient client, Action create, long timeoutNanos) {
+    ClusterCalls(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
         this.callbacks = LoopClient.callbacksOf(client);
-        this.creation = new Creation(client, create, timeoutNanos);
+        this.creation = new Creation(client, create, timeoutNanos, codecs);
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -159,6 +160,19 @@ final class ClusterCalls {
         CallbackExecutor executor = callbacks;
         long caller = LoopClient.presentThread();
         return executor == null ? Runnable::run : task -> executor.execute(caller, 0, task);
+    }
+
+    /** Waits for a call that consists of several requests. */
+    static <T> T call(GridClient client, LongFunction<CompletableFuture<T>> request, long nanos) {
+        refuseCallbackThread(client);
+        Operation<T, T> operation = awaited(client, 0, nanos, request);
+        operation.send(null);
+        return uninterruptibly(operation, nanos);
+    }
+
+    /** Checks the class lists for a read that does not reach the cluster. */
+    void checkClassesLocally() {
+        creation.checkClassesLocally();
     }
 
     /** Sees to it that the queue or map exists, for a step that does not create it; {@code any} is a read of it. */

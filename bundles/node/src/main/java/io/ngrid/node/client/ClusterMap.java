@@ -99,7 +99,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         this.name = settings.name();
         this.client = client;
         this.local = local;
-        this.door = new ClusterCalls(client, new Action.CreateMap(settings), timeoutNanos);
+        this.door = new ClusterCalls(client, new Action.CreateMap(settings), timeoutNanos, keys, values);
         this.payloads = new MapPayloads<>(
                 name, keys, values, () -> door.keyLevel(name), () -> door.level(new Query.MapSize(name)));
     }
@@ -227,6 +227,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         Objects.requireNonNull(key, "key");
         int level = client.keyLevel(name);
         byte[] value = level == GridClient.UNKNOWN ? null : local.get(payloads.encodeKey(key, level));
+        door.checkClassesLocally();
         return value == null ? null : payloads.decodeValue(value);
     }
 

@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.Codec;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.OverloadedException;
@@ -12,6 +13,7 @@ import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +31,7 @@ final class Creation {
 
     private final GridClient client;
     private final Action create;
+    private final ClassLists classes;
     private final long timeoutNanos;
     private final ArrayDeque<Operation<?, ?>> heldBack = new ArrayDeque<>();
     private long heldBackBytes;
@@ -44,10 +47,12 @@ final class Creation {
      * @param client where it goes
      * @param create the proposal
      * @param timeoutNanos time-out of the proposal
+     * @param codecs the codec of a queue, or the key and value codecs of a map
      */
-    Creation(GridClient client, Action create, long timeoutNanos) {
+    Creation(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
         this.create = create;
+        this.classes = new ClassLists(client, create, codecs);
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -74,12 +79,17 @@ final class Creation {
 
     /** Whether this node has applied it. */
     boolean isKnownHere() {
-        return client.hasCreated(create);
+        return classes.isRecordedLocally();
+    }
+
+    /** Checks the class lists for a read that does not reach the cluster. */
+    void checkClassesLocally() {
+        classes.checkLocally();
     }
 
     /** Sends an operation, behind the creation if need be. */
     void send(Operation<?, ?> operation) {
-        if (created && client.changedIndex() > checkedIndex) {
+        if (created && (client.changedIndex() > checkedIndex || classes.conflictsLocally())) {
             checkAgain();
         }
         if (created || isCreatedHere()) {
@@ -92,11 +102,11 @@ final class Creation {
     /** Somebody has deleted a queue or map, or changed its settings: maybe this one. */
     private synchronized void checkAgain() {
         checkedIndex = client.changedIndex();
-        created = client.hasCreated(create);
+        created = isKnownHere();
     }
 
     private synchronized boolean isCreatedHere() {
-        if (!proposed && client.hasCreated(create)) {
+        if (!proposed && isKnownHere()) {
             created = true;
         }
         return created;
@@ -126,15 +136,30 @@ final class Creation {
         if (late) {
             operation.send(null);
         } else if (full) {
-            operation.completeExceptionally(
-                    new OverloadedException("not executed: " + MAX_HELD_BACK + " operations, or " + MAX_HELD_BACK_BYTES
-                            + " bytes of them, wait until their queue or map is created"));
+            operation.fail(new OverloadedException("not executed: " + MAX_HELD_BACK + " operations, or "
+                    + MAX_HELD_BACK_BYTES + " bytes of them, wait until their queue or map is created"));
         } else if (propose) {
             propose();
         }
     }
 
     private void propose() {
+        withClasses(this::propose);
+    }
+
+    private void withClasses(Consumer<Action> next) {
+        classes.proposal(timeoutNanos).whenComplete((proposal, error) -> {
+            if (error == null) {
+                next.accept(proposal);
+            } else if (error.getCause() instanceof ConfigurationException refused) {
+                fail(() -> new ConfigurationException(String.valueOf(refused.getMessage())));
+            } else {
+                settled(null, error.getCause());
+            }
+        });
+    }
+
+    private void propose(Action asked) {
         if (create.level() >= FeatureLevel.DELIVERIES) {
             // the level decides what may be sent: a node that does not know it yet does after any read
             Query any = create instanceof Action.CreateMap map
@@ -142,38 +167,52 @@ final class Creation {
                     : new Query.QueueSize(
                             ((Action.CreateQueue) create).settings().name());
             client.read(any, timeoutNanos)
-                    .whenComplete((read, error) ->
-                            client.write(proposal(), timeoutNanos).whenComplete(this::answered));
+                    .whenComplete((read, error) -> write(asked, supported(asked), done -> refused(asked, done)));
         } else {
-            client.write(create, timeoutNanos).whenComplete(this::answered);
+            write(asked, asked, done -> refused(asked, done));
         }
     }
 
+    /** Sends a proposal. If it loses a race for the class list, it starts again with the list that won. */
+    private void write(Action asked, Action proposal, Consumer<GridClient.Done> otherSettings) {
+        client.write(proposal, timeoutNanos).whenComplete((done, error) -> {
+            if (error == null
+                    && done.result() instanceof Result.Failed failed
+                    && failed.reason() == Result.Reason.OTHER_SETTINGS) {
+                withClasses(current -> {
+                    if (current.equals(asked)) {
+                        otherSettings.accept(done);
+                    } else {
+                        propose(current);
+                    }
+                });
+            } else {
+                settled(done, error);
+            }
+        });
+    }
+
     /** Without what the older nodes of the cluster would refuse. Whoever names it after their upgrade sets it. */
-    private Action proposal() {
+    private Action supported(Action asked) {
         if (client.level() >= FeatureLevel.DELIVERIES) {
-            return create;
+            return asked;
         }
         String notSet = "not set as long as not all nodes know these settings; ngrid:upgrade tells which to upgrade";
-        if (create instanceof Action.CreateMap map) {
+        if (asked instanceof Action.CreateMap map) {
             LOG.warn("map={} ttl={}: {}", map.settings().name(), map.settings().ttl(), notSet);
             return new Action.CreateMap(map.settings().withTtl(null));
         }
-        QueueSettings queue = ((Action.CreateQueue) create).settings();
+        QueueSettings queue = ((Action.CreateQueue) asked).settings();
         LOG.warn("queue={} {}: {}", queue.name(), queue.deliveries(), notSet);
         return new Action.CreateQueue(queue.with(DeliverySettings.UNSET));
     }
 
-    private void answered(GridClient.@Nullable Done done, @Nullable Throwable error) {
-        if (error == null
-                && done != null
-                && done.result() instanceof Result.Failed failed
-                && failed.reason() == Result.Reason.OTHER_SETTINGS
-                && create instanceof Action.CreateQueue queue) {
+    private void refused(Action asked, GridClient.Done done) {
+        if (asked instanceof Action.CreateQueue queue) {
             client.read(new Query.QueueInfo(queue.settings().name()), timeoutNanos)
                     .whenComplete((there, unknown) -> adopt(queue.settings(), done, there));
         } else {
-            settled(done, error);
+            settled(done, null);
         }
     }
 
@@ -205,7 +244,7 @@ final class Creation {
                     asked.fullPolicy(),
                     asked.deliveries());
         }
-        client.write(new Action.CreateQueue(adopted), timeoutNanos).whenComplete(this::settled);
+        write(new Action.CreateQueue(asked), new Action.CreateQueue(adopted), done -> settled(done, null));
     }
 
     private void settled(GridClient.@Nullable Done done, @Nullable Throwable error) {
@@ -245,6 +284,6 @@ final class Creation {
             heldBackBytes = 0;
             proposed = false;
         }
-        failed.forEach(operation -> operation.completeExceptionally(error.get()));
+        failed.forEach(operation -> operation.fail(error.get()));
     }
 }

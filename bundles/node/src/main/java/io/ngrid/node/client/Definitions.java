@@ -1,5 +1,7 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.Query;
@@ -40,10 +42,41 @@ public final class Definitions {
      */
     public void define(Action action) {
         Deliveries.requireLevel(client, client.level(), action.level(), "this operation");
-        GridClient.Done done = ClusterCalls.write(client, action, timeoutNanos);
+        GridClient.Done done = ClusterCalls.write(client, withRecordedClasses(action), timeoutNanos);
         if (!(done.result() instanceof Result.MapCreated)) {
             Failures.expect(Result.Done.class, done);
         }
+    }
+
+    /** A program that never names classes in its settings must not erase, or fail on, the list recorded from its codec. */
+    private Action withRecordedClasses(Action action) {
+        if (action instanceof Action.DefineQueue define
+                && ClassList.appliesTo(define.settings().codec())) {
+            QueueSettings asked = define.settings();
+            RecordedSettings recorded = recorded(false, asked.name());
+            return new Action.DefineQueue(
+                    asked.withClasses(classes(recorded.classesOf(0, asked.codec()), asked.classes())), define.exists());
+        }
+        if (action instanceof Action.DefineMap define
+                && (ClassList.appliesTo(define.settings().keyCodec())
+                        || ClassList.appliesTo(define.settings().valueCodec()))) {
+            MapSettings asked = define.settings();
+            RecordedSettings recorded = recorded(true, asked.name());
+            return new Action.DefineMap(
+                    asked.withClasses(
+                            classes(recorded.classesOf(0, asked.keyCodec()), asked.keyClasses()),
+                            classes(recorded.classesOf(1, asked.valueCodec()), asked.valueClasses())),
+                    define.exists());
+        }
+        return action;
+    }
+
+    private RecordedSettings recorded(boolean isMap, String name) {
+        return ClusterCalls.call(client, new RecordedSettings.Lookup(client, isMap, name)::current, timeoutNanos);
+    }
+
+    private static List<String> classes(List<String> recorded, List<String> asked) {
+        return asked.isEmpty() ? recorded : ClassList.spelledAs(recorded, asked);
     }
 
     /**

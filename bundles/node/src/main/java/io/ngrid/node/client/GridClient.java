@@ -3,6 +3,7 @@ package io.ngrid.node.client;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
 import java.util.List;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's door to the cluster for its own callers: asynchronous, in bytes. Safe for any thread. Futures complete on the
- * callback thread (but see {@link #awaited}), exceptionally with an {@link io.ngrid.api.NGridException}; cancelling one stops the wait, and the
+ * completion lane, which must not run application code (but see {@link #awaited}),
+ * exceptionally with an {@link io.ngrid.api.NGridException}; cancelling one stops the wait, and the
  * operation if it was not sent yet.
  */
 public interface GridClient {
@@ -73,6 +75,21 @@ public interface GridClient {
      * @return true if proposing it would change nothing; false also if this node does not know yet
      */
     boolean hasCreated(Action creation);
+
+    /**
+     * The state that this node has applied; the cluster may be ahead of it.
+     *
+     * @return the state, or null before there is one
+     */
+    @Nullable
+    GridState state();
+
+    /**
+     * The warnings that the handles of this node have logged.
+     *
+     * @return the same object for every call
+     */
+    LoggedWarnings warnings();
 
     /**
      * When a queue or map was last deleted, or its settings changed, as far as this node has applied it: what {@link #hasCreated} said

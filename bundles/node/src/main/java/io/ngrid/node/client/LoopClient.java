@@ -73,6 +73,7 @@ public final class LoopClient implements GridClient {
         }
     }
 
+    private final LoggedWarnings warnings = new LoggedWarnings();
     private final Inbox inbox;
     private final LongSupplier nanoTime;
     private final LongSupplier thread;
@@ -200,6 +201,16 @@ public final class LoopClient implements GridClient {
     public boolean hasCreated(Action creation) {
         GridState state = inbox.state();
         return state != null && state.hasCreated(creation);
+    }
+
+    @Override
+    public @Nullable GridState state() {
+        return inbox.state();
+    }
+
+    @Override
+    public LoggedWarnings warnings() {
+        return warnings;
     }
 
     @Override

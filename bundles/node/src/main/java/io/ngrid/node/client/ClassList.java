@@ -1,0 +1,106 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.Codec;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Printable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One class list of a handle, and the rules for comparing it with the cluster's. Stored bytes identify a class by its position.
+ *
+ * @param setting {@code classes}, {@code key.classes} or {@code value.classes}
+ * @param declared the names in the caller's settings, which the state machine compares strictly
+ * @param registered the names in the caller's codec, which may differ after a rename
+ */
+record ClassList(String setting, List<String> declared, List<String> registered) {
+    static ClassList of(String setting, String codecName, List<String> declared, Codec<?> codec) {
+        return new ClassList(
+                setting, declared, appliesTo(codecName) ? List.copyOf(codec.registeredClassNames()) : List.of());
+    }
+
+    static boolean appliesTo(String codecName) {
+        return !codecName.equals(Codecs.bytes().name())
+                && !codecName.equals(Codecs.string().name());
+    }
+
+    /** Whether the codec adds nothing to the settings, so that the state machine's check is sufficient. */
+    boolean isDeclared() {
+        return startsWith(declared, registered);
+    }
+
+    /**
+     * The list to propose: the recorded names, followed by those that this handle appends.
+     *
+     * @throws ConfigurationException if the codec has a known class at another position
+     */
+    List<String> resolve(RecordedSettings object, List<String> recorded, Consumer<String> warnings) {
+        List<String> asked = spelledAs(recorded, declared);
+        List<String> known = startsWith(asked, recorded) ? asked : recorded;
+        if (known.isEmpty() && object.used() && !registered.isEmpty()) {
+            // Recording this list could lock out the program that wrote the data.
+            warnings.accept(missing(object));
+            return known;
+        }
+        List<String> normalized = known.stream().map(ClassList::normalized).toList();
+        List<String> resolved = new ArrayList<>(known);
+        for (int i = 0; i < registered.size(); i++) {
+            String name = normalized(registered.get(i));
+            if (i < known.size() && normalized.get(i).equals(name)) {
+                continue;
+            }
+            if (normalized.contains(name)) {
+                throw moved(object, known, i, normalized.indexOf(name));
+            }
+            if (i >= known.size()) {
+                resolved.add(registered.get(i));
+            } else if (i >= declared.size()) {
+                warnings.accept(renamed(object, known, i));
+            }
+        }
+        return startsWith(known, asked) ? resolved : asked; // the state machine refuses settings that contradict it
+    }
+
+    /** Replaces names that differ from the recorded ones only in how a nested class is written. */
+    static List<String> spelledAs(List<String> recorded, List<String> names) {
+        List<String> spelled = new ArrayList<>(names);
+        for (int i = 0; i < Math.min(recorded.size(), names.size()); i++) {
+            if (normalized(recorded.get(i)).equals(normalized(names.get(i)))) {
+                spelled.set(i, recorded.get(i));
+            }
+        }
+        return spelled;
+    }
+
+    private static String normalized(String name) {
+        return name.replace('$', '.');
+    }
+
+    private static boolean startsWith(List<String> list, List<String> prefix) {
+        return list.size() >= prefix.size() && list.subList(0, prefix.size()).equals(prefix);
+    }
+
+    private ConfigurationException moved(RecordedSettings object, List<String> known, int here, int there) {
+        return new ConfigurationException(Printable.message(object.kind() + " " + object.name() + ": the codec has "
+                + registered.get(here) + " at position " + (here + 1) + ", but " + setting + " has it at position "
+                + (there + 1)
+                + ", so objects would be read as another class. Use this order, and add new classes at the end: "
+                + String.join(", ", known)));
+    }
+
+    private String renamed(RecordedSettings object, List<String> known, int position) {
+        return object.kind() + "=" + object.name() + ": the codec has " + registered.get(position) + " at position "
+                + (position + 1) + ", where " + setting + " has " + known.get(position)
+                + ". This is treated as a rename: each class is read as the other. If they are different classes,"
+                + " list both, the new one at the end. Otherwise confirm the rename with Codecs.withClassNames";
+    }
+
+    private String missing(RecordedSettings object) {
+        return object.kind() + "=" + object.name() + ": " + setting
+                + " is not set, so a program with another class order cannot be detected. If this program has the right order,"
+                + " name the classes in its settings, or run: ngrid:" + object.kind() + "-set --"
+                + setting.replace('.', '-') + " '" + String.join(",", registered) + "' " + object.name();
+    }
+}

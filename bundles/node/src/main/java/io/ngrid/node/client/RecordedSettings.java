@@ -1,0 +1,127 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MapState;
+import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueState;
+import io.ngrid.node.state.Result;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The codecs and class lists that the cluster has for a queue (one of each) or a map (keys, then values).
+ *
+ * @param kind {@code queue} or {@code map}
+ * @param name the owner of the settings; for a dead-letter queue, its source queue
+ * @param codecs the codec names; empty if the object does not exist
+ * @param classes the class list of each codec
+ * @param used whether another program has already stored data in it
+ */
+record RecordedSettings(String kind, String name, List<String> codecs, List<List<String>> classes, boolean used) {
+    /** Finds the settings of one queue or map. */
+    record Lookup(GridClient client, boolean isMap, String name) {
+        /** The settings as this node has applied them. */
+        RecordedSettings local() {
+            return in(client.state());
+        }
+
+        /** A value that is cheap to get, and is replaced whenever the local settings change. */
+        @Nullable
+        Object version() {
+            GridState state = client.state();
+            if (state == null) {
+                return null;
+            }
+            if (isMap) {
+                MapState map = state.maps().get(name).getOrNull();
+                return map == null ? null : map.settings();
+            }
+            QueueState queue = state.queues().get(name).getOrNull();
+            return queue == null ? null : queue.settings();
+        }
+
+        /**
+         * The settings, including every change acknowledged before this call. No query returns the settings of a map, so this
+         * waits until the local state has reached the index of a linearizable read.
+         */
+        CompletableFuture<RecordedSettings> current(long timeoutNanos) {
+            CompletableFuture<RecordedSettings> result = new CompletableFuture<>();
+            read(result, Long.MAX_VALUE, System.nanoTime() + timeoutNanos);
+            return result;
+        }
+
+        @SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to result
+        private void read(CompletableFuture<RecordedSettings> result, long firstIndex, long deadline) {
+            Query query = isMap ? new Query.MapSize(name) : new Query.QueueSize(name);
+            client.read(query, Math.max(1, deadline - System.nanoTime())).whenComplete((read, error) -> {
+                if (error != null) {
+                    result.completeExceptionally(error);
+                    return;
+                }
+                long index = Math.min(firstIndex, read.index());
+                GridState state = client.state();
+                RecordedSettings found = in(state);
+                if (read.answer() instanceof Answer.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME) {
+                    result.complete(in(null));
+                } else if (state != null && state.appliedIndex() >= index && found.exists()) {
+                    result.complete(found);
+                } else if (deadline - System.nanoTime() > 0) {
+                    read(result, index, deadline); // paced by the round trip to the leader
+                } else {
+                    result.completeExceptionally(
+                            new NotExecutedException("not executed: this node has not yet applied the settings of "
+                                    + found.kind() + " " + name + "; retry when it has caught up"));
+                }
+            });
+        }
+
+        private RecordedSettings in(@Nullable GridState state) {
+            if (state != null && isMap && state.maps().containsKey(name)) {
+                return of(state.maps().get(name).get());
+            }
+            if (state != null && !isMap && state.queues().containsKey(name)) {
+                String owner = Objects.requireNonNullElse(
+                        state.queues().get(name).get().origin(), name);
+                return of(state, state.queues().get(owner).get());
+            }
+            return new RecordedSettings(isMap ? "map" : "queue", name, List.of(), List.of(), false);
+        }
+    }
+
+    private static RecordedSettings of(MapState map) {
+        MapSettings settings = map.settings();
+        return new RecordedSettings(
+                "map",
+                settings.name(),
+                List.of(settings.keyCodec(), settings.valueCodec()),
+                List.of(settings.keyClasses(), settings.valueClasses()),
+                map.size() > 0);
+    }
+
+    private static RecordedSettings of(GridState state, QueueState queue) {
+        QueueSettings settings = queue.settings();
+        String letters = queue.deadLetters();
+        boolean used = queue.offered() > 0
+                || queue.present() > 0
+                || (letters != null && state.queues().get(letters).exists(dead -> dead.present() > 0));
+        return new RecordedSettings(
+                "queue", settings.name(), List.of(settings.codec()), List.of(settings.classes()), used);
+    }
+
+    boolean exists() {
+        return !codecs.isEmpty();
+    }
+
+    /** The class list of one codec; empty if the object does not exist or has another codec. */
+    List<String> classesOf(int position, String codec) {
+        return exists() && ClassList.appliesTo(codec) && codecs.get(position).equals(codec)
+                ? classes.get(position)
+                : List.of();
+    }
+}
