@@ -24,6 +24,12 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>${guava.testlib.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

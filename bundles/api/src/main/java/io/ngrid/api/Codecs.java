@@ -52,6 +52,10 @@ public final class Codecs {
      * transient fields are not stored, nor is the object around an inner class. Cycles, and more than 500 objects within
      * each other, are refused; an object that occurs twice comes back as two.
      *
+     * <p>{@code readResolve} is applied unless it changes stored fields, so constants keep their identity. An object that needs
+     * {@code writeObject}, {@code readObject}, {@code writeReplace} or {@code Externalizable} to keep its state is refused. To detect
+     * this, every object of a class with such methods is read back when it is encoded, which may call them.
+     *
      * <p>{@link Codec#forKeys} gives the codec for keys: equal keys have equal bytes, also when one has a list of
      * {@code List.of} and the other an ArrayList, or their sets have another order. A class of keys may gain fields: old
      * entries are found by keys whose new fields are null, 0 or false. A LinkedList, TreeSet or the like counts as equal to

@@ -68,6 +68,7 @@ final class Faithful {
         Class<?> parent = type.getSuperclass();
         List<StoredField> fields = StoredField.of(type);
         return (parent == Object.class || parent == Record.class)
+                && SerializationHooks.of(type) == null
                 && !KryoSerializable.class.isAssignableFrom(type)
                 && type.getAnnotations().length == 0 // some of them change how Kryo writes a class
                 && !Collection.class.isAssignableFrom(type)

@@ -31,6 +31,7 @@ final class Fields extends Serializer<Object> {
     private final ObjectMaker maker;
     private final StoredField[] fields;
     private final Layout own;
+    private final @Nullable SerializationHooks hooks;
 
     /** What was told for this class, in the value that is being written or read. */
     private @Nullable Layout told;
@@ -47,6 +48,7 @@ final class Fields extends Serializer<Object> {
     Fields(Class<?> type) {
         fields = StoredField.of(type).toArray(StoredField[]::new);
         maker = ObjectMaker.of(type, List.of(fields));
+        hooks = SerializationHooks.of(type);
         int[] all = new int[fields.length];
         Output names = new Output(64, -1);
         names.writeVarInt(2 * all.length + 1, true);
@@ -64,6 +66,9 @@ final class Fields extends Serializer<Object> {
     @Override
     public void write(Kryo kryo, Output output, Object object) {
         Level1Kryo level1 = (Level1Kryo) kryo;
+        if (hooks != null) {
+            level1.wroteWithHooks(object); // before a refusal: the first format may accept the object
+        }
         maker.write(level1, output, object);
         if (level1.forKeys()) {
             writeSparse(level1, output, object);
@@ -212,7 +217,8 @@ final class Fields extends Serializer<Object> {
             }
             maker.set(begun, target, value);
         }
-        return maker.finish(begun);
+        Object object = maker.finish(begun);
+        return hooks == null ? object : hooks.resolve(object);
     }
 
     private Layout readLayout(Level1Kryo kryo, BoundedInput input) {

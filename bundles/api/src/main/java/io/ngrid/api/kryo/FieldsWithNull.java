@@ -12,9 +12,18 @@ import org.jspecify.annotations.Nullable;
  * constructor gave it; here each stored field starts at null.
  */
 final class FieldsWithNull<T> extends CompatibleFieldSerializer<T> {
+    private final @Nullable SerializationHooks hooks;
+
     @SuppressWarnings("rawtypes") // as declared there
     FieldsWithNull(Kryo kryo, Class type) {
         super(kryo, type);
+        hooks = SerializationHooks.of(type);
+    }
+
+    @Override
+    public T read(Kryo kryo, Input input, Class<? extends T> type) {
+        T object = super.read(kryo, input, type);
+        return hooks == null ? object : type.cast(hooks.resolve(object));
     }
 
     @Override

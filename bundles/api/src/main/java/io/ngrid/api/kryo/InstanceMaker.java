@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -88,6 +89,10 @@ final class InstanceMaker extends ObjectMaker {
         String hidden = stateOfTheJdk(type);
         if (hidden != null) {
             return hidden;
+        }
+        if (Date.class.isAssignableFrom(type)) {
+            return "class " + type.getName() + " extends java.util.Date, whose time only Java serialization can store;"
+                    + " use java.util.Date or java.time.Instant";
         }
         return ownFields(jdk)
                         .anyMatch(

@@ -6,11 +6,16 @@ import com.esotericsoftware.kryo.util.Pool;
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.ConfigurationException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Objects by Kryo, in two formats. The second, from feature level 1 on, begins with a byte 1, which is never the first of
@@ -31,6 +36,7 @@ public final class KryoCodec<T> implements Codec<T> {
     private final List<Class<?>> classes;
     private final boolean keys;
     private final Faithful faithful;
+    private final Map<Class<?>, RoundTripCheck> checks;
     private final Pool<Kryo> level0;
     private final Pool<Kryo> level1;
     private final Pool<Kryo> level1Keys;
@@ -55,12 +61,20 @@ public final class KryoCodec<T> implements Codec<T> {
         level1 = pool(() -> new Level1Kryo(loader, this.classes, false));
         level1Keys = pool(() -> new Level1Kryo(loader, this.classes, true));
         level0.free(level0.obtain()); // a class that Kryo cannot handle is told here, not at the first element
+        checks = new HashMap<>();
+        for (Class<?> type : this.classes) {
+            SerializationHooks hooks = SerializationHooks.of(type);
+            if (hooks != null) {
+                checks.put(type, new RoundTripCheck(type, hooks));
+            }
+        }
     }
 
     private KryoCodec(KryoCodec<T> elements) {
         classes = elements.classes;
         keys = true;
         faithful = elements.faithful;
+        checks = elements.checks;
         level0 = elements.level0;
         level1 = elements.level1;
         level1Keys = elements.level1Keys;
@@ -98,10 +112,25 @@ public final class KryoCodec<T> implements Codec<T> {
     @Override
     public byte[] encode(T object, int level) {
         try {
-            return level > 0 ? write(keys ? level1Keys : level1, object) : encodeForAll(object);
+            Pool<Kryo> format = level <= 0 ? level0 : keys ? level1Keys : level1;
+            List<Object> withHooks = checks.isEmpty() ? null : new ArrayList<>();
+            byte[] bytes = level > 0 ? write(format, object, withHooks) : encodeForAll(object, withHooks);
+            if (withHooks != null && !withHooks.isEmpty()) {
+                check(withHooks, format);
+            }
+            return bytes;
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             throw new CodecException(
                     "an object of " + object.getClass().getName() + " cannot be encoded: " + explain(e), e);
+        }
+    }
+
+    /** Checks the innermost objects first, so that a refusal names the class that causes it. */
+    private void check(List<Object> withHooks, Pool<Kryo> format) {
+        for (int i = withHooks.size() - 1; i >= 0; i--) {
+            Object object = withHooks.get(i);
+            Objects.requireNonNull(checks.get(object.getClass()))
+                    .check(object, part -> read(new BoundedInput(write(format, part))));
         }
     }
 
@@ -109,7 +138,7 @@ public final class KryoCodec<T> implements Codec<T> {
      * Writes the first format. Kryo loses or changes some values there without a word, so the object is read back and
      * compared: by the bytes that both have as keys in the second format, where equal objects have equal ones.
      */
-    private byte[] encodeForAll(T object) {
+    private byte[] encodeForAll(T object, @Nullable List<Object> withHooks) {
         byte[] bytes;
         try {
             bytes = write(level0, object);
@@ -117,12 +146,12 @@ public final class KryoCodec<T> implements Codec<T> {
             throw refused(object, explain(e));
         }
         if (!faithful.is(object.getClass())) {
-            prove(object, bytes);
+            prove(object, bytes, withHooks);
         }
         return bytes;
     }
 
-    private void prove(T object, byte[] bytes) {
+    private void prove(T object, byte[] bytes, @Nullable List<Object> withHooks) {
         Object back;
         try {
             back = read(new BoundedInput(bytes));
@@ -131,7 +160,7 @@ public final class KryoCodec<T> implements Codec<T> {
         }
         byte[] expected;
         try {
-            expected = write(level1Keys, object);
+            expected = write(level1Keys, object, withHooks);
         } catch (RuntimeException e) {
             if (e instanceof Refusal refusal && refusal.isLoss()) {
                 throw e;
@@ -153,11 +182,17 @@ public final class KryoCodec<T> implements Codec<T> {
     }
 
     private static byte[] write(Pool<Kryo> pool, Object object) {
+        return write(pool, object, null);
+    }
+
+    private static byte[] write(Pool<Kryo> pool, Object object, @Nullable List<Object> withHooks) {
         Kryo kryo = pool.obtain();
         Output output = new Output(BUFFER_BYTES, MAX_BYTES);
         if (kryo instanceof Level1Kryo level1) {
             output.writeByte(LEVEL_1);
+            level1.collectInto(withHooks);
             level1.writeClassAndObject(output, object);
+            level1.collectInto(null);
             level1.forgetFrom(0);
         } else {
             kryo.writeClassAndObject(output, object);

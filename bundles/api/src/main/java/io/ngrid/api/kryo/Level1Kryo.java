@@ -30,6 +30,7 @@ final class Level1Kryo extends Kryo {
 
     private final boolean keys;
     private final List<Fields> told = new ArrayList<>();
+    private @Nullable List<Object> withHooks;
 
     /**
      * Makes one; it serves one thread at a time.
@@ -79,6 +80,17 @@ final class Level1Kryo extends Kryo {
         }
         Serializer<?> serializer = getDefaultSerializer(type);
         return serializer instanceof FieldSerializer ? null : new Proved(serializer);
+    }
+
+    /** Sets the list that receives the written objects that have {@link SerializationHooks}; null for none. */
+    void collectInto(@Nullable List<Object> objects) {
+        withHooks = objects;
+    }
+
+    void wroteWithHooks(Object object) {
+        if (withHooks != null) {
+            withHooks.add(object);
+        }
     }
 
     boolean forKeys() {

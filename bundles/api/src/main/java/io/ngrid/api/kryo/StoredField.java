@@ -55,12 +55,16 @@ record StoredField(
                     while (!names.add(name)) {
                         name += "^";
                     }
-                    fields.add(new StoredField(name, field, field.getType(), ZEROS.get(field.getType())));
+                    fields.add(named(name, field));
                 }
             }
         }
         fields.sort(Comparator.comparing(StoredField::name));
         return fields;
+    }
+
+    static StoredField named(String name, Field field) {
+        return new StoredField(name, field, field.getType(), ZEROS.get(field.getType()));
     }
 
     /** A stored name without the class that declares the field. */
