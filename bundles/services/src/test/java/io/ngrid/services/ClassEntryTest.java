@@ -5,15 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
+import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.QueueSettings;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ClassEntryTest {
     private static final String HERE = ClassEntryTest.class.getName();
 
     record Line(String article) {}
+
+    record OldLine(String article) {}
 
     private final Consumer consumer = new Consumer("shop [7]", ClassEntryTest.class.getClassLoader());
 
@@ -39,6 +46,26 @@ class ClassEntryTest {
         Codec<Object> codec = (Codec<Object>) consumer.codec("kryo", List.of("com.acme.Line = " + HERE + "$Line"));
 
         assertThat(codec.decode(codec.encode(new Line("bolt"), 1))).isEqualTo(new Line("bolt"));
+    }
+
+    @Test
+    void filesAreCheckedAgainstTheListThatAProgramRecorded(@TempDir Path directory) {
+        String line = Line.class.getName();
+        String oldLine = OldLine.class.getName();
+        QueueSettings file = QueueSettings.of("lines", "kryo");
+        try (OneNode one = new OneNode(directory)) {
+            one.node()
+                    .queue("lines", Codecs.kryo(consumer.loader(), Line.class))
+                    .offer(new Line("bolt"));
+
+            DistributedQueue<Object> reordered =
+                    one.service(Kind.QUEUE, "lines", file.withClasses(List.of(oldLine, line)));
+            DistributedQueue<Object> renamed = one.service(
+                    Kind.QUEUE, "lines", file.withClasses(List.of(line + " = " + oldLine, "Line2 = " + line)));
+
+            assertThatThrownBy(reordered::poll).isInstanceOf(ConfigurationException.class);
+            assertThat(renamed.poll()).isEqualTo(new OldLine("bolt"));
+        }
     }
 
     @Test

@@ -27,6 +27,10 @@ final class OneNode implements AutoCloseable {
         nodes.bind(node, Duration.ofSeconds(10));
     }
 
+    NGridNode node() {
+        return node;
+    }
+
     DistributedQueue<String> queue(String name) {
         return node.queue(name, Codecs.string());
     }
@@ -44,7 +48,7 @@ final class OneNode implements AutoCloseable {
     }
 
     @SuppressWarnings("unchecked")
-    private <S, T> T service(Kind<S> kind, String name, S settings) {
+    <S, T> T service(Kind<S> kind, String name, S settings) {
         GridObject<S> object = new GridObject<>(kind, name);
         object.declare(settings, name + ".cfg");
         return (T) new ConsumerServices(object, nodes)

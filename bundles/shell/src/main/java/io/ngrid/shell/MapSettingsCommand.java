@@ -2,7 +2,6 @@ package io.ngrid.shell;
 
 import io.ngrid.api.MapSettings;
 import io.ngrid.spi.settings.Value;
-import java.util.List;
 import org.apache.karaf.shell.api.action.Option;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +29,9 @@ abstract class MapSettingsCommand extends NodeCommand {
         return new MapSettings(
                 present.name(),
                 keyCodec == null ? present.keyCodec() : keyCodec,
-                classes(keyClasses, present.keyClasses()),
+                QueueSettingsCommand.classes(keyClasses, present.keyClasses(), keyCodec, present.keyCodec()),
                 valueCodec == null ? present.valueCodec() : valueCodec,
-                classes(valueClasses, present.valueClasses()),
+                QueueSettingsCommand.classes(valueClasses, present.valueClasses(), valueCodec, present.valueCodec()),
                 ttl == null ? present.ttl() : QueueSettingsCommand.bound("--ttl", Value.DURATION, ttl));
-    }
-
-    private static List<String> classes(@Nullable String names, List<String> present) {
-        return names == null ? present : QueueSettingsCommand.list(names);
     }
 }

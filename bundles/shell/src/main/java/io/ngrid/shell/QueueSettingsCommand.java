@@ -61,7 +61,7 @@ abstract class QueueSettingsCommand extends NodeCommand {
         return new QueueSettings(
                 present.name(),
                 codec == null ? present.codec() : codec,
-                classes == null ? present.classes() : list(classes),
+                classes(classes, present.classes(), codec, present.codec()),
                 capacity == null ? present.capacity() : capacity,
                 fullPolicy == null ? present.fullPolicy() : policy(fullPolicy),
                 deliveries);
@@ -92,7 +92,18 @@ abstract class QueueSettingsCommand extends NodeCommand {
         }
     }
 
-    static List<String> list(String names) {
+    /** Reads a class list. The node treats an empty list as "unchanged", so a request to remove one is refused here. */
+    static List<String> classes(
+            @Nullable String names, List<String> present, @Nullable String codec, String presentCodec) {
+        if (names == null) {
+            return present;
+        }
+        boolean kept = (codec == null || codec.equals(presentCodec))
+                && !List.of("string", "bytes").contains(presentCodec);
+        if (names.isBlank() && kept && !present.isEmpty()) {
+            throw new ConfigurationException(
+                    "the class list of codec " + presentCodec + " cannot be removed; give the new list instead");
+        }
         return names.isBlank() ? List.of() : List.of(names.strip().split("\\s*,\\s*"));
     }
 

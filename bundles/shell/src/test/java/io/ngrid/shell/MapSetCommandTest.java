@@ -91,6 +91,9 @@ class MapSetCommandTest {
 
     @Test
     void saysWhatIsWrong() {
+        assertThatThrownBy(() -> run("--value-classes", "", "prices"))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("cannot be removed");
         assertThatThrownBy(() -> run("--ttl", "soon", "prices"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith("--ttl soon is not allowed; allowed: a whole number and a unit");

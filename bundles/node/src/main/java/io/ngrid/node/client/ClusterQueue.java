@@ -57,7 +57,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         this.name = settings.name();
         this.codec = codec;
         this.client = client;
-        this.door = new ClusterCalls(client, new Action.CreateQueue(settings), timeoutNanos);
+        this.door = new ClusterCalls(client, new Action.CreateQueue(settings), timeoutNanos, codec);
         this.deadLetters = new DeadLetters(name, client, door);
         this.deliveries = new Deliveries<>(name, client, door, this::decode);
     }

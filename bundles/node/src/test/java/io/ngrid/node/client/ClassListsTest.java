@@ -1,0 +1,329 @@
+package io.ngrid.node.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.Codec;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.state.Action;
+import io.ngrid.spi.FeatureLevel;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The class list of a codec is recorded with its queue or map, and later handles are checked against it. */
+@Timeout(60)
+class ClassListsTest {
+    record Debit(long cents) {}
+
+    record Credit(long cents) {}
+
+    record Charge(long cents) {}
+
+    record Refund(long cents) {}
+
+    private static final QueueSettings QUEUE = QueueSettings.of("q", "kryo");
+    private static final MapSettings MAP = MapSettings.of("m", "kryo", "kryo");
+    private static final Codec<Object> RIGHT = kryo(Debit.class, Credit.class);
+    private static final Codec<Object> SWAPPED = kryo(Credit.class, Debit.class);
+    private static final List<String> NAMES = names(Debit.class, Credit.class);
+    private static final Debit DEBIT = new Debit(500);
+
+    private final OneNodeGrid grid = new OneNodeGrid(30_000);
+    private final Definitions definitions = new Definitions(grid.client, grid.timeoutNanos);
+    private final PrintStream standardError = System.err;
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+
+    @BeforeEach
+    void captureLog() {
+        System.setErr(new PrintStream(log, true, UTF_8));
+    }
+
+    @AfterEach
+    void close() {
+        System.setErr(standardError);
+        grid.close();
+    }
+
+    private static Codec<Object> kryo(Class<?>... classes) {
+        return Codecs.kryo(ClassListsTest.class.getClassLoader(), classes);
+    }
+
+    private static List<String> names(Class<?>... classes) {
+        return Stream.of(classes).map(Class::getName).toList();
+    }
+
+    private <E> ClusterQueue<E> queue(Codec<E> codec) {
+        return queue(QUEUE, codec);
+    }
+
+    private <E> ClusterQueue<E> queue(QueueSettings settings, Codec<E> codec) {
+        return new ClusterQueue<>(settings, codec, grid.client, grid.timeoutNanos);
+    }
+
+    private <T> ClusterMap<T, T> map(Codec<T> keys, Codec<T> values) {
+        ClusterMap.Local local = new ClusterMap.Local() {
+            @Override
+            public byte[] get(byte[] key) {
+                return RIGHT.encode(DEBIT);
+            }
+
+            @Override
+            public MapWatch watch() {
+                return grid.watch;
+            }
+        };
+        return new ClusterMap<>(MAP, keys, values, grid.client, local, grid.timeoutNanos);
+    }
+
+    private QueueSettings recordedQueue() {
+        return grid.state().queues().get("q").get().settings();
+    }
+
+    private MapSettings recordedMap() {
+        return grid.state().maps().get("m").get().settings();
+    }
+
+    private List<String> warnings() {
+        return log.toString(UTF_8)
+                .lines()
+                .filter(line -> line.contains("ClassLists - "))
+                .toList();
+    }
+
+    private static void assertRefused(ThrowingCallable call) {
+        assertThatThrownBy(call).isInstanceOf(ConfigurationException.class).hasMessageContaining("at position");
+    }
+
+    static IntStream levels() {
+        return IntStream.rangeClosed(FeatureLevel.FIRST, FeatureLevel.LATEST);
+    }
+
+    @ParameterizedTest
+    @MethodSource("levels")
+    void anotherOrderIsRefusedAtEveryLevel(int level) {
+        grid.raise(level);
+        ClusterQueue<Object> openedEarlier = queue(SWAPPED);
+        queue(RIGHT).offer(DEBIT);
+        map(RIGHT, RIGHT).put(DEBIT, DEBIT);
+
+        assertRefused(openedEarlier::poll);
+        assertRefused(() -> openedEarlier.offer(DEBIT));
+        assertRefused(() -> openedEarlier.offering(DEBIT));
+        assertRefused(queue(kryo(Credit.class))::poll);
+        assertRefused(queue(kryo(Charge.class, Refund.class, Debit.class))::poll);
+        for (ClusterMap<Object, Object> wrong : List.of(map(SWAPPED, RIGHT), map(RIGHT, SWAPPED))) {
+            assertRefused(() -> wrong.get(DEBIT));
+            assertRefused(() -> wrong.getLocal(DEBIT));
+            assertRefused(() -> wrong.putting(DEBIT, DEBIT));
+            assertRefused(() -> wrong.addListener((key, value, index) -> {}));
+        }
+        assertThat(queue(Codecs.bytes()).poll()).isEqualTo(RIGHT.encode(DEBIT, level));
+        assertThat(recordedQueue().classes()).isEqualTo(NAMES);
+        assertThat(recordedMap()).isEqualTo(new MapSettings("m", "kryo", NAMES, "kryo", NAMES));
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aCodecThatContradictsItsOwnSettingsCreatesNothing() {
+        assertRefused(queue(QUEUE.withClasses(NAMES), SWAPPED)::size);
+        assertThat(grid.state().queues()).isEmpty();
+    }
+
+    @Test
+    void ofTwoConcurrentCreatorsTheSecondIsCheckedAgainstTheFirst() {
+        grid.silence(true);
+        CompletableFuture<Boolean> first = queue(RIGHT).offerAsync(DEBIT);
+        CompletableFuture<Boolean> swapped = queue(SWAPPED).offerAsync(DEBIT);
+        CompletableFuture<Boolean> renamed = queue(kryo(Charge.class)).offerAsync(new Charge(500));
+        grid.silence(false);
+
+        assertThat(first.join()).isTrue();
+        assertThat(renamed.join()).isTrue();
+        assertThatThrownBy(swapped::join).hasCauseInstanceOf(ConfigurationException.class);
+        assertThat(queue(RIGHT).toArray()).containsExactly(DEBIT, DEBIT);
+    }
+
+    @Test
+    void anObjectDefinedWithoutAListGetsThatOfItsFirstCodec() {
+        grid.raise();
+        QueueSettings bounded = new QueueSettings("q", "kryo", List.of(), 10, FullPolicy.REJECT);
+        definitions.define(new Action.DefineQueue(bounded, false));
+        definitions.define(new Action.DefineMap(MAP, false));
+
+        queue(RIGHT).offering(DEBIT);
+        map(RIGHT, SWAPPED).putting(DEBIT, DEBIT);
+
+        assertThat(recordedQueue()).isEqualTo(bounded.withClasses(NAMES));
+        assertThat(recordedMap().keyClasses()).isEqualTo(NAMES);
+        assertThat(recordedMap().valueClasses()).isEqualTo(names(Credit.class, Debit.class));
+        assertRefused(queue(SWAPPED)::poll);
+        assertRefused(queue(QueueSettings.of("q.dlq", "kryo"), SWAPPED)::poll);
+    }
+
+    @Test
+    void anOpenHandleRecordsItsListInARecreatedQueue() {
+        grid.raise();
+        ClusterQueue<Object> queue = queue(RIGHT);
+        queue.offer(DEBIT);
+        definitions.deleteQueue("q", true);
+        assertThatThrownBy(queue::poll).isInstanceOf(ConfigurationException.class);
+        definitions.define(new Action.DefineQueue(QUEUE, false));
+
+        queue.offer(DEBIT);
+
+        assertThat(recordedQueue().classes()).isEqualTo(NAMES);
+    }
+
+    @Test
+    void appendsAndRenamesKeepWorking() {
+        queue(kryo(Debit.class)).offer(DEBIT);
+        assertThat(queue(RIGHT).peek()).isEqualTo(DEBIT);
+        assertThat(queue(kryo(Debit.class)).peek()).isEqualTo(DEBIT);
+        Codec<Object> renamed = kryo(Charge.class, Credit.class, Refund.class);
+        assertThat(queue(QUEUE.withClasses(NAMES), renamed).peek()).isEqualTo(new Charge(500));
+        assertThat(warnings()).isEmpty();
+
+        assertThat(queue(renamed).peek()).isEqualTo(new Charge(500));
+
+        assertThat(warnings()).singleElement().asString().contains("$Charge", "$Debit", "rename");
+        assertThat(recordedQueue().classes()).isEqualTo(names(Debit.class, Credit.class, Refund.class));
+    }
+
+    @Test
+    void aNewClassMayTakeTheNameOfARenamedOneIfTheCodecDeclaresIt() {
+        queue(kryo(Debit.class)).offer(DEBIT);
+        Codec<Object> codec = kryo(Charge.class, Debit.class);
+        assertRefused(queue(codec)::peek);
+
+        Codec<Object> declared = Codecs.withClassNames(codec, List.of(Debit.class.getName(), "Debit2"));
+
+        assertThat(queue(declared).peek()).isEqualTo(new Charge(500));
+        assertThat(warnings()).isEmpty();
+        assertThatThrownBy(() -> Codecs.withClassNames(codec, List.of("One")))
+                .isInstanceOf(ConfigurationException.class);
+    }
+
+    @Test
+    void differentAppendsAreReportedAndRefusedOnceBothClassesAreKnown() {
+        queue(RIGHT).offer(DEBIT);
+        Codec<Object> other = kryo(Debit.class, Refund.class);
+        assertThatThrownBy(queue(QUEUE.withClasses(other.registeredClassNames()), other)::peek)
+                .isInstanceOf(ConfigurationException.class);
+        ClusterQueue<Object> undeclared = queue(other);
+        undeclared.peek();
+        assertThat(warnings()).singleElement().asString().contains("$Refund", "$Credit");
+
+        queue(kryo(Debit.class, Credit.class, Refund.class)).peek();
+
+        assertRefused(undeclared::peek);
+    }
+
+    @Test
+    void aNestedClassMayBeSpelledWithADot() {
+        grid.raise();
+        QueueSettings dotted = QUEUE.withClasses(List.of(Debit.class.getCanonicalName()));
+        queue(kryo(Debit.class, Credit[].class)).offer(DEBIT);
+
+        definitions.define(new Action.DefineQueue(dotted, false));
+
+        assertThat(queue(dotted, kryo(Debit.class)).peek()).isEqualTo(DEBIT);
+        assertThat(recordedQueue().classes()).containsExactly(NAMES.get(0), NAMES.get(1) + "[]");
+    }
+
+    @Test
+    void aQueueWithDataAndNoListWarnsUntilOneIsSet() {
+        grid.raise();
+        queue(Codecs.bytes()).offer(RIGHT.encode(DEBIT));
+        assertThat(queue(RIGHT).peek()).isEqualTo(DEBIT);
+        assertThat(queue(RIGHT).peek()).isEqualTo(DEBIT);
+        queue(QueueSettings.of("q.dlq", "kryo"), RIGHT).peek();
+        assertThat(warnings())
+                .singleElement()
+                .asString()
+                .contains("ngrid:queue-set --classes '" + String.join(",", NAMES) + "' q");
+        ClusterQueue<Object> wrong = queue(SWAPPED);
+        wrong.peek();
+        assertThat(recordedQueue().classes()).isEmpty();
+
+        definitions.define(new Action.DefineQueue(QUEUE.withClasses(NAMES), true));
+
+        log.reset();
+        assertRefused(wrong::poll);
+        assertThat(queue(kryo(Debit.class)).poll()).isEqualTo(DEBIT);
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aMapWithDataAndNoListWarnsUntilOneIsSet() {
+        grid.raise();
+        map(Codecs.bytes(), Codecs.bytes()).put(RIGHT.forKeys().encode(DEBIT), RIGHT.encode(DEBIT));
+        ClusterMap<Object, Object> wrong = map(RIGHT, SWAPPED);
+        wrong.get(DEBIT);
+        assertThat(String.join("\n", warnings())).contains("map-set --key-classes", "map-set --value-classes");
+        assertThat(recordedMap()).isEqualTo(MAP);
+
+        definitions.define(new Action.DefineMap(new MapSettings("m", "kryo", NAMES, "kryo", NAMES), true));
+
+        assertRefused(() -> wrong.get(DEBIT));
+        assertThat(map(RIGHT, RIGHT).get(DEBIT)).isEqualTo(DEBIT);
+    }
+
+    @Test
+    void atLevelZeroSettingsSetTheList() {
+        queue(Codecs.bytes()).offer(RIGHT.encode(DEBIT, 0));
+        ClusterQueue<Object> wrong = queue(SWAPPED);
+        wrong.peek();
+
+        assertThat(queue(QUEUE.withClasses(NAMES), RIGHT).peek()).isEqualTo(DEBIT);
+
+        assertRefused(wrong::poll);
+    }
+
+    @Test
+    void aChangeThatNamesNoClassesKeepsTheList() {
+        grid.raise();
+        queue(RIGHT).offer(DEBIT);
+        map(RIGHT, RIGHT).put(DEBIT, DEBIT);
+        QueueSettings bounded = new QueueSettings("q", "kryo", List.of(), 10, FullPolicy.REJECT);
+
+        definitions.define(new Action.DefineQueue(bounded, true));
+        definitions.define(new Action.DefineMap(MAP.withTtl(Duration.ofHours(1)), true));
+
+        assertThat(recordedQueue()).isEqualTo(bounded.withClasses(NAMES));
+        assertThat(recordedMap()).isEqualTo(new MapSettings("m", "kryo", NAMES, "kryo", NAMES, Duration.ofHours(1)));
+    }
+
+    @Test
+    void aLaggingNodeWaitsForTheListUntilTheTimeout() {
+        queue(RIGHT).offer(DEBIT);
+        grid.believe(QueueSettings.of("other", "string"));
+        assertThatThrownBy(new ClusterQueue<>(QUEUE, SWAPPED, grid.client, 50_000_000)::poll)
+                .isInstanceOf(NotExecutedException.class);
+        long reads = grid.count(Request.Read.class);
+        CompletableFuture<Boolean> offer = queue(SWAPPED).offerAsync(DEBIT);
+        await().until(() -> grid.count(Request.Read.class) > reads + 1);
+
+        grid.pass(Duration.ofMillis(1));
+
+        assertThatThrownBy(offer::join).hasCauseInstanceOf(ConfigurationException.class);
+    }
+}
