@@ -56,6 +56,12 @@ final class Tables {
                 "state=" + status.applied().hash() + " agreed="
                         + status.applied().agreedIndex());
         row(table, "Level", status.featureLevel());
+        row(
+                table,
+                "Downtime",
+                status.downtimeMax().isZero()
+                        ? "not counted (downtime.max = 0)"
+                        : "counted up to " + time(status.downtimeMax().toMillis()));
         String deadLetters = deadLetters(status);
         if (!deadLetters.isEmpty()) {
             row(table, "Dead letters", deadLetters);

@@ -174,6 +174,7 @@ class TablesTest {
                 .contains("commit=9 applied=8")
                 .contains("state=00000000000000af agreed=8")
                 .containsPattern("Level +\\| 1")
+                .containsPattern("Downtime +\\| not counted")
                 .containsPattern("Dead letters +\\| 2 in orders.dlq");
     }
 
