@@ -100,6 +100,11 @@ class Level5IT {
 
         assertElementsAndEntries();
         assertTimers(state());
+        List<String> expected = preservedOnline(recorded("probe.txt")).stream()
+                // The element that was in flight is ready again, with its two attempts.
+                .map(line -> line.replace("[redriven=1, ", "[redriven=1, in flight=3, "))
+                .toList();
+        assertThat(preservedOnline(probe())).containsExactlyElementsOf(expected);
     }
 
     /** An export of this release has no delivery state, so every element arrives ready. */
@@ -221,6 +226,13 @@ class Level5IT {
 
     private static List<String> recorded(String file) throws IOException {
         return Files.readAllLines(LEVEL_5.fixture("killed/" + file));
+    }
+
+    /** An online restore ends leases, renumbers versions, and copies neither statistics nor deleted names. */
+    private static List<String> preservedOnline(List<String> probe) {
+        return probe.stream()
+                .filter(line -> !line.matches("(in-flight|versions|totals|deleted) .*"))
+                .toList();
     }
 
     private static List<String> queueSettings(List<String> content) {
