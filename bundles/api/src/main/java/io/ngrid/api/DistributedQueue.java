@@ -18,7 +18,7 @@ import org.osgi.annotation.versioning.ProviderType;
  *
  * <p><b>Answers and trouble.</b> {@code false} and {@code null} are answers of the cluster (full, empty). Trouble
  * throws: a {@link NotExecutedException} is definite, an {@link OutcomeUnknownException} is not. A poll of unknown
- * outcome may have consumed one element (one batch for {@link #pollBatch}).
+ * outcome may have consumed one element (one batch for {@link #pollBatch}). If it arrives after the timeout, it becomes a dead letter.
  *
  * <p><b>Time.</b> Every call ends. Methods without a time-out use the node's {@code operation.timeout}; {@code put} and
  * {@code take} wait without bound for room or an element, but each attempt is bounded. A time-out of a call's own is how
@@ -32,14 +32,17 @@ import org.osgi.annotation.versioning.ProviderType;
  * InterruptedException; otherwise it ends with its result, or with OutcomeUnknownException at its deadline, and the
  * thread's interrupt flag set. Methods that cannot throw InterruptedException behave in the second way.
  *
- * <p><b>Threads.</b> Safe for any number of threads. Asynchronous results complete on the thread
- * {@code ngrid-<node>-callback}; cancelling a result stops the wait, not the operation. The arguments of an asynchronous
+ * <p><b>Threads.</b> Safe for any number of threads. Asynchronous results complete in order on a callback thread of the node. A
+ * completion may block or make blocking calls; later completions then overtake it. Cancelling the result of an offer stops the wait, not
+ * the operation; for polls see {@link #pollAsync}. The arguments of an asynchronous
  * call must not be changed before its result has come: a service encodes them only when there is a node to take them.
  *
- * <p><b>As a collection.</b> {@code null} elements are refused with NullPointerException. Elements returned are fresh
+ * <p><b>As a collection.</b> {@code null} elements are refused with NullPointerException; {@code contains(null)} and
+ * {@code remove(null)} return false. Elements returned are fresh
  * copies. Elements leave the queue only at its head: {@code remove(Object)}, {@code removeAll}, {@code retainAll}, {@code
  * removeIf} and an iterator's {@code remove} throw UnsupportedOperationException. Iterators, spliterators and streams are
- * weakly consistent and read in pages; none knows a size. {@code equals} and {@code hashCode} are those of Object, so two
+ * weakly consistent and read in pages; none knows a size, and none returns an element that was offered after its creation.
+ * {@code equals} and {@code hashCode} are those of Object, so two
  * handles of one queue differ. {@code toString} gives the name, not the elements, and asks nobody.
  *
  * <p>{@code addAll} encodes all elements first, then appends them in their order, a MiB at a time; if the queue is full it
@@ -180,12 +183,16 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     /**
      * Asynchronous {@link #poll()}; does not wait for an element.
      *
+     * <p>{@code cancel} returns false once the poll may have been sent, which is as soon as a node has accepted the call. If the caller
+     * completes the future, for example with {@code orTimeout}, an element that arrives later becomes a dead letter. This applies to the
+     * returned future only: a dependent stage that is cancelled or times out does not affect the poll.
+     *
      * @return the head to come, or null if the queue is empty
      */
     CompletableFuture<@Nullable E> pollAsync();
 
     /**
-     * Asynchronous {@link #pollBatch(int)}; does not wait for an element.
+     * Asynchronous {@link #pollBatch(int)}; does not wait for an element. Cancellation and timeouts work as for {@link #pollAsync}.
      *
      * @param max 1 to 10,000
      * @return the elements to come
@@ -204,7 +211,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     /**
      * Puts dead letters back into their own places, the oldest first, as far as there is room. They have all their attempts again, and no
      * time to live. Those of clusters before feature level 4 come to the end of the queue. Each is either there or here, whatever happens
-     * meanwhile.
+     * meanwhile. Elements that become dead letters during the call stay there; at feature levels 4 and 5 only the number is limited to
+     * that at its start.
      *
      * @param max how many at most
      * @return how many were put back

@@ -20,7 +20,7 @@ final class AsyncCall {
     private final long caller = Thread.currentThread().getId();
     private final long startNanos = System.nanoTime();
     private final long deadlineNanos;
-    private final CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+    private final AsyncResult result = new AsyncResult();
     private volatile @Nullable Future<?> expiry;
     private volatile @Nullable NGridNode failedOn;
 
@@ -66,21 +66,24 @@ final class AsyncCall {
         if (timer != null) {
             timer.cancel(false);
         }
-        if (result.isDone()) { // cancelled while it waited
-            return;
-        }
-        CompletableFuture<?> answer;
+        result.attempt(() -> {
+            CompletableFuture<@Nullable Object> answer = call(node);
+            var unused = answer.whenComplete((value, trouble) -> settle(node, value, trouble));
+            return answer;
+        });
+    }
+
+    @SuppressWarnings("unchecked") // the caller's future has the same type as the node's
+    private CompletableFuture<@Nullable Object> call(NGridNode node) {
         try {
-            answer = body.on(node);
+            return (CompletableFuture<@Nullable Object>) body.on(node);
         } catch (Throwable e) {
-            settle(node, null, e);
-            return;
+            return CompletableFuture.failedFuture(e);
         }
-        answer.whenComplete((value, trouble) -> settle(node, value, trouble));
     }
 
     void fail(Throwable trouble) {
-        result.completeExceptionally(trouble);
+        result.fail(trouble);
     }
 
     private void settle(NGridNode node, @Nullable Object value, @Nullable Throwable trouble) {
@@ -88,11 +91,12 @@ final class AsyncCall {
                 trouble instanceof CompletionException && trouble.getCause() != null ? trouble.getCause() : trouble;
         if (cause != null && RetryingInvocationHandler.closed(cause)) { // not executed: it may be repeated
             failedOn = node;
+            result.discardAttempt();
             nodes.submit(this, node);
         } else if (cause != null) {
             fail(cause);
         } else {
-            result.complete(value);
+            result.succeed(value);
         }
     }
 }

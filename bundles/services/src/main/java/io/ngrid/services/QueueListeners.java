@@ -39,8 +39,9 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     /** A listener that is called. */
     static final class Running {
         private final QueueListener<Object> listener;
-        private @Nullable ListenerSettings settings;
-        private @Nullable QueueConsumer consumer;
+        private volatile @Nullable ListenerSettings settings;
+        private volatile @Nullable QueueConsumer consumer;
+        private boolean removed;
 
         Running(QueueListener<Object> listener) {
             this.listener = listener;
@@ -116,10 +117,10 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             if (settings.equals(running.settings)) {
                 return;
             }
-            stop(running);
             DistributedQueue<Object> queue = grid.queue(settings.queue(), consumer);
-            running.settings = settings;
-            running.consumer = QueueConsumer.start(queue, settings.consumer(), running.listener);
+            if (!replace(running, queue, settings)) {
+                return;
+            }
             LOG.info(
                     "queue={} listener={} bundle=\"{}\" concurrency={}",
                     settings.queue(),
@@ -134,14 +135,37 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         }
     }
 
-    private static void stop(Running running) {
-        synchronized (running) {
-            QueueConsumer consumer = running.consumer;
-            running.consumer = null;
-            running.settings = null;
-            if (consumer != null) {
-                consumer.close();
+    /**
+     * Replaces the consumer; false if the service was removed. No lock is held while a consumer closes, because the listener that it waits
+     * for may modify or unregister its own service.
+     */
+    private static boolean replace(Running running, DistributedQueue<Object> queue, ListenerSettings settings) {
+        while (true) {
+            QueueConsumer previous = running.consumer;
+            if (previous != null) {
+                previous.close();
             }
+            synchronized (running) {
+                if (running.removed) {
+                    return false;
+                }
+                if (running.consumer == previous) {
+                    running.consumer = QueueConsumer.start(queue, settings.consumer(), running.listener);
+                    running.settings = settings;
+                    return true;
+                }
+            }
+        }
+    }
+
+    private static void stop(Running running) {
+        QueueConsumer consumer;
+        synchronized (running) {
+            running.removed = true;
+            consumer = running.consumer;
+        }
+        if (consumer != null) {
+            consumer.close();
         }
     }
 }

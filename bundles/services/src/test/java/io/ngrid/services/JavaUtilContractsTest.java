@@ -90,6 +90,7 @@ class JavaUtilContractsTest {
                 .withFeatures(
                         CollectionSize.ANY,
                         CollectionFeature.KNOWN_ORDER,
+                        CollectionFeature.ALLOWS_NULL_QUERIES,
                         CollectionFeature.SUPPORTS_ADD,
                         CollectionFeature.SUPPORTS_REMOVE) // poll, remove() and clear
                 .suppressing(REMOVALS)

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.wiring.BundleWiring;
@@ -126,5 +127,16 @@ class QueueListenersTest {
         listeners.modifiedService(reference, running);
         await().until(() -> seen.equals(List.of("a")));
         listeners.removedService(reference, running);
+    }
+
+    @Test
+    void a_modification_that_races_with_the_removal_starts_no_worker() {
+        ServiceReference<QueueListener<Object>> reference =
+                reference(FrameworkUtil.asDictionary(Map.of("ngrid.queue", "raced")));
+        QueueListeners.Running running = listeners.addingService(reference);
+        listeners.removedService(reference, running);
+        listeners.modifiedService(reference, running);
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().startsWith("ngrid-consumer-raced-")));
     }
 }

@@ -9,6 +9,7 @@ import io.ngrid.node.state.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,10 @@ final class GoodsWatch {
 
     private final Watch watch;
     private final List<Element> elements = new ArrayList<>();
+
+    /** Sequences that went to the dead letters of timed-out polls [S3]. */
+    private final TreeSet<Long> skipped = new TreeSet<>();
+
     private @Nullable QueueSettings settings;
     private long time;
 
@@ -82,6 +87,10 @@ final class GoodsWatch {
                 && result instanceof Result.Polled polled
                 && polled.queue() > 0) { // otherwise the leader has found it empty by a read
             polled(polled.sequences());
+        } else if (action instanceof DeliveryAction.Bury bury
+                && bury.queue().equals(QUEUE)
+                && result instanceof Result.Flag) {
+            bury.bodies().forEach(body -> skipped.add(1L + elements.size() + skipped.size()));
         } else if (action instanceof DeliveryAction.Atomically step && result instanceof Result.Step came) {
             for (int i = 0; i < step.steps().size(); i++) {
                 boolean isFull = came.verdict() == Result.Verdict.FULL && came.position() == i;
@@ -120,7 +129,9 @@ final class GoodsWatch {
     }
 
     private void polled(List<Long> sequences) {
-        long first = sequences.isEmpty() ? elements.size() : sequences.get(0) - 1;
+        long first = sequences.isEmpty()
+                ? elements.size()
+                : sequences.get(0) - 1 - skipped.headSet(sequences.get(0)).size();
         watch.require(
                 first >= begin && first <= surely,
                 "[Q11]",

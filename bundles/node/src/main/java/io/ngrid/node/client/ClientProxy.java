@@ -22,12 +22,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write goes LINE (no sequence) -> IN_FLIGHT (one sequence until it ends, whoever leads [S3]) -> ended. A call that
  * waits goes LINE -> IN_FLIGHT -> WAITING (no sequence) -> LINE with the next wake, and so on [S5]; WAITING -> ended when
- * its wait is over. No other changes of place exist.
+ * its wait is over. No other changes of place exist. A poll that times out in flight ends for its caller but keeps its sequence,
+ * because settling it would release the elements that it may have removed.
  */
 public final class ClientProxy {
     private static final long IDLE_NANOS = 3_600_000_000_000L;
     private static final long OPEN_RETRY_NANOS = 1_000_000_000;
     private static final long FIRST_OPEN_PAUSE_NANOS = 100_000_000;
+
+    /** An orphaned poll holds the floor of the window, so it must not wait indefinitely for a leader that is connected. */
+    static final long ORPHAN_NANOS = 60_000_000_000L;
 
     /** What the proxy asks of the event loop. Called within the proxy's methods; must not call back into it. */
     public interface Out {
@@ -86,6 +90,7 @@ public final class ClientProxy {
     private long now;
     private long ids;
     private long arrivals;
+    private int orphans;
 
     /**
      * A proxy without a leader.
@@ -176,6 +181,11 @@ public final class ClientProxy {
         waiting.forgetTold();
         if (newLeader == null || closed) {
             return;
+        }
+        for (PendingWrite write : writes.window().from(0)) {
+            if (write.orphaned) {
+                agenda.move(write, now + ORPHAN_NANOS);
+            }
         }
         sendOpen();
         if (opened) {
@@ -387,7 +397,7 @@ public final class ClientProxy {
      * @return the number
      */
     public int pendingCount() {
-        return agenda.size();
+        return agenda.size() - orphans;
     }
 
     /**
@@ -440,6 +450,11 @@ public final class ClientProxy {
     /** A proposal has its result; its sequence is settled. */
     private void ended(PendingWrite write, GridClient.Done done) {
         writes.succeeded();
+        if (write.orphaned) {
+            end(write);
+            out.complete(() -> write.unclaimed(done));
+            return;
+        }
         boolean vain = write.waits() && done.result().isVain();
         boolean waitsOn = vain && !write.withdrawn && write.waitEnd() - now > 0;
         if (waitsOn && retired) {
@@ -482,7 +497,9 @@ public final class ClientProxy {
             return;
         }
         writes.refused(write, refusal);
-        if (write.withdrawn && write.knownNotExecuted()) {
+        if (write.orphaned && write.knownNotExecuted()) {
+            finish(write);
+        } else if (write.withdrawn && write.knownNotExecuted()) {
             withdraw(write);
         } else if (refusal.isFinal() && write.knownNotExecuted()) {
             fail(write, refusal.exception());
@@ -547,13 +564,29 @@ public final class ClientProxy {
     }
 
     private void dueInFlight(PendingWrite write) {
-        if (write.knownNotExecuted()) { // [S4]
+        if (write.orphaned && leader == null) {
+            agenda.move(write, now + ORPHAN_NANOS);
+        } else if (write.orphaned) {
+            finish(write);
+        } else if (write.knownNotExecuted()) { // [S4]
             fail(write, timeUp().refused(write));
         } else if (write.deadline - now > 0) {
             agenda.move(write, write.deadline);
+        } else if (write.action instanceof Action.Poll) {
+            orphan(write);
         } else {
             fail(write, timeUp().unanswered(write));
         }
+    }
+
+    private void orphan(PendingWrite poll) {
+        poll.orphaned = true;
+        poll.over = true;
+        orphans++;
+        gathering.ended(poll, now);
+        agenda.move(poll, now + ORPHAN_NANOS);
+        reads.closed(poll.sequence, writes.window());
+        complete(poll, timeUp().unanswered(poll));
     }
 
     private TimeUp timeUp() {
@@ -568,8 +601,11 @@ public final class ClientProxy {
     }
 
     private void fail(Pending<?> call, RuntimeException error) {
+        boolean completed = call.over; // an orphaned poll
         finish(call);
-        complete(call, error);
+        if (!completed) {
+            complete(call, error);
+        }
     }
 
     private void complete(Pending<?> call, RuntimeException error) {
@@ -600,7 +636,11 @@ public final class ClientProxy {
     }
 
     private void end(Pending<?> call) {
-        gathering.ended(call, now);
+        if (call.over) {
+            orphans--;
+        } else {
+            gathering.ended(call, now);
+        }
         agenda.remove(call);
         call.over = true;
     }

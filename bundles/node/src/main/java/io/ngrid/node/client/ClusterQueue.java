@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -245,14 +246,20 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> taking(int max, Function<List<E>, T> result) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        door.writing(new Action.Poll(name, max), this::batch).whenComplete((batch, error) -> {
+        Operation<GridClient.Done, Batch<E>> poll = door.writing(new Action.Poll(name, max), this::batch);
+        PollFuture<T> answer = new PollFuture<>(poll);
+        Executor callbacks = door.callbackExecutor();
+        var unused = poll.whenComplete((batch, error) -> {
             if (error != null) {
                 answer.completeExceptionally(error);
-            } else if (batch.undecodable().isEmpty()) {
-                answer.complete(result.apply(batch.elements()));
-            } else {
-                deadLetters.keep(batch.undecodable(), batch.elements()).thenAccept(answer::completeExceptionally);
+            } else if (answer.claim()) {
+                if (batch.undecodable().isEmpty()) {
+                    answer.deliver(result.apply(batch.elements()));
+                } else {
+                    var unusedStage = deadLetters
+                            .keep(batch.undecodable(), batch.elements())
+                            .thenAcceptAsync(answer::deliverPartly, callbacks);
+                }
             }
         });
         return answer;
@@ -288,10 +295,20 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         Objects.requireNonNull(target, "target");
         refuseItself(target, "a queue cannot be drained into itself");
         int there = max <= 0 ? 0 : (int) Math.min(max, sizeAsLong());
-        return there == 0 ? 0 : new QueueDrain<>(name, this::take, target).run(there);
+        if (there <= QueueDrain.BATCH) { // usually a single atomic poll
+            return there == 0 ? 0 : new QueueDrain<>(name, this::take, target).run(there);
+        }
+        QueueBounds bounds = new QueueBounds(name, door);
+        long end = bounds.end(0);
+        return new QueueDrain<E>(
+                        name, wanted -> take((int) Math.min(wanted, Math.max(0, end - bounds.first(0)))), target)
+                .run(there);
     }
 
     private QueueDrain.Taken<E> take(int max) {
+        if (max == 0) {
+            return new QueueDrain.Taken<>(List.of(), null);
+        }
         Batch<E> batch = batch(door.write(new Action.Poll(name, max)));
         return new QueueDrain.Taken<>(
                 batch.elements(),
@@ -403,8 +420,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     @Override
-    public boolean contains(Object element) {
-        return super.contains(Objects.requireNonNull(element, "element"));
+    public boolean contains(@Nullable Object element) {
+        return element != null && super.contains(element);
     }
 
     @Override
@@ -448,15 +465,27 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         } catch (Throwable e) { // checked ones too, which some languages throw: the element was taken, and must be kept
             throw new CodecException(
                     "element " + sequence + " of queue " + name + " (" + where + ", " + body.length
-                            + " bytes) cannot be decoded by codec " + codec.name() + ": " + e.getMessage(),
+                            + " bytes) cannot be decoded by codec " + codec.name() + ": " + messageOf(e),
                     e);
+        }
+    }
+
+    /** The exception is application code too, and its failure must not lose a polled element. */
+    private static @Nullable String messageOf(Throwable thrown) {
+        try {
+            return thrown.getMessage();
+        } catch (RuntimeException | Error e) {
+            return thrown.getClass().getName();
         }
     }
 
     // ---- what a replicated queue does not do
 
     @Override
-    public boolean remove(Object element) {
+    public boolean remove(@Nullable Object element) {
+        if (element == null) {
+            return false;
+        }
         throw unsupported();
     }
 

@@ -53,7 +53,7 @@ final class DeadLetters {
         boolean shared = client.level() >= FeatureLevel.DELIVERIES;
         String where = shared ? "among the dead letters of " + queue : "in queue " + former.name();
         CompletableFuture<Boolean> keeping = shared
-                ? door.writing(
+                ? door.writingInternally(
                         new DeliveryAction.Bury(queue, bodies, DeliveryAction.shortened(reason(letters))),
                         done -> Failures.expect(Result.Flag.class, done).value())
                 : former.offer(bodies);
@@ -106,6 +106,32 @@ final class DeadLetters {
         if (level < FeatureLevel.DELIVERIES) {
             return former.redrive(max);
         }
+        String letters = name();
+        long moved = level >= DeliveryAction.RedrivePage.LEVEL ? redrivePages(max) : redriveLowest(letters, max);
+        return moved < max && !former.name().equals(letters) ? moved + former.redrive(max - moved) : moved;
+    }
+
+    private long redrivePages(long max) {
+        long moved = 0;
+        Result.Redriven page = new Result.Redriven(0, 1, Long.MAX_VALUE);
+        while (moved < max && page.next() != Result.Redriven.END) {
+            int wanted = (int) Math.min(PAGE, max - moved);
+            page = Failures.expect(
+                    Result.Redriven.class,
+                    door.write(new DeliveryAction.RedrivePage(queue, wanted, page.next(), page.cutoff())));
+            moved += page.count();
+        }
+        return moved;
+    }
+
+    /** Older levels have no cursor, so only the initial count ends the loop if a worker rejects the elements again. */
+    private long redriveLowest(String letters, long limit) {
+        long max = letters.isEmpty() // a dead-letter queue: the cluster refuses, and names the right queue
+                ? limit
+                : Math.min(
+                        limit,
+                        Failures.expect(Answer.Count.class, door.read(new Query.QueueSize(letters)))
+                                .value());
         long moved = 0;
         while (moved < max) {
             int wanted = (int) Math.min(PAGE, max - moved);
@@ -116,7 +142,7 @@ final class DeadLetters {
                 break;
             }
         }
-        return moved < max && !former.name().equals(name()) ? moved + former.redrive(max - moved) : moved;
+        return moved;
     }
 
     /** Name of the queue that has them. */

@@ -197,7 +197,7 @@ final class Deliveries<E> {
 
     /** Nobody waits for the answer: if it does not come, the element comes again when its lease ends. */
     private void settle(DeliveryAction.Settling action) {
-        ClusterCalls.writing(client, action, door.timeoutNanos(), done -> done);
+        var unused = ClusterCalls.writingInternally(client, action, door.timeoutNanos(), done -> done);
     }
 
     Delivery<E> resume(Delivery<E> delivery) {

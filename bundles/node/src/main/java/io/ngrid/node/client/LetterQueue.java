@@ -48,7 +48,7 @@ final class LetterQueue {
 
     /** Appends elements; false if it is full. */
     CompletableFuture<Boolean> offer(List<byte[]> bodies) {
-        return door.writing(
+        return door.writingInternally(
                 new Action.Offer(name, bodies),
                 done -> Failures.expect(Result.Flag.class, done).value());
     }
@@ -58,14 +58,17 @@ final class LetterQueue {
         if (!isThere()) {
             return 0;
         }
+        long end = new QueueBounds(name, door).end(0);
         long moved = 0;
         while (moved < max) {
             GridClient.Read page = door.read(new Query.Browse(name, 0, (int) Math.min(PAGE, max - moved)));
-            List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences();
+            List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences().stream()
+                    .filter(sequence -> sequence < end)
+                    .toList();
             if (sequences.isEmpty()) {
                 break;
             }
-            int count = move(sequences, page.bodies());
+            int count = move(sequences, page.bodies().subList(0, sequences.size()));
             if (count == 0 && isFirst(sequences.get(0))) {
                 break; // the queue is full; otherwise somebody else was faster
             }

@@ -29,6 +29,8 @@ public final class PendingWrite extends Pending<GridClient.Done> {
     boolean again;
     /** The caller wants out: ends as soon as it is known not to take effect. */
     boolean withdrawn;
+    /** A poll that has timed out, and stays in flight only to recover the elements that it may have removed [S3]. */
+    boolean orphaned;
     /** The wake that the present proposal follows, of {@link #wakeConnection}; 0 for none. */
     long wake;
 
@@ -57,6 +59,14 @@ public final class PendingWrite extends Pending<GridClient.Done> {
         wake = followedWake;
         wakeConnection = connection;
         deadline = now + timeoutNanos;
+    }
+
+    /**
+     * What to send. An orphaned poll asks for zero elements: the state returns the stored result if the poll was executed, and otherwise
+     * refuses it, so that nothing more is removed for a caller that has gone.
+     */
+    Action request() {
+        return orphaned && action instanceof Action.Poll poll ? new Action.Poll(poll.queue(), 0) : action;
     }
 
     boolean waits() {

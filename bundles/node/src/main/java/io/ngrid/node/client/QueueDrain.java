@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the other way round while others take too; so what the collection refuses goes to the caller in the exception.
  */
 final class QueueDrain<E> {
-    private static final int BATCH = 1_000;
+    static final int BATCH = 1_000;
 
     /** Takes elements from the head of the queue. */
     interface Source<E> {

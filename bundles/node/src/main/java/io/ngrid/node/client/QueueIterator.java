@@ -6,7 +6,8 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Weakly consistent: reads pages from a sequence on. An element that cannot be decoded throws from {@link #next}, stays
+ * Weakly consistent: reads pages, and omits elements that were offered after its creation.
+ * An element that cannot be decoded throws from {@link #next}, stays
  * where it is, and is passed over.
  */
 final class QueueIterator<E> implements Iterator<E> {
@@ -20,6 +21,7 @@ final class QueueIterator<E> implements Iterator<E> {
     private final String queue;
     private final ClusterCalls door;
     private final Decoder<E> decoder;
+    private final long end;
     private GridClient.Read page;
     private Answer.Elements elements;
     private int position;
@@ -30,18 +32,22 @@ final class QueueIterator<E> implements Iterator<E> {
         this.decoder = decoder;
         page = read(0);
         elements = Failures.expect(Answer.Elements.class, page);
+        end = elements.sequences().isEmpty() ? 0 : new QueueBounds(queue, door).end(afterPage());
+    }
+
+    private long afterPage() {
+        return elements.sequences().get(elements.sequences().size() - 1) + 1;
     }
 
     @Override
     public boolean hasNext() {
         int size = elements.sequences().size();
-        if (position == size && size > 0) {
-            // A page may be short because it is full of bytes: only an empty one is the end.
-            page = read(elements.sequences().get(size - 1) + 1);
+        if (position == size && size > 0 && afterPage() < end) {
+            page = read(afterPage());
             elements = Failures.expect(Answer.Elements.class, page);
             position = 0;
         }
-        return position < elements.sequences().size();
+        return position < elements.sequences().size() && elements.sequences().get(position) < end;
     }
 
     @Override

@@ -95,7 +95,7 @@ final class Window {
     long highestBefore(long arrival) {
         for (long sequence = next - 1; sequence >= floor; sequence--) {
             PendingWrite write = get(sequence);
-            if (write != null && write.arrival < arrival) {
+            if (write != null && !write.orphaned && write.arrival < arrival) {
                 return sequence;
             }
         }

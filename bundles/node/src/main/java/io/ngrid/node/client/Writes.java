@@ -164,7 +164,7 @@ final class Writes {
         notAgain(write);
         long wake = write.wakeConnection == wakeConnection ? write.wake : 0; // wakes end with their connection [S5]
         List<Long> closed = window.closed();
-        Action action = write.action;
+        Action action = write.request();
         out.accept(new Request.Write(session, write.sequence, window.floor(), closed, resent, wake, action));
     }
 }

@@ -37,6 +37,7 @@ public final class ActionCodec {
     static final int REJECT = 36;
     static final int OFFER_DELAYED = 37;
     static final int REDRIVE = 38;
+    static final int REDRIVE_PAGE = 48;
     static final int ONCE = 39;
     static final int ATOMICALLY = 40;
     static final int BURY = 41;
@@ -103,6 +104,7 @@ public final class ActionCodec {
             case EXTEND -> new DeliveryAction.Extend(delivery(in), in.varint());
             case REJECT -> new DeliveryAction.Reject(delivery(in), in.string());
             case OFFER_DELAYED -> new DeliveryAction.OfferDelayed(in.string(), in.arrays(), in.varint());
+            case REDRIVE_PAGE -> new DeliveryAction.RedrivePage(in.string(), in.integer(), in.varint(), in.varint());
             case REDRIVE -> new DeliveryAction.Redrive(in.string(), in.integer());
             case BURY -> new DeliveryAction.Bury(in.string(), in.arrays(), in.string());
             case PUT_FOR_A_TIME -> putForATime(in);

@@ -323,6 +323,52 @@ public sealed interface DeliveryAction extends Action {
     }
 
     /**
+     * One page of a redrive that moves each dead letter at most once, and none that is newer than its first page [Q14]. {@link
+     * Result.Redriven}.
+     *
+     * @param queue name of the queue that gets them
+     * @param max the maximum number to move, from 1
+     * @param from the lowest sequence to consider
+     * @param cutoff log time after which dead letters are skipped; {@link Long#MAX_VALUE} for the first page
+     */
+    record RedrivePage(String queue, int max, long from, long cutoff) implements DeliveryAction {
+        /** The feature level that introduced it. */
+        public static final int LEVEL = 6;
+
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public int level() {
+            return LEVEL;
+        }
+
+        @Override
+        public Footprint footprint(GridState state) {
+            return Footprint.NONE;
+        }
+
+        @Override
+        public void encode(ByteWriter out) {
+            out.u8(ActionCodec.REDRIVE_PAGE);
+            out.string(queue);
+            out.varint(max);
+            out.varint(from);
+            out.varint(cutoff);
+        }
+
+        @Override
+        public Result execute(Execution execution) {
+            QueueState target = execution.queue(queue);
+            return target == null
+                    ? Execution.unknownQueue(queue)
+                    : execution.deliveries.redrive(target, max, from, cutoff);
+        }
+    }
+
+    /**
      * Executes an action once for a producer and its sequence, whichever session brings it and how often [Q18]. Answers what the
      * action does, also when it is repeated; or {@link Result.Failed}.
      *

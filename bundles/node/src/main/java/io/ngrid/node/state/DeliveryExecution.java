@@ -235,6 +235,11 @@ final class DeliveryExecution {
     }
 
     Result redrive(QueueState queue, int max) {
+        Result result = redrive(queue, max, 0, Long.MAX_VALUE);
+        return result instanceof Result.Redriven page ? new Result.Count(page.count()) : result;
+    }
+
+    Result redrive(QueueState queue, int max, long from, long cutoff) {
         if (max < 1 || queue.deadLetters() == null) {
             return max < 1 ? Execution.bad("a redrive of " + max + " elements") : hasLettersOfAnother(queue);
         }
@@ -242,23 +247,25 @@ final class DeliveryExecution {
         QueueState after = queue;
         QueueState rest = letters;
         int count = 0;
-        for (long next = rest.readyFrom(0);
-                next != Long.MAX_VALUE && count < Math.min(max, MAX_RECEIVE);
-                next = rest.readyFrom(next)) {
+        long next = rest.readyFrom(from);
+        for (int seen = 0; next != Result.Redriven.END && count < max && seen < MAX_RECEIVE; seen++) {
             DeliveryRecord record = rest.deliveries().records().get(next);
-            int size = record == null || record.letter() == null
-                    ? 0
-                    : record.letter().size();
-            if (!after.hasRoom(1, size)) {
-                break;
+            DeliveryRecord.Letter letter = record == null ? null : record.letter();
+            if (letter == null || letter.time() <= cutoff) {
+                int size = letter == null ? 0 : letter.size();
+                if (!after.hasRoom(1, size)) {
+                    next = Result.Redriven.END;
+                    break;
+                }
+                rest = rest.withoutReady(next, 1);
+                after = after.ready(next, DeliveryRecord.redriven()).withSize(next, size);
+                count++;
             }
-            rest = rest.withoutReady(next, 1);
-            after = after.ready(next, DeliveryRecord.redriven()).withSize(next, size);
-            count++;
+            next = rest.readyFrom(next + 1);
         }
         execution.store(letters, rest);
         execution.store(queue, after);
-        return new Result.Count(count);
+        return new Result.Redriven(count, next, Math.min(cutoff, now));
     }
 
     // ---- what ends by itself

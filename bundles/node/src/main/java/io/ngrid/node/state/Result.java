@@ -93,6 +93,18 @@ public sealed interface Result {
     record Count(long value) implements Result {}
 
     /**
+     * A page of a redrive.
+     *
+     * @param count how many dead letters it has moved
+     * @param next the sequence at which the next page begins, or {@link #END}
+     * @param cutoff the cutoff for the next page
+     */
+    record Redriven(int count, long next, long cutoff) implements Result {
+        /** There are no more dead letters, or the queue is full. */
+        public static final long END = Long.MAX_VALUE;
+    }
+
+    /**
      * What a step of several parts came to [Q19].
      *
      * @param verdict whether it happened, or why nothing did

@@ -11,6 +11,7 @@ public final class ResultCodec {
     private static final int RECEIVED = 7;
     private static final int COUNT = 8;
     private static final int STEP = 9;
+    private static final int REDRIVEN = 10;
 
     private ResultCodec() {}
 
@@ -41,6 +42,11 @@ public final class ResultCodec {
             out.varint(received.receipt());
             out.longs(received.sequences());
             out.longs(received.attempts());
+        } else if (result instanceof Result.Redriven page) {
+            out.u8(REDRIVEN);
+            out.varint(page.count());
+            out.varint(page.next());
+            out.varint(page.cutoff());
         } else if (result instanceof Result.Count count) {
             out.u8(COUNT);
             out.varint(count.value());
@@ -69,6 +75,7 @@ public final class ResultCodec {
             case PREVIOUS -> new Result.Previous(in.bool(), in.optionalBytes(), in.varint());
             case MAP_CREATED -> new Result.MapCreated(in.integer());
             case RECEIVED -> received(in);
+            case REDRIVEN -> new Result.Redriven(in.integer(), in.varint(), in.varint());
             case COUNT -> new Result.Count(in.varint());
             case STEP -> new Result.Step(verdict(in.u8()), in.integer());
             case FAILED -> new Result.Failed(reason(in), in.string());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Query;
@@ -50,6 +51,9 @@ class ClientProxyRandomTest {
         private final List<String> issued = new ArrayList<>();
         private final List<UUID> sessions = new ArrayList<>();
         private final int threads;
+        private final Set<String> unclaimed = new HashSet<>();
+        private boolean expired;
+        private boolean recoversAll;
         private boolean connected;
         private long now;
         private long epoch;
@@ -71,6 +75,9 @@ class ClientProxyRandomTest {
             }
             boolean heal = random.nextBoolean();
             for (int i = 0; i < 3_000; i++) {
+                if (heal && i == 1_500) { // all deadlines have passed; timed-out polls still need an answer
+                    cluster.refusePercent = 0;
+                }
                 if (heal && !connected) {
                     connect(true);
                 }
@@ -79,6 +86,7 @@ class ClientProxyRandomTest {
             }
             assertThat(proxy.pendingCount()).as("[H02] all calls have ended").isZero();
             cluster.drain();
+            recoversAll = heal && !expired;
             check();
         }
 
@@ -104,6 +112,7 @@ class ClientProxyRandomTest {
             } else if (kind < 96) {
                 cluster.wakesExpire();
             } else if (kind == 96 && random.nextInt(10) == 0) {
+                expired = true;
                 cluster.expire(sessions.get(sessions.size() - 1));
             } else if (kind == 97) {
                 advance(random.nextInt(600) * MILLI);
@@ -252,7 +261,10 @@ class ClientProxyRandomTest {
                 assertThat(got).as("[S3] consumed and got").isEqualTo(consumed);
             } else if (isDefinite(write, error)) {
                 assertThat(consumed).as("[S4] not executed: " + error).isEmpty();
+            } else if (error instanceof OperationTimeoutException && recoversAll) {
+                assertThat(unclaimed).as("[S3] recovered after a timeout").containsAll(consumed);
             }
+            assertThat(got).as("delivered and unclaimed").noneMatch(unclaimed::contains);
             for (String element : got) {
                 assertThat(taken.add(element)).as("taken once").isTrue();
             }
@@ -325,6 +337,14 @@ class ClientProxyRandomTest {
 
         @Override
         public void cancelled(Pending<?> call) {}
+
+        @Override
+        public void unclaimed(Action.Poll poll, GridClient.Done done) {
+            done.bodies()
+                    .forEach(body -> assertThat(unclaimed.add(FakeCluster.text(body)))
+                            .as("unclaimed once")
+                            .isTrue());
+        }
 
         @Override
         public long thread() {

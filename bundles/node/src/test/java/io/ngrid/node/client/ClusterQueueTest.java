@@ -339,7 +339,6 @@ class ClusterQueueTest {
         assertThatThrownBy(() -> queue.offer(null, Duration.ZERO)).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> queue.offerAll(withNull)).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> queue.offerAsync(null)).isInstanceOf(NullPointerException.class);
-        assertThatThrownBy(() -> queue.contains(null)).isInstanceOf(NullPointerException.class);
         assertThat(grid.count(Request.Write.class)).isZero();
     }
 

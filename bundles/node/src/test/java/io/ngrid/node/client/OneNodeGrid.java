@@ -141,6 +141,14 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         run(() -> silent = on);
     }
 
+    /** The silenced leader executes the requests that it has, and its responses are lost. */
+    void executeWithoutResponding() {
+        run(() -> {
+            requests.forEach(this::handle);
+            requests.clear();
+        });
+    }
+
     void refuse(boolean on) {
         run(() -> refusing = on);
     }

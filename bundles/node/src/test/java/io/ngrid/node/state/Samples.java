@@ -104,7 +104,8 @@ public final class Samples {
     }
 
     public Result result() {
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(10)) {
+            case 9 -> new Result.Redriven(random.nextInt(1_000), number(), number());
             case 6 -> {
                 List<Long> sequences = list(this::number);
                 yield new Result.Received(

@@ -209,6 +209,7 @@ class ActionLimitsTest {
             assertThat(result).isNotInstanceOf(Result.Failed.class);
             return result.equals(new Result.Flag(false))
                     || result.equals(new Result.Count(0))
+                    || (result instanceof Result.Redriven page && page.count() == 0)
                     || (result instanceof Result.Step step && step.verdict() != Result.Verdict.DONE);
         }
 

@@ -88,6 +88,7 @@ final class ActionTable {
             row("reject", 4, new DeliveryAction.Reject(IN_FLIGHT, "why")),
             row("add-dead-letters", 4, new DeliveryAction.Bury("q", BODY, "why"), DISK, HELD_RESERVE),
             row("redrive", 4, new DeliveryAction.Redrive("q", 2), CAPACITY, CAPACITY_BYTES),
+            row("redrive-page", 6, new DeliveryAction.RedrivePage("q", 2, 1, Long.MAX_VALUE), CAPACITY, CAPACITY_BYTES),
             row("atomic-offer", 4, atomically(OFFER), DISK, CAPACITY, CAPACITY_BYTES),
             row("atomic-delayed", 4, atomically(DELAYED), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
             row("atomic-ack", 4, atomically(ACK)),

@@ -1,0 +1,49 @@
+package io.ngrid.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.DistributedQueue;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The future of a queue service loses no element, however its caller ends it. */
+@Timeout(60)
+class AsyncPollTest {
+    private static final int COUNT = 100;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cancel", "complete", "completeAsync", "orTimeout"})
+    void every_element_is_delivered_queued_or_a_dead_letter(String ending, @TempDir Path directory) {
+        try (OneNode grid = new OneNode(directory)) {
+            DistributedQueue<String> queue = grid.queueService("jobs");
+            List<String> offered =
+                    IntStream.range(0, COUNT).mapToObj(Integer::toString).toList();
+            queue.offerAll(offered);
+            List<String> found = new ArrayList<>();
+            for (int i = 0; i < COUNT; i++) {
+                CompletableFuture<List<String>> poll = queue.pollBatchAsync(1);
+                Object unused = switch (ending) {
+                    case "cancel" -> assertThat(poll.cancel(true)).isFalse();
+                    case "complete" -> poll.complete(List.of());
+                    case "completeAsync" -> poll.completeAsync(List::of, Runnable::run);
+                    default -> poll.orTimeout(i, TimeUnit.MICROSECONDS);
+                };
+                found.addAll(poll.exceptionally(timeout -> List.of()).join());
+            }
+            await().untilAsserted(() -> {
+                queue.redrive(COUNT);
+                queue.drainTo(found);
+                assertThat(found).containsExactlyInAnyOrderElementsOf(offered);
+            });
+        }
+    }
+}
