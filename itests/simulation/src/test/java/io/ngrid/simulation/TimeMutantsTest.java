@@ -1,0 +1,52 @@
+package io.ngrid.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.testkit.Mutant;
+import io.ngrid.testkit.Planted;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The scenarios find faults in the decision about downtime [T3] [T4]. */
+@Timeout(120)
+class TimeMutantsTest {
+    private static final String DOWNTIME = "node/src/main/java/io/ngrid/node/loop/Downtime.java";
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @MethodSource("planted")
+    void itIsFound(Planted planted) throws IOException {
+        assertThat(planted.isFound(directory)).as(planted.toString()).isTrue();
+    }
+
+    static List<Planted> planted() {
+        return Planted.chosen(List.of(
+                new Planted(
+                        Mutant.of(
+                                "80",
+                                "the largest estimate applies",
+                                DOWNTIME,
+                                "estimates.getMin() - measured",
+                                "estimates.getMax() - measured"),
+                        test("aVoterThatMissedABridgedGapDoesNotRepeatIt")),
+                new Planted(
+                        Mutant.of(
+                                "81",
+                                "an estimate of an earlier timeline counts",
+                                DOWNTIME,
+                                "report.syncedEpoch() >= timeline",
+                                "report.syncedEpoch() > 0"),
+                        test("aVoterThatMissedARefusedGapDoesNotBringItBack"))));
+    }
+
+    private static String test(String method) {
+        return TimeTest.class.getName() + "#" + method;
+    }
+}
