@@ -24,12 +24,10 @@ final class NodeListeners {
     }
 
     void remove(NGridListener listener) {
-        for (Registration registration : registrations) {
-            if (registration.listener.equals(listener) && registrations.remove(registration)) {
-                registration.thread.close();
-                return;
-            }
-        }
+        registrations.stream()
+                .filter(registration -> registration.listener.equals(listener))
+                .findFirst()
+                .ifPresent(registration -> registration.thread.close());
     }
 
     void changed() {

@@ -3,6 +3,7 @@ package io.ngrid.services;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.spi.callback.CallbackExecutor;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -36,6 +37,7 @@ final class CurrentNode implements AutoCloseable {
     private final Set<OpenObject<?>> opened =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final ScheduledThreadPoolExecutor timer;
+    private final CallbackExecutor callbacks = new CallbackExecutor("ngrid-services-callback");
     private volatile @Nullable NGridNode node;
     private volatile long operationTimeoutNanos = DEFAULT_TIMEOUT_NANOS;
     private volatile boolean closed;
@@ -65,6 +67,12 @@ final class CurrentNode implements AutoCloseable {
         if (operationTimeout != null) {
             operationTimeoutNanos = operationTimeout.toNanos();
         }
+        try (CallReplay replay = new CallReplay(arrived, operationTimeoutNanos)) {
+            replayAndPublish(arrived, replay);
+        }
+    }
+
+    private void replayAndPublish(NGridNode arrived, CallReplay replay) {
         while (true) {
             AsyncCall call;
             lock.lock();
@@ -80,7 +88,7 @@ final class CurrentNode implements AutoCloseable {
             } finally {
                 lock.unlock();
             }
-            call.issue(arrived);
+            replay.issue(call);
         }
     }
 
@@ -141,6 +149,14 @@ final class CurrentNode implements AutoCloseable {
 
     /** Issues a call, at once or when there is a node for it. */
     void submit(AsyncCall call, @Nullable NGridNode failed) {
+        if (node == null || failed != null) {
+            try {
+                callbacks.admit(0);
+            } catch (OverloadedException e) {
+                call.fail(e);
+                return;
+            }
+        }
         NGridNode ready;
         boolean full;
         lock.lock();
@@ -175,7 +191,13 @@ final class CurrentNode implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        call.fail(away(call.waitedNanos()));
+        failDeferred(call);
+    }
+
+    /** Completions must block neither the timer nor the stop of this bundle. */
+    private void failDeferred(AsyncCall call) {
+        long waited = call.waitedNanos();
+        callbacks.execute(call.caller(), 0, () -> call.fail(away(waited)));
     }
 
     private NodeClosedException away(long waitedNanos) {
@@ -201,6 +223,7 @@ final class CurrentNode implements AutoCloseable {
             lock.unlock();
         }
         timer.shutdownNow();
-        left.values().forEach(call -> call.fail(away(0)));
+        left.values().forEach(this::failDeferred);
+        callbacks.close();
     }
 }

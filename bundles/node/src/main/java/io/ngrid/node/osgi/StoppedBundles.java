@@ -1,0 +1,58 @@
+package io.ngrid.node.osgi;
+
+import io.ngrid.api.NGridNode;
+import io.ngrid.node.client.ListenerHost;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.SynchronousBundleListener;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/** Closes the listeners that a stopped bundle left on the {@link NGridNode} service, which all bundles share. */
+@Component(
+        service = {},
+        immediate = true)
+public final class StoppedBundles implements SynchronousBundleListener {
+    private final BundleContext context;
+    private final List<NGridNode> nodes = new CopyOnWriteArrayList<>();
+
+    /** Starts to observe the bundles. */
+    @Activate
+    public StoppedBundles(BundleContext context) {
+        this.context = context;
+        context.addBundleListener(this);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void bindNode(NGridNode node) {
+        nodes.add(node);
+    }
+
+    void unbindNode(NGridNode node) {
+        nodes.remove(node);
+    }
+
+    @Override
+    public void bundleChanged(BundleEvent event) {
+        if (event.getType() != BundleEvent.STOPPED) {
+            return;
+        }
+        for (NGridNode node : nodes) {
+            if (node instanceof ListenerHost host) {
+                host.closeListeners(type -> event.getBundle().equals(FrameworkUtil.getBundle(type)));
+            }
+        }
+    }
+
+    @Deactivate
+    void deactivate() {
+        context.removeBundleListener(this);
+    }
+}

@@ -1,0 +1,74 @@
+package io.ngrid.node.osgi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.MapListener;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NGridListener;
+import io.ngrid.api.NGridNode;
+import io.ngrid.node.NGridNodes;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.BundleReference;
+
+@Timeout(60)
+class StoppedBundlesTest {
+    private static final class BundleLoader extends ClassLoader implements BundleReference {
+        private final Bundle bundle = implement(Bundle.class, (proxy, equals, args) -> proxy == args[0]);
+
+        BundleLoader() {
+            super(StoppedBundlesTest.class.getClassLoader());
+        }
+
+        @Override
+        public Bundle getBundle() {
+            return bundle;
+        }
+
+        <T> T implement(Class<T> type, InvocationHandler handler) {
+            return type.cast(Proxy.newProxyInstance(this, new Class<?>[] {type}, handler));
+        }
+
+        <T> T listener(Class<T> type, CompletableFuture<Thread> calledOn) {
+            return implement(type, (proxy, method, args) -> calledOn.complete(Thread.currentThread()));
+        }
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void onlyTheListenersOfTheStoppedBundleEnd(@TempDir Path directory) throws Exception {
+        BundleLoader stopping = new BundleLoader();
+        BundleLoader other = new BundleLoader();
+        StoppedBundles component =
+                new StoppedBundles(other.implement(BundleContext.class, (proxy, method, args) -> null));
+        try (NGridNode node = NGridNodes.start(
+                NGridConfig.builder().port(0).dataDirectory(directory).build())) {
+            component.bindNode(node);
+            var map = node.map("m", Codecs.string(), Codecs.string());
+            CompletableFuture<Thread> ofNode = new CompletableFuture<>();
+            CompletableFuture<Thread> ofMap = new CompletableFuture<>();
+            CompletableFuture<Thread> survivor = new CompletableFuture<>();
+            node.addListener(stopping.listener(NGridListener.class, ofNode));
+            map.addListener(stopping.listener(MapListener.class, ofMap));
+            map.put("a", "1");
+            CompletableFuture.allOf(ofNode, ofMap).get();
+            map.addListener(other.listener(MapListener.class, survivor));
+
+            component.bundleChanged(new BundleEvent(BundleEvent.STOPPED, stopping.getBundle()));
+
+            ofNode.get().join();
+            ofMap.get().join();
+            map.put("a", "2");
+            assertThat(survivor.get().getContextClassLoader()).isSameAs(other);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.ngrid.services;
+
+import io.ngrid.api.NGridNode;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Issues deferred calls on a new node, one at a time. Encoding runs application code, so it happens on a separate thread, which is
+ * abandoned if it hangs. Otherwise the node would never become available. Not thread-safe.
+ */
+final class CallReplay implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CallReplay.class);
+
+    private final NGridNode node;
+    private final long limitNanos;
+    private ExecutorService executor = newExecutor();
+    private @Nullable Thread thread;
+
+    CallReplay(NGridNode node, long operationTimeoutNanos) {
+        this.node = node;
+        // A healthy call may wait for admission until its timeout, and later writes must not overtake it.
+        this.limitNanos = operationTimeoutNanos + TimeUnit.SECONDS.toNanos(1);
+    }
+
+    private ExecutorService newExecutor() {
+        return Executors.newSingleThreadExecutor(task -> {
+            Thread created = new Thread(task, "ngrid-services-replay");
+            created.setDaemon(true);
+            thread = created;
+            return created;
+        });
+    }
+
+    void issue(AsyncCall call) {
+        CountDownLatch issued = new CountDownLatch(1);
+        executor.execute(() -> {
+            try {
+                call.issue(node);
+            } finally {
+                issued.countDown();
+            }
+        });
+        if (!awaitUninterruptibly(issued) && thread != null) {
+            Throwable stack = new Throwable("stack of " + thread.getName());
+            stack.setStackTrace(thread.getStackTrace());
+            LOG.warn(
+                    "event=callback_interrupted a codec or completion blocks the calls that waited for the node",
+                    stack);
+            executor.shutdownNow();
+            executor = newExecutor();
+        }
+    }
+
+    private boolean awaitUninterruptibly(CountDownLatch latch) {
+        long deadline = System.nanoTime() + limitNanos;
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    return latch.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        executor.shutdown();
+    }
+}

@@ -1,0 +1,205 @@
+package io.ngrid.services;
+
+import io.ngrid.api.Codec;
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.DeliveryListener;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.MapListener;
+import io.ngrid.api.NGridListener;
+import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.QueueListener;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.NGridBackups;
+import io.ngrid.spi.view.NodeView;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The rows of {@link CallbackMisbehaviourTest}: every way in which NGrid runs application code. */
+enum CallbackKind {
+    COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
+    POLL_COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
+    FAILED_CREATION_COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
+    UNDECODABLE_POLL_COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
+    ASYNC_DECODER(Codec.class, RunsOn.CALLBACK_THREAD),
+    LISTENER_DECODER(Codec.class, RunsOn.OWN_THREAD),
+    WORKER_DECODER(Codec.class, RunsOn.OWN_THREAD),
+    BLOCKING_DECODER(Codec.class, RunsOn.CALLER),
+    ENCODER(Codec.class, RunsOn.CALLER),
+    MAP_LISTENER(MapListener.class, RunsOn.OWN_THREAD),
+    NODE_LISTENER(NGridListener.class, RunsOn.OWN_THREAD),
+    WORKER(QueueListener.class, RunsOn.OWN_THREAD),
+    DELIVERY_WORKER(DeliveryListener.class, RunsOn.OWN_THREAD),
+    COMPUTE(BiFunction.class, RunsOn.CALLER),
+    COMPUTE_IF_ABSENT(Function.class, RunsOn.CALLER),
+    FOR_EACH(BiConsumer.class, RunsOn.CALLER),
+    REMOVE_IF(Predicate.class, RunsOn.CALLER),
+    TO_ARRAY(IntFunction.class, RunsOn.CALLER),
+    PROGRESS(Consumer.class, RunsOn.CALLER);
+
+    enum RunsOn {
+        CALLER,
+        CALLBACK_THREAD,
+        OWN_THREAD
+    }
+
+    interface Trigger {
+        void fire() throws Exception;
+    }
+
+    /** Firing the trigger runs the callback at least once. */
+    record Installed(Trigger trigger, AutoCloseable registration) {
+        Installed(Trigger trigger) {
+            this(trigger, () -> {});
+        }
+    }
+
+    private static final ConsumerSettings IMPATIENT =
+            new ConsumerSettings(1, 0, Duration.ofSeconds(2), Duration.ofSeconds(2));
+
+    final Class<?> type;
+    final RunsOn runsOn;
+
+    CallbackKind(Class<?> type, RunsOn runsOn) {
+        this.type = type;
+        this.runsOn = runsOn;
+    }
+
+    /** Services accept no custom codecs, and the node is the same object in OSGi. */
+    boolean existsAsService() {
+        return switch (this) {
+            case FAILED_CREATION_COMPLETION, UNDECODABLE_POLL_COMPLETION, NODE_LISTENER, PROGRESS -> false;
+            default -> type != Codec.class;
+        };
+    }
+
+    /** Registers {@code code} as a callback of this kind, on a queue or map with the given name. */
+    Installed install(OneNode grid, boolean service, String name, Path directory, Runnable code) {
+        DistributedQueue<String> queue = service ? grid.queueService(name) : grid.queue(name);
+        DistributedMap<String, String> map = service ? grid.mapService(name, "string") : grid.map(name);
+        var decodingMap = grid.node().map(name, Codecs.string(), new HookedCodec(() -> {}, code));
+        Trigger put = () -> map.put("key", "value");
+        Trigger offer = () -> queue.add("element");
+        Function<String, String> function = value -> {
+            code.run();
+            return value;
+        };
+        AtomicInteger counter = new AtomicInteger();
+        map.put("key", "value");
+        queue.clear();
+        return switch (this) {
+            case COMPLETION -> completion(() -> map.putAsync("key", "value"), code);
+            case POLL_COMPLETION -> completion(queue::pollAsync, code);
+            case FAILED_CREATION_COMPLETION ->
+                completion(() -> grid.node().queue(name, Codecs.bytes()).offerAsync(new byte[1]), code);
+            case UNDECODABLE_POLL_COMPLETION ->
+                completion(
+                        () -> {
+                            queue.add("element");
+                            Runnable refuse = () -> {
+                                throw new IllegalArgumentException("undecodable");
+                            };
+                            return grid.node()
+                                    .queue(name, new HookedCodec(() -> {}, refuse))
+                                    .pollAsync();
+                        },
+                        code);
+            case ASYNC_DECODER ->
+                new Installed(() -> decodingMap.getAsync("key").join());
+            case LISTENER_DECODER -> new Installed(put, decodingMap.addListener((key, value, index) -> {}));
+            case WORKER_DECODER ->
+                new Installed(
+                        offer,
+                        QueueConsumer.start(
+                                grid.node().queue(name, new HookedCodec(() -> {}, code)), IMPATIENT, element -> {}));
+            case BLOCKING_DECODER -> new Installed(() -> decodingMap.put("key", "value"));
+            case ENCODER ->
+                new Installed(() -> grid.node()
+                        .queue(name, new HookedCodec(code, () -> {}))
+                        .offerAsync("element")
+                        .join());
+            case MAP_LISTENER -> new Installed(put, map.addListener((key, value, index) -> code.run()));
+            case NODE_LISTENER -> {
+                NGridListener listener = node -> code.run();
+                grid.node().addListener(listener);
+                yield new Installed(
+                        () -> grid.node().createQueue(QueueSettings.of(name + counter.incrementAndGet(), "string")),
+                        () -> grid.node().removeListener(listener));
+            }
+            case WORKER -> new Installed(offer, QueueConsumer.start(queue, IMPATIENT, element -> code.run()));
+            case DELIVERY_WORKER ->
+                new Installed(offer, QueueConsumer.start(queue, IMPATIENT, (DeliveryListener<String>)
+                        delivery -> code.run()));
+            case COMPUTE -> new Installed(() -> map.compute("key", (key, value) -> function.apply(key)));
+            case COMPUTE_IF_ABSENT ->
+                new Installed(() -> map.computeIfAbsent("key" + counter.incrementAndGet(), function));
+            case FOR_EACH -> new Installed(() -> map.forEach((key, value) -> code.run()));
+            case REMOVE_IF ->
+                new Installed(() ->
+                        map.values().removeIf(value -> function.apply(value).isEmpty()));
+            case TO_ARRAY ->
+                new Installed(() -> {
+                    var unused =
+                            queue.toArray(size -> new String[function.apply("").length()]);
+                });
+            case PROGRESS ->
+                new Installed(() -> {
+                    Path parent = Files.createTempDirectory(directory, name);
+                    ((NodeView) grid.node()).backup(parent.resolve("backup"), line -> code.run());
+                    // A short backup reports no progress, but a restore always does.
+                    NGridBackups.restore(
+                            parent.resolve("backup"), grid.node().id(), parent.resolve("restored"), line -> code.run());
+                });
+        };
+    }
+
+    /** A stage that is attached to a completed future runs on the attaching thread, so this repeats until one was attached in time. */
+    private static Installed completion(Supplier<CompletableFuture<?>> call, Runnable code) {
+        return new Installed(() -> {
+            Thread caller = Thread.currentThread();
+            AtomicBoolean ran = new AtomicBoolean();
+            while (!ran.get()) {
+                call.get()
+                        .handle((result, error) -> {
+                            if (Thread.currentThread() != caller) {
+                                ran.set(true);
+                                code.run();
+                            }
+                            return true;
+                        })
+                        .join();
+            }
+        });
+    }
+
+    private record HookedCodec(Runnable onEncode, Runnable onDecode) implements Codec<String> {
+        @Override
+        public String name() {
+            return "string";
+        }
+
+        @Override
+        public byte[] encode(String text) {
+            onEncode.run();
+            return Codecs.string().encode(text);
+        }
+
+        @Override
+        public String decode(byte[] bytes) {
+            onDecode.run();
+            return Codecs.string().decode(bytes);
+        }
+    }
+}
