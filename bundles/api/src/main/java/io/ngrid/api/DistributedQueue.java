@@ -345,7 +345,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Asks the cluster whether this queue has {@code order = strict}. Workers depend on the answer, so a wrapper must forward this call.
+     * Whether this queue has {@code order = strict}. The answer is at least as recent as the last receive through this handle.
+     * Workers depend on it, so a wrapper must forward this call.
      *
      * @return true if no element is delivered while another is in flight or waits for a retry
      * @since 1.2

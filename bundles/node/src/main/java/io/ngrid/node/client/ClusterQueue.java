@@ -449,8 +449,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public boolean isStrictlyOrdered() {
-        Answer.Queue queue = Failures.expect(Answer.Queue.class, door.read(new Query.QueueInfo(name)));
-        return Boolean.TRUE.equals(queue.settings().deliveries().strict());
+        return deliveries.isStrictlyOrdered();
     }
 
     private long present() {

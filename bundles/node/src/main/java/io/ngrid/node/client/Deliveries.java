@@ -8,6 +8,7 @@ import io.ngrid.api.Printable;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.FeatureLevel;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +52,7 @@ final class Deliveries<E> {
     private final ClusterCalls door;
     private final Decoder<E> decoder;
     private final Unreadable unreadable;
+    private volatile Result.@Nullable Received lastReceived;
 
     Deliveries(String queue, GridClient client, ClusterCalls door, Decoder<E> decoder) {
         this.queue = queue;
@@ -146,6 +149,7 @@ final class Deliveries<E> {
 
     private List<Delivery<E>> received(GridClient.Done done) throws InterruptedException {
         Result.Received received = Failures.expect(Result.Received.class, done);
+        lastReceived = received.sequences().isEmpty() ? null : received;
         List<Delivery<E>> readable = new ArrayList<>(received.sequences().size());
         for (int i = 0; i < received.sequences().size(); i++) {
             long sequence = received.sequences().get(i);
@@ -198,6 +202,20 @@ final class Deliveries<E> {
     /** Nobody waits for the answer: if it does not come, the element comes again when its lease ends. */
     private void settle(DeliveryAction.Settling action) {
         var unused = ClusterCalls.writingInternally(client, action, door.timeoutNanos(), done -> done);
+    }
+
+    /** Workers ask after every batch, so the local state answers if it shows that batch in flight; a read would wait for pending writes. */
+    boolean isStrictlyOrdered() {
+        Result.Received received = lastReceived;
+        GridState state = client.state();
+        Query info = new Query.QueueInfo(queue);
+        Answer.Queue answer = received != null
+                        && state != null
+                        && state.hasElements(received)
+                        && state.query(info) instanceof Answer.Queue local
+                ? local
+                : Failures.expect(Answer.Queue.class, door.read(info));
+        return Boolean.TRUE.equals(answer.settings().deliveries().strict());
     }
 
     Delivery<E> resume(Delivery<E> delivery) {

@@ -288,4 +288,17 @@ class WorkersTest {
         await().until(() -> counts().acked() == 1);
         assertThat(queue).containsExactly("2", "3", "4", "5");
     }
+
+    @Test
+    void the_order_is_read_from_the_cluster_only_if_this_node_has_not_applied_the_receive() throws Exception {
+        set(DeliverySettings.UNSET.withStrict(true));
+        queue.offerAll(FIVE);
+        assertThat(queue.receive(5, Duration.ZERO, SECOND)).hasSize(5);
+        long reads = grid.count(Request.Read.class);
+        assertThat(queue.isStrictlyOrdered()).isTrue();
+        assertThat(grid.count(Request.Read.class)).isEqualTo(reads);
+
+        grid.believe(QueueSettings.of("jobs", "string"));
+        assertThat(queue.isStrictlyOrdered()).isTrue();
+    }
 }
