@@ -24,10 +24,10 @@ final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationE
     private final NodeView view;
     private final Supplier<List<String>> refusedFiles;
 
-    private final NodeNotifications notifications;
+    private final NotificationListeners notifications;
     private volatile String backupProgress = "";
 
-    NodeBean(NodeView view, Supplier<List<String>> refusedFiles, NodeNotifications notifications) {
+    NodeBean(NodeView view, Supplier<List<String>> refusedFiles, NotificationListeners notifications) {
         super(NodeMXBean.class);
         this.notifications = notifications;
         this.view = view;
@@ -37,19 +37,19 @@ final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationE
     @Override
     public void addNotificationListener(
             NotificationListener listener, @Nullable NotificationFilter filter, @Nullable Object handback) {
-        notifications.addNotificationListener(listener, filter, handback);
+        notifications.add(listener, filter, handback);
     }
 
     @Override
     public void removeNotificationListener(NotificationListener listener) throws ListenerNotFoundException {
-        notifications.removeNotificationListener(listener);
+        notifications.remove(listener);
     }
 
     @Override
     public void removeNotificationListener(
             NotificationListener listener, @Nullable NotificationFilter filter, @Nullable Object handback)
             throws ListenerNotFoundException {
-        notifications.removeNotificationListener(listener, filter, handback);
+        notifications.remove(listener, filter, handback);
     }
 
     @Override

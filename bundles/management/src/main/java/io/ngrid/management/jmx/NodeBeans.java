@@ -38,6 +38,7 @@ final class NodeBeans implements AutoCloseable {
     private final NodeView view;
     private final Supplier<List<String>> refusedFiles;
     private final Registry registry;
+    private final NotificationListeners listeners;
     private final NodeNotifications notifications;
     private final Map<String, Runnable> registered = new HashMap<>();
     private final ScheduledThreadPoolExecutor thread;
@@ -48,8 +49,9 @@ final class NodeBeans implements AutoCloseable {
         this.view = view;
         this.refusedFiles = refusedFiles;
         this.registry = registry;
+        this.listeners = new NotificationListeners("ngrid-" + view.status().node() + "-jmx");
         this.notifications =
-                new NodeNotifications("io.ngrid:type=Node,node=" + view.status().node());
+                new NodeNotifications("io.ngrid:type=Node,node=" + view.status().node(), listeners::send);
         thread = new ScheduledThreadPoolExecutor(1, task -> {
             Thread made = new Thread(task, "ngrid-" + view.status().node() + "-management");
             made.setDaemon(true);
@@ -77,7 +79,7 @@ final class NodeBeans implements AutoCloseable {
         NodeStatus status = view.status();
         String node = "node=" + status.node();
         Set<String> present = new HashSet<>();
-        keep(present, "type=Node," + node, NodeMXBean.class, () -> new NodeBean(view, refusedFiles, notifications));
+        keep(present, "type=Node," + node, NodeMXBean.class, () -> new NodeBean(view, refusedFiles, listeners));
         notifications.look(status);
         for (NodeStatus.PeerView peer : status.peers()) {
             String name = "type=Peer," + node + ",peer=" + peer.node();
@@ -123,6 +125,7 @@ final class NodeBeans implements AutoCloseable {
                 closed = true;
                 Set.copyOf(registered.keySet()).forEach(this::remove);
             }
+            listeners.close();
         }
     }
 }

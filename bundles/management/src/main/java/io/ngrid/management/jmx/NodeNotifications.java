@@ -7,15 +7,15 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.MBeanNotificationInfo;
 import javax.management.Notification;
-import javax.management.NotificationBroadcasterSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Tells JMX clients what has changed on a node, from one status to the next. */
-final class NodeNotifications extends NotificationBroadcasterSupport {
+final class NodeNotifications {
     private static final String PREFIX = "io.ngrid.";
 
     /** What clients can hear of; the names are promises. */
@@ -47,11 +47,13 @@ final class NodeNotifications extends NotificationBroadcasterSupport {
     private record Standing(MemberRole role, String storageId, DiskHealth disk) {}
 
     private final String source;
+    private final Consumer<Notification> listeners;
     private @Nullable NodeStatus before;
     private long sequence;
 
     /** @param source object name of the node's MBean */
-    NodeNotifications(String source) {
+    NodeNotifications(String source, Consumer<Notification> listeners) {
+        this.listeners = listeners;
         this.source = source;
     }
 
@@ -166,6 +168,6 @@ final class NodeNotifications extends NotificationBroadcasterSupport {
     }
 
     private void tell(Type type, String message) {
-        sendNotification(new Notification(type.type, source, ++sequence, message));
+        listeners.accept(new Notification(type.type, source, ++sequence, message));
     }
 }

@@ -23,7 +23,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.management.JMException;
@@ -383,7 +385,7 @@ class NodeBeansTest {
     void clientsAreNotifiedOfWhatChanges() throws Exception {
         beans.refresh();
         ObjectName node = new ObjectName("io.ngrid:type=Node,node=node-1");
-        List<String> heard = new ArrayList<>();
+        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
         server.addNotificationListener(
                 node, (event, handback) -> heard.add(event.getType() + ": " + event.getMessage()), null, null);
         beans.refresh();
@@ -392,18 +394,20 @@ class NodeBeansTest {
         view.addPeer("node-2");
         view.addQueue("orders.dlq", "bytes");
         beans.refresh();
-        assertThat(heard)
+        assertThat(List.of(heard.take(), heard.take(), heard.take()))
                 .containsExactly(
                         "io.ngrid.peer.up: node-2 at 127.0.0.1:7402",
                         "io.ngrid.member.joined: node-2 is a learner",
                         "io.ngrid.deadletter: 7 new in orders.dlq");
+        beans.close();
+        assertThat(heard).isEmpty();
     }
 
     @Test
     void clientsAreNotifiedOfWhatBecomesOfMembers() throws Exception {
         view.addPeer("node-2");
         beans.refresh();
-        List<String> heard = new ArrayList<>();
+        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
         server.addNotificationListener(
                 new ObjectName("io.ngrid:type=Node,node=node-1"),
                 (event, handback) -> heard.add(event.getType() + ": " + event.getMessage()),
@@ -411,29 +415,30 @@ class NodeBeansTest {
                 null);
 
         view.setPeer("node-2", MemberRole.VOTER, "s2", DiskHealth.FINE);
-        assertThat(heardNext(heard)).containsExactly("io.ngrid.member.promoted: node-2 is a voter");
+        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.promoted: node-2 is a voter");
 
         view.voters.add(new NodeId("node-2"));
         view.setPeer("node-2", MemberRole.VOTER, "s2", DiskHealth.DAMAGED);
-        assertThat(heardNext(heard)).containsExactly("io.ngrid.member.degraded: node-2 is degraded");
+        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.degraded: node-2 is degraded");
 
         view.setPeer("node-2", MemberRole.LEARNER, "s3", DiskHealth.FINE);
-        assertThat(heardNext(heard)).containsExactly("io.ngrid.member.joined: node-2 is a learner, its storage is new");
+        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.joined: node-2 is a learner, its storage is new");
 
         view.setPeer("node-2", MemberRole.VOTER, "s3", DiskHealth.FINE);
-        assertThat(heardNext(heard)).containsExactly("io.ngrid.member.replaced: node-2 is a voter with the storage s3");
+        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.replaced: node-2 is a voter with the storage s3");
 
         view.voters.clear();
         view.setPeer("node-2", MemberRole.LEAVING, "s3", DiskHealth.FINE);
-        assertThat(heardNext(heard)).isEmpty();
+        beans.refresh(); // no notification, or it would be the next one
         view.setPeer("node-2", MemberRole.REMOVED, "s3", DiskHealth.UNKNOWN);
-        assertThat(heardNext(heard)).containsExactly("io.ngrid.member.removed: node-2 was removed");
+        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.removed: node-2 was removed");
+        beans.close();
+        assertThat(heard).isEmpty();
     }
 
-    private List<String> heardNext(List<String> heard) {
-        heard.clear();
+    private String heardNext(BlockingQueue<String> heard) throws InterruptedException {
         beans.refresh();
-        return List.copyOf(heard);
+        return heard.take();
     }
 
     @Test
