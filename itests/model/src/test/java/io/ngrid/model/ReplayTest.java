@@ -37,10 +37,14 @@ class ReplayTest {
             "down",
             "drop");
 
-    /** [C1] A run with so much traffic that a log no longer reaches a follower: another seed if this one has none any more. */
+    /** [C1] A run with so much traffic that a log no longer reaches a follower. Which seeds have one changes with the code. */
     @Test
     void itAllowsSnapshotsToo() throws Exception {
-        RecordedRun run = RecordedRun.of(30, RecordedRun.Traffic.MUCH, Parts.real(), null);
+        RecordedRun run = LongStream.range(30, 30 + SEEDS)
+                .mapToObj(seed -> RecordedRun.of(seed, RecordedRun.Traffic.MUCH, Parts.real(), null))
+                .filter(one -> one.broken() != null || one.kinds().containsKey("install"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("none of these seeds installs a snapshot"));
         List<Replay.Judgement> judgements = new Replay(new Tlc(512)).judge(List.of(run));
         System.out.println(judgements + " " + run.kinds());
         assertThat(run.kinds()).containsKey("install");
