@@ -26,8 +26,8 @@ import io.ngrid.node.client.LoopClient;
 import io.ngrid.node.client.MapWatch;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.NodeOperations;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapState;
 import io.ngrid.node.state.Query;
@@ -296,12 +296,12 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     @Override
     public void createQueue(QueueSettings settings) {
-        definitions.define(new Action.DefineQueue(settings, false));
+        definitions.define(new CatalogAction.DefineQueue(settings, false));
     }
 
     @Override
     public void changeQueue(QueueSettings settings) {
-        definitions.define(new Action.DefineQueue(settings, true));
+        definitions.define(new CatalogAction.DefineQueue(settings, true));
     }
 
     @Override
@@ -311,17 +311,17 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     @Override
     public void createMap(MapSettings settings) {
-        definitions.define(new Action.DefineMap(settings, false));
+        definitions.define(new CatalogAction.DefineMap(settings, false));
     }
 
     @Override
     public void changeMap(MapSettings settings) {
-        definitions.define(new Action.DefineMap(settings, true));
+        definitions.define(new CatalogAction.DefineMap(settings, true));
     }
 
     @Override
     public void deleteMap(String name, boolean force) {
-        definitions.define(new Action.DeleteMap(name, force));
+        definitions.define(new CatalogAction.DeleteMap(name, force));
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.ngrid.node.client.LoopClient;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.ThreadLanes;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
@@ -143,7 +143,7 @@ class NodeCloseTest {
 
     private static CompletableFuture<?> write(GridClient client) {
         return client.write(
-                new Action.Offer("orders", List.of(new byte[1])),
+                new QueueAction.Offer("orders", List.of(new byte[1])),
                 Duration.ofHours(1).toNanos());
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.client.Request;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.message.Message;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +30,9 @@ class ValuesTest {
 
     @Test
     void aSeedMakesTheSameValue() {
-        String one = new Values(new SplittableRandom(7)).of(Action.Clear.class).toString();
-        assertThat(new Values(new SplittableRandom(7)).of(Action.Clear.class)).hasToString(one);
+        String one =
+                new Values(new SplittableRandom(7)).of(QueueAction.Clear.class).toString();
+        assertThat(new Values(new SplittableRandom(7)).of(QueueAction.Clear.class))
+                .hasToString(one);
     }
 }

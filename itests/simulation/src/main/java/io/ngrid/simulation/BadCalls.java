@@ -7,10 +7,13 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
@@ -34,9 +37,9 @@ final class BadCalls {
     /** Makes one. */
     void make(GridClient client, String queue, String map, long timeoutNanos) {
         switch (random.nextInt(8)) {
-            case 0 -> write(client, new Action.Offer(queue, List.of()), timeoutNanos);
-            case 1 -> write(client, new Action.Poll(queue, -1), timeoutNanos);
-            case 2 -> write(client, new Action.PutAll(map, List.of(new byte[1]), List.of()), timeoutNanos);
+            case 0 -> write(client, new QueueAction.Offer(queue, List.of()), timeoutNanos);
+            case 1 -> write(client, new QueueAction.Poll(queue, -1), timeoutNanos);
+            case 2 -> write(client, new MapAction.PutAll(map, List.of(new byte[1]), List.of()), timeoutNanos);
             case 3 -> read(client, new Query.Browse(queue, -1, 1), timeoutNanos);
             case 4 -> read(client, new Query.Browse(queue, 0, 0), timeoutNanos);
             case 5 -> read(client, new Query.MapPage(map, null, 0), timeoutNanos);
@@ -51,12 +54,13 @@ final class BadCalls {
         return List.of(
                 new Command.OpenSession(session, new Member(node, new StorageId(session)), 1),
                 new Command.CloseSession(session),
-                execute(session, new Action.Offer(queue, List.of(bytes, bytes))),
-                execute(session, new Action.Put(map, bytes, bytes, Action.Condition.ABSENT, 0)),
+                execute(session, new QueueAction.Offer(queue, List.of(bytes, bytes))),
+                execute(session, new MapAction.Put(map, bytes, bytes, MapAction.Condition.ABSENT, 0)),
                 execute(
                         session,
-                        new Action.CreateQueue(new QueueSettings(queue, "bytes", List.of(), 7, FullPolicy.REJECT))),
-                execute(session, new Action.CreateMap(MapSettings.of(map, "bytes", "string"))));
+                        new CatalogAction.CreateQueue(
+                                new QueueSettings(queue, "bytes", List.of(), 7, FullPolicy.REJECT))),
+                execute(session, new CatalogAction.CreateMap(MapSettings.of(map, "bytes", "string"))));
     }
 
     private static Command execute(UUID session, Action action) {

@@ -5,7 +5,9 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.simulation.check.Call;
 import java.nio.charset.StandardCharsets;
@@ -53,10 +55,11 @@ final class Caller {
     private CompletableFuture<?> send(
             GridClient client, Call.Operation operation, long number, long waitNanos, long timeoutNanos) {
         if (operation instanceof Call.Offer offer && offer.waits()) {
-            return client.offerWaiting(new Action.Offer(offer.name(), bytes(offer.values())), waitNanos, timeoutNanos);
+            return client.offerWaiting(
+                    new QueueAction.Offer(offer.name(), bytes(offer.values())), waitNanos, timeoutNanos);
         }
         if (operation instanceof Call.Poll poll && poll.waits()) {
-            return client.pollWaiting(new Action.Poll(poll.name(), poll.max()), waitNanos, timeoutNanos);
+            return client.pollWaiting(new QueueAction.Poll(poll.name(), poll.max()), waitNanos, timeoutNanos);
         }
         return operation.writes()
                 ? client.write(action(operation), timeoutNanos)
@@ -65,27 +68,28 @@ final class Caller {
 
     private Action action(Call.Operation operation) {
         if (operation instanceof Call.Offer offer) {
-            return new Action.Offer(offer.name(), bytes(offer.values()));
+            return new QueueAction.Offer(offer.name(), bytes(offer.values()));
         }
         if (operation instanceof Call.Poll poll) {
-            return new Action.Poll(poll.name(), poll.max());
+            return new QueueAction.Poll(poll.name(), poll.max());
         }
         if (operation instanceof Call.Clear clear) {
-            return new Action.Clear(clear.name());
+            return new QueueAction.Clear(clear.name());
         }
         if (operation instanceof Call.Put put) {
-            return new Action.Put(
+            return new MapAction.Put(
                     put.name(), key(put.key()), recorder.bytes(put.value()), condition(put), put.version());
         }
         if (operation instanceof Call.PutAll all) {
-            return new Action.PutAll(
+            return new MapAction.PutAll(
                     all.name(), all.keys().stream().map(Caller::key).toList(), bytes(all.values()));
         }
         if (operation instanceof Call.Remove remove) {
-            return new Action.Remove(remove.name(), key(remove.key()), remove.version() < 0 ? null : remove.version());
+            return new MapAction.Remove(
+                    remove.name(), key(remove.key()), remove.version() < 0 ? null : remove.version());
         }
         if (operation instanceof Call.ClearMap clear) {
-            return new Action.ClearMap(clear.name());
+            return new MapAction.ClearMap(clear.name());
         }
         throw new IllegalArgumentException("not a write: " + operation);
     }
@@ -123,12 +127,12 @@ final class Caller {
         return key.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static Action.Condition condition(Call.Put put) {
+    private static MapAction.Condition condition(Call.Put put) {
         return switch (put.condition()) {
-            case ALWAYS -> Action.Condition.ALWAYS;
-            case ABSENT -> Action.Condition.ABSENT;
-            case PRESENT -> Action.Condition.PRESENT;
-            case VERSION -> Action.Condition.VERSION;
+            case ALWAYS -> MapAction.Condition.ALWAYS;
+            case ABSENT -> MapAction.Condition.ABSENT;
+            case PRESENT -> MapAction.Condition.PRESENT;
+            case VERSION -> MapAction.Condition.VERSION;
         };
     }
 

@@ -4,8 +4,11 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.CompositeAction;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
@@ -78,15 +81,15 @@ final class Consumers {
     private void act(SimulatedNode node) {
         GridClient client = node.client();
         int kind = random.nextInt(20);
-        if (!client.hasCreated(new Action.CreateQueue(settings))) {
-            write(node, new Action.CreateQueue(settings));
+        if (!client.hasCreated(new CatalogAction.CreateQueue(settings))) {
+            write(node, new CatalogAction.CreateQueue(settings));
         } else if (kind < 7) {
-            write(node, new Action.Offer(DeliveryWatch.QUEUE, values()));
+            write(node, new QueueAction.Offer(DeliveryWatch.QUEUE, values()));
         } else if (kind < 8) {
-            write(node, new DeliveryAction.OfferDelayed(DeliveryWatch.QUEUE, values(), nanos()));
+            write(node, new QueueAction.OfferDelayed(DeliveryWatch.QUEUE, values(), nanos()));
         } else if (kind < 9) {
-            Action offer = new Action.Offer(DeliveryWatch.QUEUE, values());
-            DeliveryAction once = new DeliveryAction.Once("producer-" + node, ++produced, offer);
+            Action offer = new QueueAction.Offer(DeliveryWatch.QUEUE, values());
+            Action once = new CompositeAction.Once("producer-" + node, ++produced, offer);
             write(node, once);
             write(node, once); // as after a restart of the producer's process
         } else if (kind < 10) {
@@ -142,9 +145,9 @@ final class Consumers {
         if (kind < 11) {
             acknowledge(node, new DeliveryAction.Ack(id), value);
         } else if (kind < 12) {
-            Action offer = new Action.Offer(DeliveryWatch.QUEUE, values());
+            Action offer = new QueueAction.Offer(DeliveryWatch.QUEUE, values());
             acknowledge(
-                    node, new DeliveryAction.Atomically(List.of(), List.of(offer, new DeliveryAction.Ack(id))), value);
+                    node, new CompositeAction.Atomically(List.of(), List.of(offer, new DeliveryAction.Ack(id))), value);
         } else if (kind < 15) {
             long delay = random.nextBoolean() ? 0 : nanos();
             write(node, new DeliveryAction.Nack(id, delay, random.nextInt(3) > 0, "not now"));

@@ -6,6 +6,7 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.simulation.check.History;
 import java.util.HashMap;
@@ -33,9 +34,9 @@ final class Creations {
     /** As a caller does that names a queue for the first time. */
     void create(GridClient client, History.Queue queue, long timeoutNanos) {
         int classes = random.nextInt(CLASSES.size() + 1);
-        create(client, queue.name(), new Action.CreateQueue(settings(queue, classes)), classes, timeoutNanos);
+        create(client, queue.name(), new CatalogAction.CreateQueue(settings(queue, classes)), classes, timeoutNanos);
         if (stays(queue.name()) && random.nextInt(4) == 0) {
-            createOther(client, queue.name(), new Action.CreateQueue(other(queue)), timeoutNanos);
+            createOther(client, queue.name(), new CatalogAction.CreateQueue(other(queue)), timeoutNanos);
         }
     }
 
@@ -46,7 +47,7 @@ final class Creations {
         create(
                 client,
                 map,
-                new Action.CreateMap(new MapSettings(map, "bytes", some, "bytes", some)),
+                new CatalogAction.CreateMap(new MapSettings(map, "bytes", some, "bytes", some)),
                 classes,
                 timeoutNanos);
         if (stays(map) && random.nextInt(4) == 0) {
@@ -57,7 +58,7 @@ final class Creations {
                 case 2 -> new MapSettings(map, "bytes", others, "bytes", List.of());
                 default -> new MapSettings(map, "bytes", List.of(), "bytes", others);
             };
-            createOther(client, map, new Action.CreateMap(other), timeoutNanos);
+            createOther(client, map, new CatalogAction.CreateMap(other), timeoutNanos);
         }
     }
 

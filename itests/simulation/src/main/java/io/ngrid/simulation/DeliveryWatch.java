@@ -1,9 +1,12 @@
 package io.ngrid.simulation;
 
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.CompositeAction;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.QueueState;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.EntryKind;
@@ -102,7 +105,7 @@ final class DeliveryWatch {
         if (blind || !answered.add(operation)) {
             return;
         }
-        if (action instanceof Action.CreateQueue create
+        if (action instanceof CatalogAction.CreateQueue create
                 && create.settings().name().equals(QUEUE)) {
             Integer limit = create.settings().deliveries().maxDeliveries();
             most = limit == null ? 0 : limit;
@@ -112,15 +115,15 @@ final class DeliveryWatch {
             received(receive, received);
         } else if (action instanceof DeliveryAction.Redrive && result instanceof Result.Count count) {
             redriven += count.value();
-        } else if (action instanceof Action.Offer offer && offer.queue().equals(QUEUE) && isTrue(result)) {
+        } else if (action instanceof QueueAction.Offer offer && offer.queue().equals(QUEUE) && isTrue(result)) {
             offered += offer.bodies().size();
-        } else if (action instanceof DeliveryAction.OfferDelayed offer && isTrue(result)) {
+        } else if (action instanceof QueueAction.OfferDelayed offer && isTrue(result)) {
             for (int i = 0; i < offer.bodies().size(); i++) {
                 notBefore.put(++offered, time + offer.delayNanos());
             }
-        } else if (action instanceof DeliveryAction.Once once) {
+        } else if (action instanceof CompositeAction.Once once) {
             executed(once.producer() + " " + once.sequence(), once.action(), result); // [Q18] whoever brings it
-        } else if (action instanceof DeliveryAction.Atomically step
+        } else if (action instanceof CompositeAction.Atomically step
                 && result instanceof Result.Step came
                 && came.verdict() == Result.Verdict.DONE) {
             for (int i = 0; i < step.steps().size(); i++) {

@@ -7,8 +7,11 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.CompositeAction;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +32,7 @@ final class Goods {
     private final Recorder recorder;
     private final SplittableRandom random;
     private final QueueSettings queue;
-    private final Action createMap = new Action.CreateMap(MapSettings.of(StockWatch.MAP, "bytes", "bytes"));
+    private final Action createMap = new CatalogAction.CreateMap(MapSettings.of(StockWatch.MAP, "bytes", "bytes"));
     private final Map<SimulatedNode, StockListener> listeners = new HashMap<>();
 
     Goods(SimulatedCluster cluster, Plan plan, Recorder recorder) {
@@ -53,8 +56,8 @@ final class Goods {
     /** Makes one call or two at a node, and returns them. */
     List<CompletableFuture<?>> act(SimulatedNode node) {
         GridClient client = node.client();
-        if (!client.hasCreated(new Action.CreateQueue(queue)) || !client.hasCreated(createMap)) {
-            return List.of(write(client, new Action.CreateQueue(queue)), write(client, createMap));
+        if (!client.hasCreated(new CatalogAction.CreateQueue(queue)) || !client.hasCreated(createMap)) {
+            return List.of(write(client, new CatalogAction.CreateQueue(queue)), write(client, createMap));
         }
         StockListener listener = listeners.get(node);
         if (listener != null && random.nextInt(3) == 0) {
@@ -63,20 +66,20 @@ final class Goods {
         int key = random.nextInt(KEYS);
         int kind = random.nextInt(20);
         if (kind < 5) {
-            Action.Offer offer = new Action.Offer(GoodsWatch.QUEUE, values(1 + random.nextInt(3)));
+            QueueAction.Offer offer = new QueueAction.Offer(GoodsWatch.QUEUE, values(1 + random.nextInt(3)));
             return List.of(
                     random.nextBoolean()
                             ? write(client, offer)
                             : client.offerWaiting(offer, random.nextInt(2_000) * MILLI, plan.operationTimeoutNanos()));
         } else if (kind < 8) {
-            return List.of(write(client, new Action.Poll(GoodsWatch.QUEUE, 1 + random.nextInt(3))));
+            return List.of(write(client, new QueueAction.Poll(GoodsWatch.QUEUE, 1 + random.nextInt(3))));
         } else if (kind < 10) {
-            return List.of(write(client, new Action.Remove(StockWatch.MAP, bytes(key), null)));
+            return List.of(write(client, new MapAction.Remove(StockWatch.MAP, bytes(key), null)));
         } else if (kind < 13) {
             return List.of(write(client, put(key)));
         } else if (kind < 16) {
             long ttl = (1 + random.nextInt(2_000)) * MILLI;
-            return List.of(write(client, new DeliveryAction.PutForATime(put(key), ttl)));
+            return List.of(write(client, new MapAction.PutWithTtl(put(key), ttl)));
         }
         return List.of(step(client, key));
     }
@@ -87,25 +90,25 @@ final class Goods {
         boolean strict = random.nextBoolean();
         List<Action> parts = List.of(
                 put(key),
-                new Action.Remove(StockWatch.MAP, bytes(other), null),
+                new MapAction.Remove(StockWatch.MAP, bytes(other), null),
                 put(KEYS),
-                new Action.Offer(GoodsWatch.QUEUE, values(1 + random.nextInt(3)))); // there may be no room
+                new QueueAction.Offer(GoodsWatch.QUEUE, values(1 + random.nextInt(3)))); // there may be no room
         return client.read(new Query.Get(StockWatch.MAP, bytes(key)), plan.operationTimeoutNanos())
                 .thenCompose(read -> {
-                    List<DeliveryAction.Condition> conditions = new ArrayList<>();
+                    List<CompositeAction.Condition> conditions = new ArrayList<>();
                     if (read.answer() instanceof Answer.Value value) {
-                        conditions.add(new DeliveryAction.Condition(StockWatch.MAP, bytes(key), value.version()));
+                        conditions.add(new CompositeAction.Condition(StockWatch.MAP, bytes(key), value.version()));
                     }
                     if (strict) {
-                        conditions.add(new DeliveryAction.Condition(StockWatch.MAP, bytes(other), 0));
+                        conditions.add(new CompositeAction.Condition(StockWatch.MAP, bytes(other), 0));
                     }
-                    return write(client, new DeliveryAction.Atomically(conditions, parts));
+                    return write(client, new CompositeAction.Atomically(conditions, parts));
                 });
     }
 
-    private Action.Put put(int key) {
-        return new Action.Put(
-                StockWatch.MAP, bytes(key), recorder.bytes(recorder.newValue()), Action.Condition.ALWAYS, 0);
+    private MapAction.Put put(int key) {
+        return new MapAction.Put(
+                StockWatch.MAP, bytes(key), recorder.bytes(recorder.newValue()), MapAction.Condition.ALWAYS, 0);
     }
 
     private List<byte[]> values(int count) {

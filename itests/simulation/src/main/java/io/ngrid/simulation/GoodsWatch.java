@@ -4,7 +4,10 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.CompositeAction;
 import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,15 +77,15 @@ final class GoodsWatch {
     }
 
     void executed(Action action, Result result) {
-        if (action instanceof Action.CreateQueue create
+        if (action instanceof CatalogAction.CreateQueue create
                 && settings == null
                 && create.settings().name().equals(QUEUE)) {
             settings = create.settings();
-        } else if (action instanceof Action.Offer offer
+        } else if (action instanceof QueueAction.Offer offer
                 && offer.queue().equals(QUEUE)
                 && result instanceof Result.Flag flag) {
             offered(offer.bodies(), flag.value());
-        } else if (action instanceof Action.Poll poll
+        } else if (action instanceof QueueAction.Poll poll
                 && poll.queue().equals(QUEUE)
                 && result instanceof Result.Polled polled
                 && polled.queue() > 0) { // otherwise the leader has found it empty by a read
@@ -91,7 +94,7 @@ final class GoodsWatch {
                 && bury.queue().equals(QUEUE)
                 && result instanceof Result.Flag) {
             bury.bodies().forEach(body -> skipped.add(1L + elements.size() + skipped.size()));
-        } else if (action instanceof DeliveryAction.Atomically step && result instanceof Result.Step came) {
+        } else if (action instanceof CompositeAction.Atomically step && result instanceof Result.Step came) {
             for (int i = 0; i < step.steps().size(); i++) {
                 boolean isFull = came.verdict() == Result.Verdict.FULL && came.position() == i;
                 if (isFull || came.verdict() == Result.Verdict.DONE) {

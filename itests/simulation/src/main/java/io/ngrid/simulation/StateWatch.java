@@ -5,6 +5,7 @@ import io.ngrid.node.state.Applied;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.MapState;
 import io.ngrid.node.state.Outcome;
 import io.ngrid.node.state.QueueState;
@@ -139,9 +140,11 @@ final class StateWatch implements LogWatch.Committed {
                     takenAt.putIfAbsent(value, index);
                 }
             }
-        } else if (result instanceof Result.Previous previous && previous.done() && action instanceof Action.Put put) {
+        } else if (result instanceof Result.Previous previous
+                && previous.done()
+                && action instanceof MapAction.Put put) {
             writtenAt.putIfAbsent(Values.decode(put.value()), index);
-        } else if (result instanceof Result.Done && action instanceof Action.PutAll all) {
+        } else if (result instanceof Result.Done && action instanceof MapAction.PutAll all) {
             all.values().forEach(value -> writtenAt.putIfAbsent(Values.decode(value), index));
         }
     }

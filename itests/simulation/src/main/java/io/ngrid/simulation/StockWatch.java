@@ -1,7 +1,8 @@
 package io.ngrid.simulation;
 
 import io.ngrid.node.state.Action;
-import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.CompositeAction;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Result;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -33,18 +34,18 @@ final class StockWatch {
     }
 
     void executed(Action action, Result result) {
-        if (action instanceof Action.Put put && put.map().equals(MAP) && result instanceof Result.Previous before) {
+        if (action instanceof MapAction.Put put && put.map().equals(MAP) && result instanceof Result.Previous before) {
             put(put, before, Long.MAX_VALUE);
-        } else if (action instanceof DeliveryAction.PutForATime put
+        } else if (action instanceof MapAction.PutWithTtl put
                 && put.put().map().equals(MAP)
                 && result instanceof Result.Previous before) {
             put(put.put(), before, time + put.ttlNanos());
-        } else if (action instanceof Action.Remove remove
+        } else if (action instanceof MapAction.Remove remove
                 && remove.map().equals(MAP)
                 && result instanceof Result.Previous before) {
             found(remove.key(), before.version());
             values.remove(ByteBuffer.wrap(remove.key()));
-        } else if (action instanceof DeliveryAction.Atomically step
+        } else if (action instanceof CompositeAction.Atomically step
                 && step.conditions().stream()
                         .allMatch(condition -> condition.map().equals(MAP))
                 && result instanceof Result.Step came) {
@@ -55,15 +56,15 @@ final class StockWatch {
         }
     }
 
-    private void put(Action.Put put, Result.Previous before, long end) {
+    private void put(MapAction.Put put, Result.Previous before, long end) {
         found(put.key(), before.version());
         values.put(ByteBuffer.wrap(put.key()), new Value(index, end));
     }
 
     private void done(Action part) {
-        if (part instanceof Action.Put put && put.map().equals(MAP)) {
+        if (part instanceof MapAction.Put put && put.map().equals(MAP)) {
             values.put(ByteBuffer.wrap(put.key()), new Value(index, Long.MAX_VALUE));
-        } else if (part instanceof Action.Remove remove && remove.map().equals(MAP)) {
+        } else if (part instanceof MapAction.Remove remove && remove.map().equals(MAP)) {
             values.remove(ByteBuffer.wrap(remove.key()));
         }
     }
@@ -76,10 +77,10 @@ final class StockWatch {
                 () -> "at " + time + " a key has version " + version + ", not " + values.get(ByteBuffer.wrap(key)));
     }
 
-    private void judged(List<DeliveryAction.Condition> conditions, Result.Step came) {
+    private void judged(List<CompositeAction.Condition> conditions, Result.Step came) {
         boolean changed = came.verdict() == Result.Verdict.CHANGED;
         for (int i = 0; i < (changed ? came.position() : conditions.size()); i++) {
-            DeliveryAction.Condition condition = conditions.get(i);
+            CompositeAction.Condition condition = conditions.get(i);
             watch.require(
                     mayHave(condition.key(), condition.version()),
                     "[Q19]",
@@ -87,7 +88,7 @@ final class StockWatch {
                             + values.get(ByteBuffer.wrap(condition.key())));
         }
         if (changed) {
-            DeliveryAction.Condition condition = conditions.get(came.position());
+            CompositeAction.Condition condition = conditions.get(came.position());
             Value there = values.get(ByteBuffer.wrap(condition.key()));
             boolean mayDiffer = there == null ? condition.version() != 0 : there.version != condition.version();
             watch.require(

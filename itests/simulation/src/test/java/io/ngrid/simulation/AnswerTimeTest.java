@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,12 +35,12 @@ class AnswerTimeTest {
         cluster.startAll();
         cluster.time().runUntil(() -> cluster.node(3).leads(), TIMEOUT);
         GridClient client = cluster.node(1).client();
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
 
         List<CompletableFuture<Long>> nanos = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             long sent = cluster.time().now();
-            nanos.add(client.write(new Action.Offer("orders", List.of(new byte[40 << 10])), TIMEOUT)
+            nanos.add(client.write(new QueueAction.Offer("orders", List.of(new byte[40 << 10])), TIMEOUT)
                     .thenApply(done -> cluster.time().now() - sent));
             cluster.time().runFor(MILLI);
         }

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.FeatureLevel;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
@@ -57,7 +58,7 @@ class CostTest {
         cluster.startAll();
         cluster.awaitLeader();
         GridClient client = cluster.node(1).client();
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         return client;
     }
 
@@ -70,7 +71,7 @@ class CostTest {
             if (calls.size() == underWay) {
                 cluster.await(calls.remove());
             }
-            calls.add(caller.write(new Action.Offer("orders", List.of(new byte[100])), 20 * SECOND));
+            calls.add(caller.write(new QueueAction.Offer("orders", List.of(new byte[100])), 20 * SECOND));
         }
         calls.forEach(cluster::await);
         return now().since(before);
@@ -95,7 +96,7 @@ class CostTest {
         void call(int caller) {
             calls++;
             cluster.caller(caller);
-            client.write(new Action.Offer("orders", List.of(new byte[100])), 20 * SECOND)
+            client.write(new QueueAction.Offer("orders", List.of(new byte[100])), 20 * SECOND)
                     .whenComplete((done, failure) -> answered(caller, failure));
         }
 

@@ -7,7 +7,9 @@ import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.Quorums;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +44,7 @@ class EveryQuorumTest {
         cluster.startAll();
         SimulatedNode leader = cluster.awaitLeader();
         GridClient client = leader.client();
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         List<SimulatedNode> others = new ArrayList<>(cluster.nodes());
         others.remove(leader);
         long written = 0;
@@ -77,7 +79,8 @@ class EveryQuorumTest {
         SimulatedCluster cluster = new SimulatedCluster(5, 5, 7);
         cluster.startAll();
         SimulatedNode first = cluster.awaitLeader();
-        cluster.await(first.client().write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        cluster.await(
+                first.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         cluster.await(first.client().write(offer(), 20 * SECOND));
         first.crash();
         SimulatedNode second = cluster.awaitLeader();
@@ -90,7 +93,7 @@ class EveryQuorumTest {
     }
 
     private static Action offer() {
-        return new Action.Offer("orders", List.of(new byte[1]));
+        return new QueueAction.Offer("orders", List.of(new byte[1]));
     }
 
     private static @Nullable Throwable outcome(SimulatedCluster cluster, CompletableFuture<?> call) {

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.CompositeAction;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
@@ -50,9 +53,9 @@ class ExactlyOnceTest {
         }
         cluster.startAll();
         GridClient client = cluster.awaitLeader().client();
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of(ORDERS, "bytes")), TIMEOUT));
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of(INVOICES, "bytes")), TIMEOUT));
-        cluster.await(client.write(new Action.CreateMap(MapSettings.of(TOTALS, "bytes", "bytes")), TIMEOUT));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of(ORDERS, "bytes")), TIMEOUT));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of(INVOICES, "bytes")), TIMEOUT));
+        cluster.await(client.write(new CatalogAction.CreateMap(MapSettings.of(TOTALS, "bytes", "bytes")), TIMEOUT));
         work(cluster.node(1));
         work(cluster.node(2));
     }
@@ -98,7 +101,7 @@ class ExactlyOnceTest {
 
     private void offer() {
         List<byte[]> orders = List.of(Values.encode(++offered, 0), Values.encode(++offered, 0));
-        cluster.await(cluster.awaitLeader().client().write(new Action.Offer(ORDERS, orders), TIMEOUT));
+        cluster.await(cluster.awaitLeader().client().write(new QueueAction.Offer(ORDERS, orders), TIMEOUT));
     }
 
     private boolean isDone() {
@@ -113,7 +116,7 @@ class ExactlyOnceTest {
         GridClient client = cluster.awaitLeader().client();
         List<Long> invoices = new ArrayList<>();
         while (state().queues().get(INVOICES).get().present() > 0) {
-            cluster.await(client.write(new Action.Poll(INVOICES, 1_000), TIMEOUT))
+            cluster.await(client.write(new QueueAction.Poll(INVOICES, 1_000), TIMEOUT))
                     .bodies()
                     .forEach(body -> invoices.add(Values.decode(body)));
         }
@@ -147,16 +150,16 @@ class ExactlyOnceTest {
                 .thenCompose(read -> {
                     long version = ((Answer.Value) read.answer()).version();
                     return client.write(
-                            new DeliveryAction.Atomically(
-                                    List.of(new DeliveryAction.Condition(TOTALS, ALL, version)),
+                            new CompositeAction.Atomically(
+                                    List.of(new CompositeAction.Condition(TOTALS, ALL, version)),
                                     List.of(
                                             new DeliveryAction.Ack(order),
-                                            new Action.Offer(INVOICES, List.of(invoice)),
-                                            new Action.Put(
+                                            new QueueAction.Offer(INVOICES, List.of(invoice)),
+                                            new MapAction.Put(
                                                     TOTALS,
                                                     ALL,
                                                     Values.encode(total(read) + 1, 0),
-                                                    Action.Condition.ALWAYS,
+                                                    MapAction.Condition.ALWAYS,
                                                     0))),
                             TIMEOUT);
                 })

@@ -13,7 +13,8 @@ import io.ngrid.node.client.LoopClient;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.ThreadLanes;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.storage.NqueueStorageFactory;
@@ -49,12 +50,12 @@ class ForceOnThePathTest {
     void noAcknowledgementLeavesBeforeWForces() throws Exception {
         start(3);
         GridClient client = new LoopClient(leader(), System::nanoTime);
-        client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT)
+        client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT)
                 .get(60, TimeUnit.SECONDS);
 
         disks.forEach(disk -> disk.holdForces(path -> path.contains("/log/")));
         CompletableFuture<GridClient.Done> offer =
-                client.write(new Action.Offer("orders", List.of(new byte[100])), TIMEOUT);
+                client.write(new QueueAction.Offer("orders", List.of(new byte[100])), TIMEOUT);
         await().until(() -> disks.stream().allMatch(disk -> disk.heldForces() > 0));
         assertNotAcknowledged(offer);
 

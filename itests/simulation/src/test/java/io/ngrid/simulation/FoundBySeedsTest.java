@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.testkit.Loss;
 import java.util.EnumSet;
 import java.util.Objects;
@@ -48,7 +49,9 @@ class FoundBySeedsTest {
         broken.diskFault(true);
         broken.disk().failForce(path -> true, 1);
         leader.client()
-                .write(new Action.CreateMap(MapSettings.of("prices", "bytes", "bytes")), SimulatedCluster.SECOND);
+                .write(
+                        new CatalogAction.CreateMap(MapSettings.of("prices", "bytes", "bytes")),
+                        SimulatedCluster.SECOND);
         cluster.time().runUntil(broken::hasFailed, SimulatedCluster.SECOND);
         assertThat(broken.is(NodeState.DEGRADED)).isFalse();
         new Faults(cluster, Plan.of(1, Options.any())).end();
@@ -66,7 +69,7 @@ class FoundBySeedsTest {
         late.disk().failWrite(path -> path.contains("vote"), 1);
         cluster.startAll();
         SimulatedNode leader = cluster.awaitLeader();
-        Action write = new Action.CreateMap(MapSettings.of("prices", "bytes", "bytes"));
+        Action write = new CatalogAction.CreateMap(MapSettings.of("prices", "bytes", "bytes"));
         while (Objects.equals(leader.state().configuration(), leader.state().formation())) {
             cluster.await(leader.client().write(write, SimulatedCluster.SECOND));
         }

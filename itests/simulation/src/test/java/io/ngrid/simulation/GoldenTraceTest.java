@@ -3,6 +3,8 @@ package io.ngrid.simulation;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -60,8 +62,8 @@ class GoldenTraceTest {
             switch (words[0]) {
                 case "start" -> start();
                 case "offer" ->
-                    call("offer", new Action.Offer("orders", List.of(words[1].getBytes(StandardCharsets.UTF_8))));
-                case "poll" -> call("poll", new Action.Poll("orders", 1));
+                    call("offer", new QueueAction.Offer("orders", List.of(words[1].getBytes(StandardCharsets.UTF_8))));
+                case "poll" -> call("poll", new QueueAction.Poll("orders", 1));
                 case "run" -> cluster.time().runFor(TimeUnit.MILLISECONDS.toNanos(numbers[0]));
                 case "cut" -> line(numbers).cut();
                 case "mend" -> line(numbers).mend();
@@ -77,7 +79,7 @@ class GoldenTraceTest {
             cluster.awaitLeader();
             cluster.await(cluster.node(1)
                     .client()
-                    .write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+                    .write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
             lines.clear();
         }
 

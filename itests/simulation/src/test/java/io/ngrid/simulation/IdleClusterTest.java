@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.MemoryDisk;
@@ -33,13 +34,13 @@ class IdleClusterTest {
         cluster.startAll();
         cluster.awaitLeader();
         GridClient first = cluster.node(1).client();
-        cluster.await(first.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
-        cluster.await(first.write(new Action.Offer("orders", List.of(new byte[9])), 20 * SECOND));
-        cluster.await(cluster.node(2).client().write(new Action.Poll("orders", 1), 20 * SECOND));
+        cluster.await(first.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        cluster.await(first.write(new QueueAction.Offer("orders", List.of(new byte[9])), 20 * SECOND));
+        cluster.await(cluster.node(2).client().write(new QueueAction.Poll("orders", 1), 20 * SECOND));
         List<CompletableFuture<GridClient.Done>> waiting = new ArrayList<>();
         cluster.nodes()
                 .forEach(node -> waiting.add(
-                        node.client().pollWaiting(new Action.Poll("orders", 1), 6_000 * SECOND, 20 * SECOND)));
+                        node.client().pollWaiting(new QueueAction.Poll("orders", 1), 6_000 * SECOND, 20 * SECOND)));
         cluster.time().runFor(40 * SECOND);
         List<MemoryDisk.Counters> before = counters(cluster);
         List<Long> ends = lastIndexes(cluster);
@@ -60,8 +61,8 @@ class IdleClusterTest {
         cluster.startAll();
         GridClient client = cluster.awaitLeader().client();
         cluster.time().runUntil(() -> status(cluster.node(1)).featureLevel() == FeatureLevel.LATEST, 60 * SECOND);
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
-        cluster.await(client.write(new Action.Offer("orders", List.of(new byte[9])), 20 * SECOND));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[9])), 20 * SECOND));
         cluster.time().runFor(60 * SECOND);
         assertThat(cluster.nodes())
                 .allSatisfy(node -> assertThat(status(node).queues())

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.testkit.Loss;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ class LeaderCloseTest {
         cluster.startAll();
         SimulatedNode leader = cluster.awaitLeader();
         GridClient client = cluster.node(1).client();
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
         load(cluster, SimulatedCluster.SECOND, () -> false);
         long epoch = leader.status().epoch();
 
@@ -71,7 +72,7 @@ class LeaderCloseTest {
 
     private CompletableFuture<GridClient.Done> offer(GridClient client) {
         CompletableFuture<GridClient.Done> offer =
-                client.write(new Action.Offer("orders", List.of(new byte[10])), TIMEOUT);
+                client.write(new QueueAction.Offer("orders", List.of(new byte[10])), TIMEOUT);
         offers.add(offer);
         return offer;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.view.DiskHealth;
@@ -70,7 +70,8 @@ class MembersTest extends ThreeNodes {
         SimulatedNode away = cluster.node(1);
         away.crash(Loss.NONE);
         for (int i = 0; i < 40; i++) {
-            cluster.await(leader.client().write(new Action.Offer("orders", List.of(new byte[500_000])), 20 * SECOND));
+            cluster.await(
+                    leader.client().write(new QueueAction.Offer("orders", List.of(new byte[500_000])), 20 * SECOND));
         }
         away.machine().forcesTake(SECOND / 6); // not so long that the disk counts as slow
         away.start();

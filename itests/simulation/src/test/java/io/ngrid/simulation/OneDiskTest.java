@@ -3,7 +3,8 @@ package io.ngrid.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.testkit.Loss;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,12 +21,13 @@ class OneDiskTest {
     private static final long SECOND = SimulatedCluster.SECOND;
 
     private static void createAndOffer(SimulatedCluster cluster, SimulatedNode node) {
-        cluster.await(node.client().write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        cluster.await(
+                node.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         cluster.await(offer(node));
     }
 
     private static CompletableFuture<?> offer(SimulatedNode node) {
-        return node.client().write(new Action.Offer("orders", List.of(new byte[100])), 20 * SECOND);
+        return node.client().write(new QueueAction.Offer("orders", List.of(new byte[100])), 20 * SECOND);
     }
 
     /** [E4] A vote takes an fsync of the candidate and then one of each voter. */

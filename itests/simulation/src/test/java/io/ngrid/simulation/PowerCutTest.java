@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Durability;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeState;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
@@ -94,7 +94,8 @@ class PowerCutTest {
         late = others.get(0);
         cut = others.get(1);
         late.crash(Loss.NONE);
-        cluster.await(leader.client().write(new Action.CreateMap(MapSettings.of("prices", "bytes", "bytes")), SECOND));
+        cluster.await(
+                leader.client().write(new CatalogAction.CreateMap(MapSettings.of("prices", "bytes", "bytes")), SECOND));
     }
 
     /** The second node with the write goes down and comes back, and so does the one that never had it. */

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -48,7 +49,7 @@ class SlowVoterTest {
         cluster.startAll();
         slow = cluster.node(1);
         cluster.time().runUntil(() -> cluster.node(3).leads(), 100 * SimulatedCluster.SECOND);
-        cluster.await(client().write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+        cluster.await(client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
     }
 
     private GridClient client() {
@@ -64,7 +65,7 @@ class SlowVoterTest {
                 done++;
             }
             if (calls.size() < 200) {
-                calls.add(client().write(new Action.Offer("orders", List.of(new byte[BODY])), TIMEOUT));
+                calls.add(client().write(new QueueAction.Offer("orders", List.of(new byte[BODY])), TIMEOUT));
             }
             cluster.time().runFor(MILLI);
             lags.add(lag());

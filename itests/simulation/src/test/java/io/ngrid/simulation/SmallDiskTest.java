@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +35,7 @@ class SmallDiskTest {
     private int fill() {
         for (int accepted = 0; ; accepted++) {
             CompletableFuture<Throwable> offer = node.client()
-                    .write(new Action.Offer("orders", List.of(BODY)), 20 * SECOND)
+                    .write(new QueueAction.Offer("orders", List.of(BODY)), 20 * SECOND)
                     .handle((done, error) -> error);
             cluster.time().runUntil(offer::isDone, 30 * SECOND);
             Throwable error = offer.join();
@@ -49,7 +50,7 @@ class SmallDiskTest {
     private void empty(int elements) {
         GridClient client = node.client();
         for (int i = 0; i < elements; i++) {
-            cluster.await(client.write(new Action.Poll("orders", 1), 20 * SECOND));
+            cluster.await(client.write(new QueueAction.Poll("orders", 1), 20 * SECOND));
         }
     }
 
@@ -61,7 +62,8 @@ class SmallDiskTest {
         node.disk().capacity(size);
         cluster.startAll();
         cluster.awaitLeader();
-        cluster.await(node.client().write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        cluster.await(
+                node.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         for (int round = 0; round < 4; round++) {
             int accepted = fill();
             assertThat(accepted).as("round " + round).isGreaterThan(20);
@@ -82,10 +84,11 @@ class SmallDiskTest {
                 .filter(each -> each != leader)
                 .findFirst()
                 .orElseThrow();
-        three.await(leader.client().write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        three.await(
+                leader.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         small.crash();
         for (int i = 0; i < 60; i++) {
-            three.await(leader.client().write(new Action.Offer("orders", List.of(BODY)), 20 * SECOND));
+            three.await(leader.client().write(new QueueAction.Offer("orders", List.of(BODY)), 20 * SECOND));
         }
         three.time().runFor(40 * SECOND);
         long used = small.disk().files().stream()

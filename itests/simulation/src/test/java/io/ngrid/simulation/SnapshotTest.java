@@ -7,7 +7,10 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MapAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import java.nio.ByteBuffer;
@@ -39,18 +42,18 @@ class SnapshotTest {
         for (int i = 0; i < rounds; i++) {
             GridClient client = cluster.awaitLeader().client();
             byte[] body = ByteBuffer.allocate(300).putInt(i).array();
-            client.write(new Action.Offer("orders", List.of(body, body)), TIMEOUT);
-            client.write(new Action.Poll("orders", 1), TIMEOUT);
+            client.write(new QueueAction.Offer("orders", List.of(body, body)), TIMEOUT);
+            client.write(new QueueAction.Poll("orders", 1), TIMEOUT);
             byte[] key = {(byte) random.nextInt(40)};
-            client.write(new Action.Put("prices", key, body, Action.Condition.ALWAYS, 0), TIMEOUT);
+            client.write(new MapAction.Put("prices", key, body, MapAction.Condition.ALWAYS, 0), TIMEOUT);
             cluster.time().runFor(5_000_000);
         }
     }
 
     private void create(SimulatedCluster cluster) {
         GridClient client = cluster.awaitLeader().client();
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
-        cluster.await(client.write(new Action.CreateMap(MapSettings.of("prices", "bytes", "bytes")), TIMEOUT));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+        cluster.await(client.write(new CatalogAction.CreateMap(MapSettings.of("prices", "bytes", "bytes")), TIMEOUT));
     }
 
     /** A power cut, of which only its silence tells the others. */
@@ -130,7 +133,7 @@ class SnapshotTest {
         work(cluster, 100);
         for (int i = 0; i < 40; i++) {
             GridClient client = cluster.awaitLeader().client();
-            cluster.await(client.write(new Action.Offer("orders", List.of(new byte[20_000])), TIMEOUT));
+            cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[20_000])), TIMEOUT));
         }
         return cluster;
     }
@@ -261,12 +264,12 @@ class SnapshotTest {
         SimulatedNode first = cluster.awaitLeader();
         first.diskFault(true);
         first.disk().failForce(path -> path.contains("/log/"), 1);
-        cluster.awaitLeader().client().write(new Action.Offer("orders", List.of(new byte[1])), TIMEOUT);
+        cluster.awaitLeader().client().write(new QueueAction.Offer("orders", List.of(new byte[1])), TIMEOUT);
         cluster.time().runUntil(() -> first.is(NodeState.DEGRADED), 30 * SimulatedCluster.SECOND);
         for (int i = 0; i < 800; i++) { // three times the bound
             GridClient client = cluster.awaitLeader().client();
-            cluster.await(client.write(new Action.Offer("orders", List.of(new byte[60_000])), TIMEOUT));
-            cluster.await(client.write(new Action.Poll("orders", 1), TIMEOUT));
+            cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[60_000])), TIMEOUT));
+            cluster.await(client.write(new QueueAction.Poll("orders", 1), TIMEOUT));
         }
         cluster.time().runFor(40 * SimulatedCluster.SECOND); // a checkpoint
         for (SimulatedNode node : cluster.nodes()) {
@@ -292,7 +295,7 @@ class SnapshotTest {
                 .mapToLong(path -> full.disk().content(path).length)
                 .sum();
         full.disk().capacity(used + (30 << 10));
-        Action large = new Action.Put("prices", new byte[1], new byte[120_000], Action.Condition.ALWAYS, 0);
+        Action large = new MapAction.Put("prices", new byte[1], new byte[120_000], MapAction.Condition.ALWAYS, 0);
         cluster.await(cluster.awaitLeader().client().write(large, TIMEOUT)); // for its log, not for its state
         put(cluster, 150);
         cluster.time().runFor(40 * SimulatedCluster.SECOND);
@@ -319,7 +322,7 @@ class SnapshotTest {
     private static void put(SimulatedCluster cluster, int times) {
         for (int i = 0; i < times; i++) {
             byte[] value = ByteBuffer.allocate(1_000).putInt(i).array();
-            Action put = new Action.Put("prices", new byte[1], value, Action.Condition.ALWAYS, 0);
+            Action put = new MapAction.Put("prices", new byte[1], value, MapAction.Condition.ALWAYS, 0);
             cluster.await(cluster.awaitLeader().client().write(put, TIMEOUT));
         }
     }

@@ -8,9 +8,11 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
@@ -36,7 +38,8 @@ class StorageFaultTest {
     private SimulatedNode start() {
         cluster.startAll();
         SimulatedNode leader = cluster.awaitLeader();
-        cluster.await(leader.client().write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        cluster.await(
+                leader.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         return leader;
     }
 
@@ -56,7 +59,7 @@ class StorageFaultTest {
     }
 
     private CompletableFuture<GridClient.Done> offer(SimulatedNode node) {
-        return node.client().write(new Action.Offer("orders", List.of(new byte[1])), 20 * SECOND);
+        return node.client().write(new QueueAction.Offer("orders", List.of(new byte[1])), 20 * SECOND);
     }
 
     private long size(SimulatedNode node) {
@@ -255,22 +258,23 @@ class StorageFaultTest {
         GridClient client = leader.client();
         byte[] body = new byte[1_000];
         for (int i = 0; i < 300; i++) {
-            cluster.await(client.write(new Action.Offer("orders", List.of(body)), 20 * SECOND));
+            cluster.await(client.write(new QueueAction.Offer("orders", List.of(body)), 20 * SECOND));
         }
         cluster.nodes().forEach(node -> leave(node, 30 << 10));
         cluster.time().runFor(2 * SECOND);
-        CompletableFuture<GridClient.Done> offer = client.write(new Action.Offer("orders", List.of(body)), 20 * SECOND);
+        CompletableFuture<GridClient.Done> offer =
+                client.write(new QueueAction.Offer("orders", List.of(body)), 20 * SECOND);
         cluster.time().runUntil(offer::isDone, SECOND);
         assertThat(offer.handle((done, error) -> error).join())
                 .isInstanceOf(StorageFullException.class)
                 .hasMessageContaining("storage full");
         assertThat(status(leader).disk().note()).contains("storage full");
         for (int i = 0; i < 300; i++) {
-            cluster.await(client.write(new Action.Poll("orders", 1), 20 * SECOND));
+            cluster.await(client.write(new QueueAction.Poll("orders", 1), 20 * SECOND));
         }
         cluster.nodes().forEach(node -> leave(node, 100 << 10));
         cluster.time().runUntil(() -> status(leader).disk().note().isEmpty(), 20 * SECOND);
-        cluster.await(client.write(new Action.Offer("orders", List.of(body)), 20 * SECOND));
+        cluster.await(client.write(new QueueAction.Offer("orders", List.of(body)), 20 * SECOND));
     }
 
     /** [D3] Offers are refused long before the log finds no space: then already others should lead. */
@@ -301,7 +305,7 @@ class StorageFaultTest {
         leave(full, 1_000);
         GridClient client = leader.client();
         for (int i = 0; i < 400; i++) {
-            cluster.await(client.write(new Action.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
+            cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
         }
         cluster.time().runFor(3 * SECOND);
         assertThat(status(full).state()).isEqualTo(NodeState.FOLLOWER);
@@ -329,7 +333,7 @@ class StorageFaultTest {
         assertThat(full.disk().files()).contains("group-0/reserve");
         leave(full, 1_000);
         for (int i = 0; i < 200; i++) { // no checkpoint has space for them, so the log stays as long as they are
-            cluster.await(client.write(new Action.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
+            cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
         }
         cluster.time().runFor(10 * SECOND);
         assertThat(full.disk().files()).doesNotContain("group-0/reserve");
@@ -345,16 +349,17 @@ class StorageFaultTest {
         cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 10);
         SimulatedNode full = start();
         GridClient client = others(full).get(0).client();
-        cluster.await(client.write(new Action.CreateMap(MapSettings.of("prices", "bytes", "bytes")), 20 * SECOND));
+        cluster.await(
+                client.write(new CatalogAction.CreateMap(MapSettings.of("prices", "bytes", "bytes")), 20 * SECOND));
         leave(full, 1_000);
         for (int i = 0; i < 100 && full.leads(); i++) { // removals take space in the log only
-            cluster.await(client.write(new Action.Remove("prices", new byte[10_000], null), 20 * SECOND));
+            cluster.await(client.write(new MapAction.Remove("prices", new byte[10_000], null), 20 * SECOND));
             cluster.time().runFor(SECOND / 10);
         }
         cluster.time().runUntil(() -> others(full).stream().anyMatch(SimulatedNode::leads), 20 * SECOND);
         SimulatedNode next = cluster.awaitLeader();
         for (int i = 0; i < 100; i++) {
-            cluster.await(client.write(new Action.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
+            cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
         }
         assertThat(next.leads()).isTrue();
         full.disk().capacity(Long.MAX_VALUE);

@@ -2,7 +2,8 @@ package io.ngrid.simulation;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import java.time.Duration;
@@ -31,14 +32,15 @@ abstract class ThreeNodes {
         cluster.startAll();
         cluster.time().runUntil(cluster.node(3)::leads, 20 * SECOND);
         SimulatedNode leader = cluster.node(3);
-        cluster.await(leader.client().write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        cluster.await(
+                leader.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         offer(leader, 20);
         return leader;
     }
 
     void offer(SimulatedNode node, int count) {
         for (int i = 0; i < count; i++) {
-            cluster.await(node.client().write(new Action.Offer("orders", List.of(new byte[100])), 20 * SECOND));
+            cluster.await(node.client().write(new QueueAction.Offer("orders", List.of(new byte[100])), 20 * SECOND));
         }
     }
 

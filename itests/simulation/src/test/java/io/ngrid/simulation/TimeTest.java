@@ -3,8 +3,8 @@ package io.ngrid.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.state.Action;
-import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
@@ -35,7 +35,7 @@ class TimeTest extends ThreeNodes {
     }
 
     private void delay(Duration delay) {
-        write(new DeliveryAction.OfferDelayed("orders", List.of(new byte[1]), delay.toNanos()));
+        write(new QueueAction.OfferDelayed("orders", List.of(new byte[1]), delay.toNanos()));
     }
 
     private void write(Action action) {
@@ -55,7 +55,7 @@ class TimeTest extends ThreeNodes {
     }
 
     private void assertUncounted(Duration expected) {
-        write(new Action.Offer("orders", List.of(new byte[1])));
+        write(new QueueAction.Offer("orders", List.of(new byte[1])));
         assertThat(Duration.ofNanos(lag() - initialLag)).isBetween(expected.minusMillis(100), expected.plusSeconds(3));
     }
 
@@ -221,7 +221,7 @@ class TimeTest extends ThreeNodes {
         begin();
         cluster.node(1).crash();
         for (int i = 0; i < 40; i++) {
-            write(new Action.Offer("orders", List.of(new byte[40_000])));
+            write(new QueueAction.Offer("orders", List.of(new byte[40_000])));
         }
         run(35);
         up(1);

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.testkit.Loss;
 import java.nio.charset.StandardCharsets;
@@ -41,14 +42,15 @@ class WholeNodesTest {
         SimulatedNode caller = cluster.node(1);
         assertThat(leader).isNotSameAs(caller);
         GridClient client = caller.client();
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
 
         List<CompletableFuture<GridClient.Done>> offers = new ArrayList<>();
         List<Integer> acknowledged = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             int number = i;
             byte[] body = Integer.toString(i).getBytes(StandardCharsets.US_ASCII);
-            CompletableFuture<GridClient.Done> offer = client.write(new Action.Offer("orders", List.of(body)), TIMEOUT);
+            CompletableFuture<GridClient.Done> offer =
+                    client.write(new QueueAction.Offer("orders", List.of(body)), TIMEOUT);
             offer.whenComplete((done, error) -> {
                 cluster.note("offer " + number + " " + (error == null ? "done" : error));
                 if (error == null) {
@@ -85,12 +87,12 @@ class WholeNodesTest {
             SimulatedCluster cluster = new SimulatedCluster(3, 0, seed);
             cluster.startAll();
             GridClient client = cluster.awaitLeader().client();
-            cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+            cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
             List<Integer> acknowledged = new ArrayList<>();
             for (int i = 0; i < 300; i++) {
                 int number = i;
                 byte[] body = Integer.toString(i).getBytes(StandardCharsets.US_ASCII);
-                client.write(new Action.Offer("orders", List.of(body)), TIMEOUT)
+                client.write(new QueueAction.Offer("orders", List.of(body)), TIMEOUT)
                         .thenRun(() -> acknowledged.add(number));
                 cluster.time().runFor(100_000);
             }
@@ -110,7 +112,7 @@ class WholeNodesTest {
     private static List<Integer> pollAll(SimulatedCluster cluster, GridClient client) {
         List<Integer> polled = new ArrayList<>();
         while (true) {
-            GridClient.Done done = cluster.await(client.write(new Action.Poll("orders", 64), TIMEOUT));
+            GridClient.Done done = cluster.await(client.write(new QueueAction.Poll("orders", 64), TIMEOUT));
             if (((Result.Polled) done.result()).sequences().isEmpty()) {
                 return polled;
             }
@@ -124,10 +126,10 @@ class WholeNodesTest {
         cluster.startAll();
         SimulatedNode leader = cluster.awaitLeader();
         GridClient client = leader.client();
-        cluster.await(client.write(new Action.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
         cluster.nodes().stream().filter(node -> node != leader).forEach(SimulatedNode::crash);
         CompletableFuture<GridClient.Done> offer =
-                client.write(new Action.Offer("orders", List.of(new byte[1])), 5 * SimulatedCluster.SECOND);
+                client.write(new QueueAction.Offer("orders", List.of(new byte[1])), 5 * SimulatedCluster.SECOND);
         cluster.time().runUntil(offer::isDone, 6 * SimulatedCluster.SECOND);
         assertThat(offer).isCompletedExceptionally();
         assertThat(offer.handle((done, error) -> error).join()).isInstanceOf(NGridException.class);

@@ -9,6 +9,7 @@ import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapState;
 import io.ngrid.node.state.Producers;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.QueueState;
 import io.ngrid.node.state.RestoreAction;
 import io.ngrid.node.state.Result;
@@ -261,7 +262,7 @@ final class ClusterLoad implements Content {
         if (before.level() < FeatureLevel.FULL_RESTORE) {
             List<byte[]> bodies = elements.stream().map(SavedElement::body).toList();
             if (elements.stream().allMatch(SavedElement::isPlain)) {
-                return new Action.Offer(name, bodies);
+                return new QueueAction.Offer(name, bodies);
             }
             if (elements.stream().allMatch(element -> NO_REASON.equals(element.deadLetter()))) {
                 return new DeliveryAction.Bury(name, bodies, NO_REASON.reason());

@@ -6,6 +6,7 @@ import io.ngrid.node.state.Action;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -28,7 +29,7 @@ interface RestoreTarget {
                                 + ", and the cluster is at " + state.level()
                                 + ". Upgrade all nodes and run ngrid:upgrade");
             }
-            if (action instanceof Action.Offer offer
+            if (action instanceof QueueAction.Offer offer
                     && !copy.state().hasRoom(offer.queue(), offer.bodies().size(), offer.bytes())) {
                 return new Result.Flag(false); // drop-oldest would accept it
             }

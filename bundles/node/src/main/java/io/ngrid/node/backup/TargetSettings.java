@@ -5,6 +5,7 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.MapState;
 import io.ngrid.node.state.QueueState;
 import io.ngrid.spi.FeatureLevel;
@@ -33,8 +34,8 @@ final class TargetSettings {
         checkLevel(what, saved.codec(), level);
         if (target == null) {
             return clusterLevel == FeatureLevel.FIRST
-                    ? new Action.CreateQueue(saved)
-                    : new Action.DefineQueue(saved, false);
+                    ? new CatalogAction.CreateQueue(saved)
+                    : new CatalogAction.DefineQueue(saved, false);
         }
         QueueSettings own = target.settings();
         refuseOther(what, "codec", own.codec(), saved.codec());
@@ -51,7 +52,7 @@ final class TargetSettings {
         if (wanted.deadLetters() != null) {
             compare(what, "dead-letter queue", target.deadLetters(), wanted.deadLetters());
         }
-        return new Action.CreateQueue(
+        return new CatalogAction.CreateQueue(
                 new QueueSettings(own.name(), own.codec(), saved.classes(), own.capacity(), own.fullPolicy(), result));
     }
 
@@ -78,8 +79,8 @@ final class TargetSettings {
         }
         if (target == null) {
             return clusterLevel == FeatureLevel.FIRST
-                    ? new Action.CreateMap(saved)
-                    : new Action.DefineMap(saved, false);
+                    ? new CatalogAction.CreateMap(saved)
+                    : new CatalogAction.DefineMap(saved, false);
         }
         MapSettings own = target.settings();
         refuseOther(what, "codec of its keys", own.keyCodec(), saved.keyCodec());
@@ -88,7 +89,7 @@ final class TargetSettings {
         refuseOther(what, own.valueClasses(), saved.valueClasses());
         Duration ttl = target.size() > 0 || own.ttl() != null ? own.ttl() : saved.ttl();
         compare(what, "ttl", ttl, saved.ttl());
-        return new Action.CreateMap(saved.withTtl(ttl));
+        return new CatalogAction.CreateMap(saved.withTtl(ttl));
     }
 
     private void compare(String what, String setting, @Nullable Object own, @Nullable Object saved) {

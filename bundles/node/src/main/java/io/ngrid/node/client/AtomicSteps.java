@@ -5,8 +5,11 @@ import io.ngrid.api.AtomicResult;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OperationId;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CompositeAction;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.state.MapAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,13 +49,13 @@ public final class AtomicSteps {
             Deliveries.requireLevel(client, client.level(), "steps of several parts");
         }
         Action action =
-                id == null ? sorted.action() : new DeliveryAction.Once(id.producer(), id.sequence(), sorted.action());
+                id == null ? sorted.action() : new CompositeAction.Once(id.producer(), id.sequence(), sorted.action());
         return sorted.result(Failures.expect(Result.Step.class, ClusterCalls.write(client, action, timeoutNanos)));
     }
 
     /** Conditions apart from the rest, and where each of them came from. */
     private static final class Sorted {
-        private final List<DeliveryAction.Condition> conditions = new ArrayList<>();
+        private final List<CompositeAction.Condition> conditions = new ArrayList<>();
         private final List<Integer> conditionParts = new ArrayList<>();
         private final List<Action> steps = new ArrayList<>();
         private final List<Integer> stepParts = new ArrayList<>();
@@ -60,7 +63,7 @@ public final class AtomicSteps {
         Sorted(List<? extends AtomicPart> parts) {
             for (int i = 0; i < parts.size(); i++) {
                 if (parts.get(i) instanceof AtomicPart.Expect expect) {
-                    conditions.add(new DeliveryAction.Condition(expect.map(), expect.key(), expect.version()));
+                    conditions.add(new CompositeAction.Condition(expect.map(), expect.key(), expect.version()));
                     conditionParts.add(i);
                 } else {
                     steps.add(step(parts.get(i)));
@@ -76,18 +79,18 @@ public final class AtomicSteps {
             } else if (part instanceof AtomicPart.Offer offer) {
                 List<byte[]> bodies = List.of(offer.element());
                 return offer.delay().isZero()
-                        ? new Action.Offer(offer.queue(), bodies)
-                        : new DeliveryAction.OfferDelayed(offer.queue(), bodies, DeliveryLimits.delay(offer.delay()));
+                        ? new QueueAction.Offer(offer.queue(), bodies)
+                        : new QueueAction.OfferDelayed(offer.queue(), bodies, DeliveryLimits.delay(offer.delay()));
             } else if (part instanceof AtomicPart.Put put) {
-                return new Action.Put(put.map(), put.key(), put.value(), Action.Condition.ALWAYS, 0);
+                return new MapAction.Put(put.map(), put.key(), put.value(), MapAction.Condition.ALWAYS, 0);
             } else if (part instanceof AtomicPart.Remove remove) {
-                return new Action.Remove(remove.map(), remove.key(), null);
+                return new MapAction.Remove(remove.map(), remove.key(), null);
             }
             throw new IllegalStateException("no step for " + part);
         }
 
-        DeliveryAction.Atomically action() {
-            return new DeliveryAction.Atomically(conditions, steps);
+        CompositeAction.Atomically action() {
+            return new CompositeAction.Atomically(conditions, steps);
         }
 
         AtomicResult result(Result.Step step) {

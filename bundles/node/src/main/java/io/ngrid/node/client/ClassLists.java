@@ -6,6 +6,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +33,7 @@ final class ClassLists {
     ClassLists(GridClient client, Action create, Codec<?>... codecs) {
         this.client = client;
         this.create = create;
-        if (create instanceof Action.CreateMap action) {
+        if (create instanceof CatalogAction.CreateMap action) {
             MapSettings map = action.settings();
             lookup = new RecordedSettings.Lookup(client, true, map.name());
             codecNames = List.of(map.keyCodec(), map.valueCodec());
@@ -41,7 +42,7 @@ final class ClassLists {
                 lists.add(ClassList.of("value.classes", map.valueCodec(), map.valueClasses(), codecs[1]));
             }
         } else {
-            QueueSettings queue = ((Action.CreateQueue) create).settings();
+            QueueSettings queue = ((CatalogAction.CreateQueue) create).settings();
             lookup = new RecordedSettings.Lookup(client, false, queue.name());
             codecNames = List.of(queue.codec());
             if (codecs.length > 0) {
@@ -102,9 +103,9 @@ final class ClassLists {
                 LOG.warn("{}", Printable.of(warning));
             }
         }
-        return create instanceof Action.CreateMap map
-                ? new Action.CreateMap(map.settings().withClasses(resolved.get(0), resolved.get(1)))
-                : new Action.CreateQueue(
-                        ((Action.CreateQueue) create).settings().withClasses(resolved.get(0)));
+        return create instanceof CatalogAction.CreateMap map
+                ? new CatalogAction.CreateMap(map.settings().withClasses(resolved.get(0), resolved.get(1)))
+                : new CatalogAction.CreateQueue(
+                        ((CatalogAction.CreateQueue) create).settings().withClasses(resolved.get(0)));
     }
 }

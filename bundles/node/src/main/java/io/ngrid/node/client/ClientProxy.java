@@ -5,11 +5,11 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.SessionExpiredException;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.Outcome;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import java.util.List;
 import java.util.Map;
@@ -435,7 +435,8 @@ public final class ClientProxy {
     }
 
     private void readEmpty(@Nullable PendingWrite write) {
-        if (write == null || !(write.action instanceof Action.Poll || write.action instanceof DeliveryAction.Receive)) {
+        if (write == null
+                || !(write.action instanceof QueueAction.Poll || write.action instanceof DeliveryAction.Receive)) {
             return;
         }
         if (write.attempts > 1) {
@@ -572,7 +573,7 @@ public final class ClientProxy {
             fail(write, timeUp().refused(write));
         } else if (write.deadline - now > 0) {
             agenda.move(write, write.deadline);
-        } else if (write.action instanceof Action.Poll) {
+        } else if (write.action instanceof QueueAction.Poll) {
             orphan(write);
         } else {
             fail(write, timeUp().unanswered(write));

@@ -6,6 +6,7 @@ import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
@@ -210,7 +211,7 @@ final class ClusterCalls {
         return uninterruptibly(start(awaited(client, query.bytes(), nanos, left -> client.read(query, left))), nanos);
     }
 
-    GridClient.Done pollWaiting(Action.Poll poll, long waitNanos) throws InterruptedException {
+    GridClient.Done pollWaiting(QueueAction.Poll poll, long waitNanos) throws InterruptedException {
         return waiting(
                 awaited(
                         client,
@@ -232,7 +233,7 @@ final class ClusterCalls {
                 waitNanos);
     }
 
-    GridClient.Done offerWaiting(Action.Offer offer, long waitNanos) throws InterruptedException {
+    GridClient.Done offerWaiting(QueueAction.Offer offer, long waitNanos) throws InterruptedException {
         return waiting(
                 awaited(
                         client,

@@ -9,10 +9,10 @@ import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.Versioned;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.callback.ListenerThreads;
@@ -99,7 +99,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         this.name = settings.name();
         this.client = client;
         this.local = local;
-        this.door = new ClusterCalls(client, new Action.CreateMap(settings), timeoutNanos, keys, values);
+        this.door = new ClusterCalls(client, new CatalogAction.CreateMap(settings), timeoutNanos, keys, values);
         this.payloads = new MapPayloads<>(
                 name, keys, values, () -> door.keyLevel(name), () -> door.level(new Query.MapSize(name)));
     }
@@ -118,17 +118,17 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public @Nullable V put(K key, V value) {
-        return before(door.write(putting(key, value, Action.Condition.ALWAYS)));
+        return before(door.write(putting(key, value, MapAction.Condition.ALWAYS)));
     }
 
     @Override
     public @Nullable V putIfAbsent(K key, V value) {
-        return before(door.write(putting(key, value, Action.Condition.ABSENT)));
+        return before(door.write(putting(key, value, MapAction.Condition.ABSENT)));
     }
 
     @Override
     public @Nullable V replace(K key, V value) {
-        return before(door.write(putting(key, value, Action.Condition.PRESENT)));
+        return before(door.write(putting(key, value, MapAction.Condition.PRESENT)));
     }
 
     @Override
@@ -145,18 +145,18 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public boolean replaceIfVersion(K key, long version, V value) {
-        Action.Condition condition = version == 0 ? Action.Condition.ABSENT : Action.Condition.VERSION;
-        Action.Put put = putting(key, value, condition);
-        Action.Put conditional = new Action.Put(name, put.key(), put.value(), condition, version);
+        MapAction.Condition condition = version == 0 ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
+        MapAction.Put put = putting(key, value, condition);
+        MapAction.Put conditional = new MapAction.Put(name, put.key(), put.value(), condition, version);
         return Failures.expect(Result.Previous.class, door.write(conditional)).done();
     }
 
     @Override
     public @Nullable V put(K key, V value, Duration ttl) {
-        Action.Put put = putting(key, value, Action.Condition.ALWAYS);
+        MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
         long nanos = DeliveryLimits.ttl(ttl);
         Deliveries.requireLevel(client, door.level(new Query.MapSize(name)), "values with a time to live");
-        return before(door.write(new DeliveryAction.PutForATime(put, nanos)));
+        return before(door.write(new MapAction.PutWithTtl(put, nanos)));
     }
 
     @Override
@@ -203,7 +203,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public AtomicPart putting(K key, V value) {
-        Action.Put put = putting(key, value, Action.Condition.ALWAYS);
+        MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
         door.ensureCreated(new Query.MapSize(name));
         return new AtomicPart.Put(name, put.key(), put.value());
     }
@@ -239,19 +239,20 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public CompletableFuture<@Nullable V> putAsync(K key, V value) {
         return door.writing(
-                door.byKeyLevel(level -> putting(key, value, Action.Condition.ALWAYS, level)), this::before);
+                door.byKeyLevel(level -> putting(key, value, MapAction.Condition.ALWAYS, level)), this::before);
     }
 
     @Override
     public CompletableFuture<@Nullable V> putIfAbsentAsync(K key, V value) {
         return door.writing(
-                door.byKeyLevel(level -> putting(key, value, Action.Condition.ABSENT, level)), this::before);
+                door.byKeyLevel(level -> putting(key, value, MapAction.Condition.ABSENT, level)), this::before);
     }
 
     @Override
     public CompletableFuture<@Nullable V> removeAsync(K key) {
         return door.writing(
-                door.byKeyLevel(level -> new Action.Remove(name, payloads.encodeKey(key, level), null)), this::before);
+                door.byKeyLevel(level -> new MapAction.Remove(name, payloads.encodeKey(key, level), null)),
+                this::before);
     }
 
     // ---- in rounds: the function and equals run here
@@ -375,7 +376,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
             entries.add(new Encoded(encoded, payloads.encodeValue(value, encoded)));
         });
         for (List<Encoded> chunk : Payloads.chunks(entries, Encoded::size)) {
-            Action.PutAll put = new Action.PutAll(
+            MapAction.PutAll put = new MapAction.PutAll(
                     name,
                     chunk.stream().map(Encoded::key).toList(),
                     chunk.stream().map(Encoded::value).toList());
@@ -391,7 +392,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public void clear() {
-        Failures.expect(Result.Done.class, door.write(new Action.ClearMap(name)));
+        Failures.expect(Result.Done.class, door.write(new MapAction.ClearMap(name)));
     }
 
     @Override
@@ -491,7 +492,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     void set(MapPages.Stored entry, V value) {
         byte[] bytes = payloads.encodeValue(value, entry.key);
-        Action.Put put = new Action.Put(name, entry.key, bytes, Action.Condition.ALWAYS, 0);
+        MapAction.Put put = new MapAction.Put(name, entry.key, bytes, MapAction.Condition.ALWAYS, 0);
         Failures.expect(Result.Previous.class, door.write(put));
         entry.value = bytes;
         entry.version = 0;
@@ -499,7 +500,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     /** Removes a key, whatever its value; false if there was none. */
     boolean removeKey(byte[] key) {
-        return Failures.expect(Result.Previous.class, door.write(new Action.Remove(name, key, null)))
+        return Failures.expect(Result.Previous.class, door.write(new MapAction.Remove(name, key, null)))
                 .done();
     }
 
@@ -532,20 +533,20 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return new Query.Get(name, payloads.encodeKey(key));
     }
 
-    private Action.Put putting(K key, V value, Action.Condition condition) {
+    private MapAction.Put putting(K key, V value, MapAction.Condition condition) {
         byte[] encoded = payloads.encodeKey(key);
-        return new Action.Put(name, encoded, payloads.encodeValue(value, encoded), condition, 0);
+        return new MapAction.Put(name, encoded, payloads.encodeValue(value, encoded), condition, 0);
     }
 
     /** For a level of the keys: the cluster's is not lower. */
-    private Action.Put putting(K key, V value, Action.Condition condition, int keyLevel) {
+    private MapAction.Put putting(K key, V value, MapAction.Condition condition, int keyLevel) {
         byte[] encoded = payloads.encodeKey(key, keyLevel);
         byte[] bytes = payloads.encodeValue(value, encoded, Math.max(keyLevel, door.levelNow()));
-        return new Action.Put(name, encoded, bytes, condition, 0);
+        return new MapAction.Put(name, encoded, bytes, condition, 0);
     }
 
-    private Action.Remove removal(Object key) {
-        return new Action.Remove(name, payloads.encodeKey(key), null);
+    private MapAction.Remove removal(Object key) {
+        return new MapAction.Remove(name, payloads.encodeKey(key), null);
     }
 
     @Override

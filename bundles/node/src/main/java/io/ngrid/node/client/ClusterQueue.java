@@ -8,10 +8,11 @@ import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.CompositeAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.QueueCounts;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.FeatureLevel;
@@ -58,7 +59,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         this.name = settings.name();
         this.codec = codec;
         this.client = client;
-        this.door = new ClusterCalls(client, new Action.CreateQueue(settings), timeoutNanos, codec);
+        this.door = new ClusterCalls(client, new CatalogAction.CreateQueue(settings), timeoutNanos, codec);
         this.deadLetters = new DeadLetters(name, client, door);
         this.deliveries = new Deliveries<>(name, client, door, this::decode);
     }
@@ -87,7 +88,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public void put(E element) throws InterruptedException {
-        Action.Offer offer = appending(element);
+        QueueAction.Offer offer = appending(element);
         while (!isDone(door.offerWaiting(offer, door.timeoutNanos()))) {
             // full: every round asks the cluster anew, so that trouble throws
         }
@@ -96,7 +97,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public boolean offerAll(Collection<? extends E> elements) {
         List<byte[]> bodies = encodeAll(elements, level());
-        return bodies.isEmpty() || isDone(door.write(new Action.Offer(name, bodies)));
+        return bodies.isEmpty() || isDone(door.write(new QueueAction.Offer(name, bodies)));
     }
 
     /** Encodes all elements first: one that is refused costs nothing, and a view of this queue has an end. */
@@ -105,7 +106,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         refuseItself(elements, "a queue cannot be added to itself");
         List<byte[]> bodies = Payloads.encodeEach(codec, elements, level(), "an element");
         for (List<byte[]> chunk : Payloads.chunks(bodies, Payloads::size)) {
-            if (!isDone(door.write(new Action.Offer(name, chunk)))) {
+            if (!isDone(door.write(new QueueAction.Offer(name, chunk)))) {
                 chunk.forEach(this::addWhileThereIsRoom);
             }
         }
@@ -113,7 +114,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private void addWhileThereIsRoom(byte[] body) {
-        if (!isDone(door.write(new Action.Offer(name, List.of(body))))) {
+        if (!isDone(door.write(new QueueAction.Offer(name, List.of(body))))) {
             throw new IllegalStateException("Queue full");
         }
     }
@@ -128,7 +129,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         List<byte[]> bodies = encodeAll(elements, door.levelNow());
         return bodies.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : door.writing(new Action.Offer(name, bodies), ClusterQueue::isDone);
+                : door.writing(new QueueAction.Offer(name, bodies), ClusterQueue::isDone);
     }
 
     @Override
@@ -140,20 +141,20 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
             throw new IllegalArgumentException(
                     "no elements for " + id + ": an operation with an ID offers at least one");
         }
-        return isDone(
-                door.write(new DeliveryAction.Once(id.producer(), id.sequence(), new Action.Offer(name, bodies))));
+        return isDone(door.write(
+                new CompositeAction.Once(id.producer(), id.sequence(), new QueueAction.Offer(name, bodies))));
     }
 
     @Override
     public boolean offerDelayed(E element, Duration delay) {
         long nanos = DeliveryLimits.delay(delay);
         int level = level();
-        Action.Offer offer = appending(element, level);
+        QueueAction.Offer offer = appending(element, level);
         if (nanos == 0) {
             return isDone(door.write(offer));
         }
         Deliveries.requireLevel(client, level, "delayed offers");
-        return isDone(door.write(new DeliveryAction.OfferDelayed(name, offer.bodies(), nanos)));
+        return isDone(door.write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos)));
     }
 
     @Override
@@ -163,7 +164,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return new AtomicPart.Offer(name, appending(element).bodies().get(0), delay);
     }
 
-    private boolean offerWithin(Action.Offer offer, long nanos) throws InterruptedException {
+    private boolean offerWithin(QueueAction.Offer offer, long nanos) throws InterruptedException {
         long end = System.nanoTime() + Math.max(0, nanos);
         long left = nanos;
         while (true) {
@@ -181,13 +182,13 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return door.level(new Query.QueueSize(name));
     }
 
-    private Action.Offer appending(E element) {
+    private QueueAction.Offer appending(E element) {
         return appending(element, level());
     }
 
-    private Action.Offer appending(E element, int level) {
+    private QueueAction.Offer appending(E element, int level) {
         Objects.requireNonNull(element, "element");
-        return new Action.Offer(name, List.of(Payloads.encode(codec, element, level, "an element")));
+        return new QueueAction.Offer(name, List.of(Payloads.encode(codec, element, level, "an element")));
     }
 
     private List<byte[]> encodeAll(Collection<? extends E> elements, int level) {
@@ -202,7 +203,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public @Nullable E poll() {
-        return first(door.write(new Action.Poll(name, 1)));
+        return first(door.write(new QueueAction.Poll(name, 1)));
     }
 
     @Override
@@ -218,7 +219,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public E take() throws InterruptedException {
         while (true) {
-            E element = first(door.pollWaiting(new Action.Poll(name, 1), door.timeoutNanos()));
+            E element = first(door.pollWaiting(new QueueAction.Poll(name, 1), door.timeoutNanos()));
             if (element != null) {
                 return element;
             }
@@ -227,7 +228,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public List<E> pollBatch(int max) {
-        return decoded(door.write(new Action.Poll(name, checkedBatch(max))));
+        return decoded(door.write(new QueueAction.Poll(name, checkedBatch(max))));
     }
 
     @Override
@@ -246,7 +247,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> taking(int max, Function<List<E>, T> result) {
-        Operation<GridClient.Done, Batch<E>> poll = door.writing(new Action.Poll(name, max), this::batch);
+        Operation<GridClient.Done, Batch<E>> poll = door.writing(new QueueAction.Poll(name, max), this::batch);
         PollFuture<T> answer = new PollFuture<>(poll);
         Executor callbacks = door.callbackExecutor();
         var unused = poll.whenComplete((batch, error) -> {
@@ -309,7 +310,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         if (max == 0) {
             return new QueueDrain.Taken<>(List.of(), null);
         }
-        Batch<E> batch = batch(door.write(new Action.Poll(name, max)));
+        Batch<E> batch = batch(door.write(new QueueAction.Poll(name, max)));
         return new QueueDrain.Taken<>(
                 batch.elements(),
                 batch.undecodable().isEmpty()
@@ -326,11 +327,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public void clear() {
-        Failures.expect(Result.Done.class, door.write(new Action.Clear(name)));
+        Failures.expect(Result.Done.class, door.write(new QueueAction.Clear(name)));
     }
 
     private GridClient.Done pollWithin(int max, long nanos) throws InterruptedException {
-        Action.Poll poll = new Action.Poll(name, max);
+        QueueAction.Poll poll = new QueueAction.Poll(name, max);
         long end = System.nanoTime() + Math.max(0, nanos);
         long left = nanos;
         while (true) {

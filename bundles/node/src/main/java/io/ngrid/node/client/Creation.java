@@ -7,6 +7,7 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.FeatureLevel;
@@ -58,7 +59,7 @@ final class Creation {
 
     /** The level of a map's keys; {@link GridClient#UNKNOWN} before the first operation has been sent. */
     int keyLevel() {
-        int here = create instanceof Action.CreateMap map
+        int here = create instanceof CatalogAction.CreateMap map
                 ? client.keyLevel(map.settings().name())
                 : GridClient.UNKNOWN;
         if (here != GridClient.UNKNOWN) {
@@ -162,10 +163,10 @@ final class Creation {
     private void propose(Action asked) {
         if (create.level() >= FeatureLevel.DELIVERIES) {
             // the level decides what may be sent: a node that does not know it yet does after any read
-            Query any = create instanceof Action.CreateMap map
+            Query any = create instanceof CatalogAction.CreateMap map
                     ? new Query.MapSize(map.settings().name())
                     : new Query.QueueSize(
-                            ((Action.CreateQueue) create).settings().name());
+                            ((CatalogAction.CreateQueue) create).settings().name());
             client.read(any, timeoutNanos)
                     .whenComplete((read, error) -> write(asked, supported(asked), done -> refused(asked, done)));
         } else {
@@ -198,17 +199,17 @@ final class Creation {
             return asked;
         }
         String notSet = "not set as long as not all nodes know these settings; ngrid:upgrade tells which to upgrade";
-        if (asked instanceof Action.CreateMap map) {
+        if (asked instanceof CatalogAction.CreateMap map) {
             LOG.warn("map={} ttl={}: {}", map.settings().name(), map.settings().ttl(), notSet);
-            return new Action.CreateMap(map.settings().withTtl(null));
+            return new CatalogAction.CreateMap(map.settings().withTtl(null));
         }
-        QueueSettings queue = ((Action.CreateQueue) asked).settings();
+        QueueSettings queue = ((CatalogAction.CreateQueue) asked).settings();
         LOG.warn("queue={} {}: {}", queue.name(), queue.deliveries(), notSet);
-        return new Action.CreateQueue(queue.with(DeliverySettings.UNSET));
+        return new CatalogAction.CreateQueue(queue.with(DeliverySettings.UNSET));
     }
 
     private void refused(Action asked, GridClient.Done done) {
-        if (asked instanceof Action.CreateQueue queue) {
+        if (asked instanceof CatalogAction.CreateQueue queue) {
             client.read(new Query.QueueInfo(queue.settings().name()), timeoutNanos)
                     .whenComplete((there, unknown) -> adopt(queue.settings(), done, there));
         } else {
@@ -244,7 +245,10 @@ final class Creation {
                     asked.fullPolicy(),
                     asked.deliveries());
         }
-        write(new Action.CreateQueue(asked), new Action.CreateQueue(adopted), done -> settled(done, null));
+        write(
+                new CatalogAction.CreateQueue(asked),
+                new CatalogAction.CreateQueue(adopted),
+                done -> settled(done, null));
     }
 
     private void settled(GridClient.@Nullable Done done, @Nullable Throwable error) {

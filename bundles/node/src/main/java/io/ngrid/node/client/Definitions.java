@@ -4,6 +4,7 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.view.HeldElement;
@@ -32,7 +33,7 @@ public final class Definitions {
      * @param force whether it may have elements
      */
     public void deleteQueue(String name, boolean force) {
-        define(new Action.DeleteQueue(name, LetterQueue.nameFor(name), force));
+        define(new CatalogAction.DeleteQueue(name, LetterQueue.nameFor(name), force));
     }
 
     /**
@@ -50,19 +51,19 @@ public final class Definitions {
 
     /** A program that never names classes in its settings must not erase, or fail on, the list recorded from its codec. */
     private Action withRecordedClasses(Action action) {
-        if (action instanceof Action.DefineQueue define
+        if (action instanceof CatalogAction.DefineQueue define
                 && ClassList.appliesTo(define.settings().codec())) {
             QueueSettings asked = define.settings();
             RecordedSettings recorded = recorded(false, asked.name());
-            return new Action.DefineQueue(
+            return new CatalogAction.DefineQueue(
                     asked.withClasses(classes(recorded.classesOf(0, asked.codec()), asked.classes())), define.exists());
         }
-        if (action instanceof Action.DefineMap define
+        if (action instanceof CatalogAction.DefineMap define
                 && (ClassList.appliesTo(define.settings().keyCodec())
                         || ClassList.appliesTo(define.settings().valueCodec()))) {
             MapSettings asked = define.settings();
             RecordedSettings recorded = recorded(true, asked.name());
-            return new Action.DefineMap(
+            return new CatalogAction.DefineMap(
                     asked.withClasses(
                             classes(recorded.classesOf(0, asked.keyCodec()), asked.keyClasses()),
                             classes(recorded.classesOf(1, asked.valueCodec()), asked.valueClasses())),

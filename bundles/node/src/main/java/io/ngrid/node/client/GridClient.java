@@ -2,9 +2,11 @@ package io.ngrid.node.client;
 
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +39,7 @@ public interface GridClient {
      * @param timeoutNanos time-out of each proposal, as for {@link #write}
      * @return the elements; empty when the wait is over
      */
-    CompletableFuture<Done> pollWaiting(Action.Poll poll, long waitNanos, long timeoutNanos);
+    CompletableFuture<Done> pollWaiting(QueueAction.Poll poll, long waitNanos, long timeoutNanos);
 
     /**
      * An offer that waits for room [S5].
@@ -47,7 +49,7 @@ public interface GridClient {
      * @param timeoutNanos time-out of each proposal, as for {@link #write}
      * @return the result
      */
-    CompletableFuture<Done> offerWaiting(Action.Offer offer, long waitNanos, long timeoutNanos);
+    CompletableFuture<Done> offerWaiting(QueueAction.Offer offer, long waitNanos, long timeoutNanos);
 
     /**
      * A receive that waits for an element. What it takes for a caller that is gone by then has to be given back.
@@ -71,7 +73,7 @@ public interface GridClient {
     /**
      * Whether a creation need not be proposed, since the state applied here already has what it asks for.
      *
-     * @param creation a {@link Action.CreateQueue} or {@link Action.CreateMap}
+     * @param creation a {@link CatalogAction.CreateQueue} or {@link CatalogAction.CreateMap}
      * @return true if proposing it would change nothing; false also if this node does not know yet
      */
     boolean hasCreated(Action creation);

@@ -4,7 +4,9 @@ import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +31,8 @@ final class LetterQueue {
         this.name = nameFor(queue);
         this.client = client;
         this.timeoutNanos = timeoutNanos;
-        this.door = new ClusterCalls(client, new Action.CreateQueue(QueueSettings.of(name, "bytes")), timeoutNanos);
+        this.door =
+                new ClusterCalls(client, new CatalogAction.CreateQueue(QueueSettings.of(name, "bytes")), timeoutNanos);
     }
 
     String name() {
@@ -49,7 +52,7 @@ final class LetterQueue {
     /** Appends elements; false if it is full. */
     CompletableFuture<Boolean> offer(List<byte[]> bodies) {
         return door.writingInternally(
-                new Action.Offer(name, bodies),
+                new QueueAction.Offer(name, bodies),
                 done -> Failures.expect(Result.Flag.class, done).value());
     }
 
@@ -86,7 +89,8 @@ final class LetterQueue {
     /** A bounded queue may have room for some of them only. */
     private int move(List<Long> sequences, List<byte[]> bodies) {
         for (int count = bodies.size(); count > 0; count /= 2) {
-            Action move = new Action.Move(name, sequences.get(0), queue, new ArrayList<>(bodies.subList(0, count)));
+            Action move =
+                    new QueueAction.Move(name, sequences.get(0), queue, new ArrayList<>(bodies.subList(0, count)));
             if (Failures.expect(Result.Flag.class, door.write(move)).value()) {
                 return count;
             }

@@ -7,6 +7,7 @@ import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapState;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.QueueState;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.concurrent.CancellationException;
@@ -91,7 +92,7 @@ public final class LoopClient implements GridClient {
         }
 
         @Override
-        public void unclaimed(Action.Poll poll, Done done) {
+        public void unclaimed(QueueAction.Poll poll, Done done) {
             UnclaimedElements.keep(LoopClient.this, inbox.state(), poll, done);
         }
 
@@ -173,7 +174,7 @@ public final class LoopClient implements GridClient {
     }
 
     @Override
-    public CompletableFuture<Done> pollWaiting(Action.Poll poll, long waitNanos, long timeoutNanos) {
+    public CompletableFuture<Done> pollWaiting(QueueAction.Poll poll, long waitNanos, long timeoutNanos) {
         return waiting(poll, waitNanos, timeoutNanos);
     }
 
@@ -183,7 +184,7 @@ public final class LoopClient implements GridClient {
     }
 
     @Override
-    public CompletableFuture<Done> offerWaiting(Action.Offer offer, long waitNanos, long timeoutNanos) {
+    public CompletableFuture<Done> offerWaiting(QueueAction.Offer offer, long waitNanos, long timeoutNanos) {
         return waiting(offer, waitNanos, timeoutNanos);
     }
 

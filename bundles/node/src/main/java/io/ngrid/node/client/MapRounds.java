@@ -3,6 +3,7 @@ package io.ngrid.node.client;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +40,14 @@ final class MapRounds {
 
     /** Puts a value; false if others were faster. */
     boolean put(Present present, byte[] value) {
-        Action.Condition condition = present.value() == null ? Action.Condition.ABSENT : Action.Condition.VERSION;
-        return isDone(new Action.Put(map, key, value, condition, present.version()));
+        MapAction.Condition condition =
+                present.value() == null ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
+        return isDone(new MapAction.Put(map, key, value, condition, present.version()));
     }
 
     /** Removes the value, if there is one; false if others were faster. */
     boolean remove(Present present) {
-        return present.value() == null || isDone(new Action.Remove(map, key, present.version()));
+        return present.value() == null || isDone(new MapAction.Remove(map, key, present.version()));
     }
 
     private boolean isDone(Action action) {

@@ -2,7 +2,7 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.Codec;
 import io.ngrid.node.state.Action;
-import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.CompositeAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -76,7 +76,7 @@ final class Payloads {
     }
 
     /** Refuses a step of several parts that is too large. */
-    static void checkStep(DeliveryAction.Atomically step) {
+    static void checkStep(CompositeAction.Atomically step) {
         long bytes = step.bytes()
                 + (long) PART_OVERHEAD
                         * (step.conditions().size() + step.steps().size());

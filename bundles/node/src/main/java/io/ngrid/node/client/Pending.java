@@ -1,6 +1,6 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.QueueAction;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
          * @param poll the poll
          * @param done its result
          */
-        default void unclaimed(Action.Poll poll, GridClient.Done done) {}
+        default void unclaimed(QueueAction.Poll poll, GridClient.Done done) {}
 
         /** One that need not hear of its calls. */
         static Owner unconcerned(long thread) {

@@ -1,6 +1,7 @@
 package io.ngrid.node.client;
 
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.QueueAction;
 
 /** A write under way, or a poll or offer that waits [S5]. */
 public final class PendingWrite extends Pending<GridClient.Done> {
@@ -66,7 +67,7 @@ public final class PendingWrite extends Pending<GridClient.Done> {
      * refuses it, so that nothing more is removed for a caller that has gone.
      */
     Action request() {
-        return orphaned && action instanceof Action.Poll poll ? new Action.Poll(poll.queue(), 0) : action;
+        return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
     }
 
     boolean waits() {
@@ -94,7 +95,7 @@ public final class PendingWrite extends Pending<GridClient.Done> {
 
     /** Passes polled elements that have no caller to the owner. */
     void unclaimed(GridClient.Done done) {
-        if (action instanceof Action.Poll poll && !done.bodies().isEmpty()) {
+        if (action instanceof QueueAction.Poll poll && !done.bodies().isEmpty()) {
             owner.unclaimed(poll, done);
         }
     }

@@ -3,8 +3,10 @@ package io.ngrid.node.client;
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.QueueState;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.FeatureLevel;
@@ -26,7 +28,7 @@ final class UnclaimedElements {
     private UnclaimedElements() {}
 
     /** Starts the writes and logs their outcome; {@code state} is the one that this node applied last. */
-    static void keep(GridClient client, @Nullable GridState state, Action.Poll poll, GridClient.Done done) {
+    static void keep(GridClient client, @Nullable GridState state, QueueAction.Poll poll, GridClient.Done done) {
         QueueState polled =
                 state == null ? null : state.queues().get(poll.queue()).getOrNull();
         if (polled != null
@@ -38,11 +40,12 @@ final class UnclaimedElements {
         String queue = origin == null ? poll.queue() : origin;
         String legacy = client.level() < FeatureLevel.DELIVERIES ? LetterQueue.nameFor(queue) : null;
         if (legacy != null) { // if this fails, so do the offers
-            var unused = client.write(new Action.CreateQueue(QueueSettings.of(legacy, "bytes")), TIMEOUT_NANOS);
+            var unused = client.write(new CatalogAction.CreateQueue(QueueSettings.of(legacy, "bytes")), TIMEOUT_NANOS);
         }
         for (List<byte[]> bodies : Payloads.chunks(done.bodies(), Payloads::size)) {
-            Action store =
-                    legacy == null ? new DeliveryAction.Bury(queue, bodies, REASON) : new Action.Offer(legacy, bodies);
+            Action store = legacy == null
+                    ? new DeliveryAction.Bury(queue, bodies, REASON)
+                    : new QueueAction.Offer(legacy, bodies);
             var unused = client.write(store, TIMEOUT_NANOS)
                     .thenApply(
                             stored -> Failures.expect(Result.Flag.class, stored).value())

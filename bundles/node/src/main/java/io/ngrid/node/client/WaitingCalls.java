@@ -1,7 +1,7 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -84,7 +84,7 @@ final class WaitingCalls {
     }
 
     static boolean waitsForRoom(PendingWrite call) {
-        return call.action instanceof Action.Offer;
+        return call.action instanceof QueueAction.Offer;
     }
 
     /** What a call is told that has waited in vain. */
@@ -96,10 +96,10 @@ final class WaitingCalls {
     }
 
     static String queue(PendingWrite call) {
-        if (call.action instanceof Action.Offer offer) {
+        if (call.action instanceof QueueAction.Offer offer) {
             return offer.queue();
         }
-        if (call.action instanceof Action.Poll poll) {
+        if (call.action instanceof QueueAction.Poll poll) {
             return poll.queue();
         }
         if (call.action instanceof DeliveryAction.Receive receive) {

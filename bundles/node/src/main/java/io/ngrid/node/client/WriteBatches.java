@@ -1,6 +1,6 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.MapAction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,7 +43,7 @@ public final class WriteBatches {
             if (!fits(write)) {
                 flush();
             }
-            if (write.action() instanceof Action.Put wanted) {
+            if (write.action() instanceof MapAction.Put wanted) {
                 put.add(ByteBuffer.wrap(wanted.key()));
             }
             waiting.add(write);
@@ -63,7 +63,7 @@ public final class WriteBatches {
         return last.sequence() + 1 == write.sequence()
                 && last.session().equals(write.session())
                 && bytes + write.bytes() <= MAX_BYTES
-                && !(write.action() instanceof Action.Put wanted && put.contains(ByteBuffer.wrap(wanted.key())));
+                && !(write.action() instanceof MapAction.Put wanted && put.contains(ByteBuffer.wrap(wanted.key())));
     }
 
     /** Sends what waits. */

@@ -41,7 +41,7 @@ public final class ActionCodec {
     static final int ONCE = 39;
     static final int ATOMICALLY = 40;
     static final int BURY = 41;
-    static final int PUT_FOR_A_TIME = 42;
+    static final int PUT_WITH_TTL = 42;
 
     private ActionCodec() {}
 
@@ -77,24 +77,25 @@ public final class ActionCodec {
 
     private static Action read(int code, ByteReader in) {
         return switch (code) {
-            case CREATE_QUEUE -> new Action.CreateQueue(SettingsCodec.readQueue(in));
-            case CREATE_MAP -> new Action.CreateMap(SettingsCodec.readMap(in));
-            case OFFER -> new Action.Offer(in.string(), in.arrays());
-            case POLL -> new Action.Poll(in.string(), in.integer());
-            case CLEAR -> new Action.Clear(in.string());
-            case PUT -> new Action.Put(in.string(), in.bytes(), in.bytes(), condition(in.u8()), in.varint());
-            case PUT_ALL -> new Action.PutAll(in.string(), in.arrays(), in.arrays());
-            case REMOVE -> new Action.Remove(in.string(), in.bytes(), in.bool() ? in.varint() : null);
-            case CLEAR_MAP -> new Action.ClearMap(in.string());
-            case MOVE -> new Action.Move(in.string(), in.varint(), in.string(), in.arrays());
-            case DEFINE_QUEUE -> new Action.DefineQueue(SettingsCodec.readQueue(in), in.bool());
-            case DEFINE_MAP -> new Action.DefineMap(SettingsCodec.readMap(in), in.bool());
-            case DELETE_QUEUE -> new Action.DeleteQueue(in.string(), in.string(), in.bool());
-            case DELETE_MAP -> new Action.DeleteMap(in.string(), in.bool());
-            case CREATE_QUEUE_WITH_DELIVERIES -> new Action.CreateQueue(SettingsCodec.readAllOfQueue(in));
-            case DEFINE_QUEUE_WITH_DELIVERIES -> new Action.DefineQueue(SettingsCodec.readAllOfQueue(in), in.bool());
-            case CREATE_MAP_WITH_TTL -> new Action.CreateMap(SettingsCodec.readAllOfMap(in));
-            case DEFINE_MAP_WITH_TTL -> new Action.DefineMap(SettingsCodec.readAllOfMap(in), in.bool());
+            case CREATE_QUEUE -> new CatalogAction.CreateQueue(SettingsCodec.readQueue(in));
+            case CREATE_MAP -> new CatalogAction.CreateMap(SettingsCodec.readMap(in));
+            case OFFER -> new QueueAction.Offer(in.string(), in.arrays());
+            case POLL -> new QueueAction.Poll(in.string(), in.integer());
+            case CLEAR -> new QueueAction.Clear(in.string());
+            case PUT -> new MapAction.Put(in.string(), in.bytes(), in.bytes(), condition(in.u8()), in.varint());
+            case PUT_ALL -> new MapAction.PutAll(in.string(), in.arrays(), in.arrays());
+            case REMOVE -> new MapAction.Remove(in.string(), in.bytes(), in.bool() ? in.varint() : null);
+            case CLEAR_MAP -> new MapAction.ClearMap(in.string());
+            case MOVE -> new QueueAction.Move(in.string(), in.varint(), in.string(), in.arrays());
+            case DEFINE_QUEUE -> new CatalogAction.DefineQueue(SettingsCodec.readQueue(in), in.bool());
+            case DEFINE_MAP -> new CatalogAction.DefineMap(SettingsCodec.readMap(in), in.bool());
+            case DELETE_QUEUE -> new CatalogAction.DeleteQueue(in.string(), in.string(), in.bool());
+            case DELETE_MAP -> new CatalogAction.DeleteMap(in.string(), in.bool());
+            case CREATE_QUEUE_WITH_DELIVERIES -> new CatalogAction.CreateQueue(SettingsCodec.readAllOfQueue(in));
+            case DEFINE_QUEUE_WITH_DELIVERIES ->
+                new CatalogAction.DefineQueue(SettingsCodec.readAllOfQueue(in), in.bool());
+            case CREATE_MAP_WITH_TTL -> new CatalogAction.CreateMap(SettingsCodec.readAllOfMap(in));
+            case DEFINE_MAP_WITH_TTL -> new CatalogAction.DefineMap(SettingsCodec.readAllOfMap(in), in.bool());
             case RESTORE_ELEMENTS -> new RestoreAction.AddElements(in.string(), items(in, SavedElement::read));
             case RESTORE_ENTRIES -> new RestoreAction.PutEntries(in.string(), items(in, SavedEntry::read));
             case RESTORE_PRODUCERS -> new RestoreAction.MergeProducers(items(in, SavedProducer::read));
@@ -103,13 +104,13 @@ public final class ActionCodec {
             case NACK -> new DeliveryAction.Nack(delivery(in), in.varint(), in.bool(), in.string());
             case EXTEND -> new DeliveryAction.Extend(delivery(in), in.varint());
             case REJECT -> new DeliveryAction.Reject(delivery(in), in.string());
-            case OFFER_DELAYED -> new DeliveryAction.OfferDelayed(in.string(), in.arrays(), in.varint());
+            case OFFER_DELAYED -> new QueueAction.OfferDelayed(in.string(), in.arrays(), in.varint());
             case REDRIVE_PAGE -> new DeliveryAction.RedrivePage(in.string(), in.integer(), in.varint(), in.varint());
             case REDRIVE -> new DeliveryAction.Redrive(in.string(), in.integer());
             case BURY -> new DeliveryAction.Bury(in.string(), in.arrays(), in.string());
-            case PUT_FOR_A_TIME -> putForATime(in);
-            case ONCE -> new DeliveryAction.Once(in.string(), in.varint(), part(in, true));
-            case ATOMICALLY -> new DeliveryAction.Atomically(conditions(in), steps(in));
+            case PUT_WITH_TTL -> putWithTtl(in);
+            case ONCE -> new CompositeAction.Once(in.string(), in.varint(), part(in, true));
+            case ATOMICALLY -> new CompositeAction.Atomically(conditions(in), steps(in));
             default -> throw new IllegalArgumentException("no action has code " + code);
         };
     }
@@ -123,7 +124,7 @@ public final class ActionCodec {
                 || code >= RECEIVE && code <= OFFER_DELAYED;
     }
 
-    static int conditionCode(Action.Condition condition) {
+    static int conditionCode(MapAction.Condition condition) {
         return switch (condition) {
             case ALWAYS -> 1;
             case ABSENT -> 2;
@@ -132,34 +133,34 @@ public final class ActionCodec {
         };
     }
 
-    private static Action.Condition condition(int code) {
+    private static MapAction.Condition condition(int code) {
         return switch (code) {
-            case 1 -> Action.Condition.ALWAYS;
-            case 2 -> Action.Condition.ABSENT;
-            case 3 -> Action.Condition.PRESENT;
-            case 4 -> Action.Condition.VERSION;
+            case 1 -> MapAction.Condition.ALWAYS;
+            case 2 -> MapAction.Condition.ABSENT;
+            case 3 -> MapAction.Condition.PRESENT;
+            case 4 -> MapAction.Condition.VERSION;
             default -> throw new IllegalArgumentException("no condition has code " + code);
         };
     }
 
-    private static DeliveryAction putForATime(ByteReader in) {
+    private static Action putWithTtl(ByteReader in) {
         long ttlNanos = in.varint();
         int code = in.u8();
         if (code != PUT) {
             throw new IllegalArgumentException("an action of code " + code + " with a time to live");
         }
-        return new DeliveryAction.PutForATime((Action.Put) read(code, in), ttlNanos);
+        return new MapAction.PutWithTtl((MapAction.Put) read(code, in), ttlNanos);
     }
 
     private static DeliveryId delivery(ByteReader in) {
         return new DeliveryId(in.string(), in.varint(), in.varint(), in.varint());
     }
 
-    private static List<DeliveryAction.Condition> conditions(ByteReader in) {
+    private static List<CompositeAction.Condition> conditions(ByteReader in) {
         int count = count(in);
-        List<DeliveryAction.Condition> conditions = new ArrayList<>(count);
+        List<CompositeAction.Condition> conditions = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            conditions.add(new DeliveryAction.Condition(in.string(), in.bytes(), in.varint()));
+            conditions.add(new CompositeAction.Condition(in.string(), in.bytes(), in.varint()));
         }
         return conditions;
     }

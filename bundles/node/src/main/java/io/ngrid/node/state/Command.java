@@ -96,7 +96,7 @@ public sealed interface Command {
 
         @Override
         public Action action(int position) {
-            return new Action.Offer(queue, List.of(elements.get(position)));
+            return new QueueAction.Offer(queue, List.of(elements.get(position)));
         }
     }
 
@@ -129,7 +129,7 @@ public sealed interface Command {
             List<byte[]> row = new ArrayList<>();
             String queue = "";
             while (i + row.size() < actions.size()
-                    && actions.get(i + row.size()) instanceof Action.Offer offer
+                    && actions.get(i + row.size()) instanceof QueueAction.Offer offer
                     && offer.bodies().size() == 1
                     && (row.isEmpty() || offer.queue().equals(queue))) {
                 queue = offer.queue();

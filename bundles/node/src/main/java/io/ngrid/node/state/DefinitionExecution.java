@@ -160,7 +160,7 @@ final class DefinitionExecution {
         return new Result.Done();
     }
 
-    Result delete(Action.DeleteQueue delete) {
+    Result delete(CatalogAction.DeleteQueue delete) {
         QueueState queue = execution.queue(delete.queue());
         if (queue == null) {
             return Execution.unknownQueue(delete.queue());
@@ -192,7 +192,7 @@ final class DefinitionExecution {
         return new Result.Done();
     }
 
-    Result delete(Action.DeleteMap delete) {
+    Result delete(CatalogAction.DeleteMap delete) {
         MapState map = execution.map(delete.map());
         if (map == null) {
             return Execution.unknownMap(delete.map());

@@ -4,10 +4,7 @@ import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Actions for consumers that confirm what they have handled, for producers whose retries are recognized, and for steps that change
- * several queues and maps at once. All need {@link FeatureLevel#DELIVERIES}.
- */
+/** Actions on leases and dead letters. */
 public sealed interface DeliveryAction extends Action {
     /** A lease lasts so long at most [Q4]. */
     long MAX_LEASE_NANOS = 3_600_000_000_000L;
@@ -18,7 +15,7 @@ public sealed interface DeliveryAction extends Action {
     /** Most characters of a reason; the rest is cut off [Q13]. */
     int MAX_REASON = 200;
 
-    /** Most conditions and steps of an {@link Atomically} together [Q19]. */
+    /** Most conditions and steps of an {@link CompositeAction.Atomically} together [Q19]. */
     int MAX_STEPS = 1_000;
 
     /** What is done with one delivery. {@link Result.Flag}: false, and nothing happens, if the delivery is not valid [Q4]. */
@@ -205,49 +202,6 @@ public sealed interface DeliveryAction extends Action {
     }
 
     /**
-     * Appends elements that nobody gets before a time is over, all or none [Q12]. {@link Result.Flag}: false if they do not fit.
-     *
-     * @param queue name of the queue
-     * @param bodies the elements, at least one
-     * @param delayNanos from 1 to {@link #MAX_DELAY_NANOS}
-     */
-    record OfferDelayed(String queue, List<byte[]> bodies, long delayNanos) implements DeliveryAction {
-        @Override
-        public long bytes() {
-            return Action.total(bodies);
-        }
-
-        @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
-        }
-
-        @Override
-        public Footprint footprint(GridState state) {
-            return Footprint.DISK.holding(bodies.size());
-        }
-
-        @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.OFFER_DELAYED);
-            out.string(queue);
-            out.arrays(bodies);
-            out.varint(delayNanos);
-        }
-
-        @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null ? Execution.unknownQueue(queue) : execution.queueing.offer(target, this);
-        }
-
-        @Override
-        public boolean mayShareAnEntry() {
-            return true;
-        }
-    }
-
-    /**
      * Appends elements as dead letters: what was polled and cannot be decoded. {@link Result.Flag}: always true.
      *
      * @param queue name of the queue whose dead letters they become
@@ -367,145 +321,6 @@ public sealed interface DeliveryAction extends Action {
                     : execution.deliveries.redrive(target, max, from, cutoff);
         }
     }
-
-    /**
-     * Executes an action once for a producer and its sequence, whichever session brings it and how often [Q18]. Answers what the
-     * action does, also when it is repeated; or {@link Result.Failed}.
-     *
-     * @param producer the producer's name
-     * @param sequence rises with each action of this producer; from 1
-     * @param action an {@link Action.Offer}, {@link OfferDelayed} or {@link Atomically}
-     */
-    record Once(String producer, long sequence, Action action) implements DeliveryAction {
-        @Override
-        public long bytes() {
-            return producer.length() + action.bytes();
-        }
-
-        @Override
-        public int level() {
-            return Math.max(FeatureLevel.DELIVERIES, action.level());
-        }
-
-        @Override
-        public Footprint footprint(GridState state) {
-            Producers.Producer last = state.producers().forget(state.time()).get(producer);
-            // A duplicate changes no state, but its payload is still written to the log.
-            return last != null && sequence <= last.sequence()
-                    ? Footprint.DISK
-                    : Footprint.DISK.plus(action.footprint(state));
-        }
-
-        @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.ONCE);
-            out.string(producer);
-            out.varint(sequence);
-            action.encode(out);
-        }
-
-        @Override
-        public Result execute(Execution execution) {
-            return execution.steps().once(this);
-        }
-    }
-
-    /**
-     * Puts a value that goes by itself after a time. Its {@link Action.Put} says the rest. {@link Result.Previous}.
-     *
-     * @param put the put
-     * @param ttlNanos how long the value lives; from 1 to {@link #MAX_DELAY_NANOS}
-     */
-    record PutForATime(Action.Put put, long ttlNanos) implements DeliveryAction {
-        @Override
-        public long bytes() {
-            return put.bytes();
-        }
-
-        @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
-        }
-
-        @Override
-        public Footprint footprint(GridState state) {
-            return put.footprint(state);
-        }
-
-        @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.PUT_FOR_A_TIME);
-            out.varint(ttlNanos);
-            put.encode(out);
-        }
-
-        @Override
-        public Result execute(Execution execution) {
-            if (ttlNanos < 1 || ttlNanos > MAX_DELAY_NANOS) {
-                return Execution.bad("a time to live of " + ttlNanos + " ns");
-            }
-            MapState target = execution.map(put.map());
-            return target == null ? Execution.unknownMap(put.map()) : execution.mapping.put(target, put, ttlNanos);
-        }
-    }
-
-    /**
-     * Does several things in one step, or none of them [Q19]. {@link Result.Step}.
-     *
-     * @param conditions what has to hold before it
-     * @param steps in this order: {@link Ack}, {@link Action.Offer}, {@link OfferDelayed}, {@link Action.Put} and {@link
-     *     Action.Remove} without a condition
-     */
-    record Atomically(List<Condition> conditions, List<Action> steps) implements DeliveryAction {
-        @Override
-        public long bytes() {
-            long bytes = 0;
-            for (Condition condition : conditions) {
-                bytes += condition.key().length;
-            }
-            for (Action step : steps) {
-                bytes += step.bytes();
-            }
-            return bytes;
-        }
-
-        @Override
-        public int level() {
-            return steps.stream().mapToInt(Action::level).reduce(FeatureLevel.DELIVERIES, Math::max);
-        }
-
-        @Override
-        public Footprint footprint(GridState state) {
-            return steps.stream().map(step -> step.footprint(state)).reduce(Footprint.NONE, Footprint::plus);
-        }
-
-        @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.ATOMICALLY);
-            out.varint(conditions.size());
-            for (DeliveryAction.Condition condition : conditions) {
-                out.string(condition.map());
-                out.bytes(condition.key());
-                out.varint(condition.version());
-            }
-            out.varint(steps.size());
-            steps.forEach(step -> step.encode(out));
-        }
-
-        @Override
-        public Result execute(Execution execution) {
-            return execution.steps().atomically(this);
-        }
-    }
-
-    /**
-     * A key has a value of a version.
-     *
-     * @param map name of the map
-     * @param key the key
-     * @param version the version; 0: there is no value
-     */
-    record Condition(String map, byte[] key, long version) {}
 
     /** A reason as it is stored. */
     static String shortened(@Nullable String reason) {

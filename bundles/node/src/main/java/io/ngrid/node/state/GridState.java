@@ -169,15 +169,15 @@ public record GridState(
      * Whether a creation would change nothing. What is true here stays true until {@link DeletedNames#changedIndex} rises: a queue
      * or map keeps its settings, but for classes that are added.
      *
-     * @param creation a {@link Action.CreateQueue} or {@link Action.CreateMap}
+     * @param creation a {@link CatalogAction.CreateQueue} or {@link CatalogAction.CreateMap}
      * @return true if there is one, and the settings asked for agree with it and add nothing
      */
     public boolean hasCreated(Action creation) {
-        if (creation instanceof Action.CreateQueue queue) {
+        if (creation instanceof CatalogAction.CreateQueue queue) {
             QueueState there = queues.get(queue.settings().name()).getOrNull();
             return there != null && SettingsAgreement.holds(there.settings(), queue.settings());
         }
-        MapSettings asked = ((Action.CreateMap) creation).settings();
+        MapSettings asked = ((CatalogAction.CreateMap) creation).settings();
         MapState there = maps.get(asked.name()).getOrNull();
         return there != null && SettingsAgreement.holds(there.settings(), asked);
     }

@@ -20,7 +20,7 @@ final class MapExecution {
     }
 
     /** @param ttlNanos how long the value lives; 0 for as long as the map's settings say */
-    Result put(MapState map, Action.Put put, long ttlNanos) {
+    Result put(MapState map, MapAction.Put put, long ttlNanos) {
         Key key = new Key(put.key());
         Versioned before = map.entries().get(key);
         boolean holds = MapState.takes(put, before);
@@ -58,7 +58,7 @@ final class MapExecution {
         return after;
     }
 
-    Result putAll(MapState map, Action.PutAll all) {
+    Result putAll(MapState map, MapAction.PutAll all) {
         if (all.keys().size() != all.values().size()) {
             return Execution.bad(
                     all.keys().size() + " keys with " + all.values().size() + " values");
@@ -75,7 +75,7 @@ final class MapExecution {
         return new Result.Done();
     }
 
-    Result remove(MapState map, Action.Remove remove) {
+    Result remove(MapState map, MapAction.Remove remove) {
         Key key = new Key(remove.key());
         Versioned before = map.entries().get(key);
         Long version = remove.version();

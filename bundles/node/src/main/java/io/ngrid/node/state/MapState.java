@@ -55,7 +55,7 @@ public record MapState(
     }
 
     /** Whether the condition of a put holds where there is this value, or none. */
-    static boolean takes(Action.Put put, @Nullable Versioned before) {
+    static boolean takes(MapAction.Put put, @Nullable Versioned before) {
         return switch (put.condition()) {
             case ALWAYS -> true;
             case ABSENT -> before == null;

@@ -61,7 +61,7 @@ final class QueueExecution {
         return new Result.Flag(true);
     }
 
-    Result offer(QueueState queue, DeliveryAction.OfferDelayed offer) {
+    Result offer(QueueState queue, QueueAction.OfferDelayed offer) {
         long delay = offer.delayNanos();
         if (delay < 1 || delay > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.bad("an offer with a delay of " + delay + " ns");
@@ -172,7 +172,7 @@ final class QueueExecution {
         return new Result.Polled(queue.created(), taken);
     }
 
-    Result move(QueueState from, QueueState to, Action.Move move) {
+    Result move(QueueState from, QueueState to, QueueAction.Move move) {
         int count = move.bodies().size();
         if (count == 0 || from.created() == to.created()) {
             return Execution.bad("a move of " + count + " elements from " + move.from() + " to " + move.to());

@@ -64,7 +64,7 @@ public sealed interface RestoreAction extends Action {
     record PutEntries(String map, List<SavedEntry> entries) implements RestoreAction {
         /** The same entries with the time to live of the map. */
         public Action withoutTtl() {
-            return new Action.PutAll(
+            return new MapAction.PutAll(
                     map,
                     entries.stream().map(SavedEntry::key).toList(),
                     entries.stream().map(SavedEntry::value).toList());

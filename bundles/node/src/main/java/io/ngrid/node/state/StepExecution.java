@@ -19,12 +19,12 @@ final class StepExecution {
     }
 
     /** All conditions come first, then the acks, whose room the offers may use; then the rest in its order. */
-    Result atomically(DeliveryAction.Atomically action) {
+    Result atomically(CompositeAction.Atomically action) {
         if (action.steps().isEmpty()) {
             return Execution.bad("a step without a part");
         }
         for (int i = 0; i < action.conditions().size(); i++) {
-            DeliveryAction.Condition condition = action.conditions().get(i);
+            CompositeAction.Condition condition = action.conditions().get(i);
             MapState map = execution.map(condition.map());
             if (map == null) {
                 return Execution.unknownMap(condition.map());
@@ -54,8 +54,8 @@ final class StepExecution {
     }
 
     private @Nullable Result failure(Action step, int position) {
-        boolean isConditional = step instanceof Action.Put put && put.condition() != Action.Condition.ALWAYS
-                || step instanceof Action.Remove remove && remove.version() != null;
+        boolean isConditional = step instanceof MapAction.Put put && put.condition() != MapAction.Condition.ALWAYS
+                || step instanceof MapAction.Remove remove && remove.version() != null;
         if (isConditional) {
             return Execution.bad("a part with a condition of its own");
         }
@@ -67,7 +67,7 @@ final class StepExecution {
     }
 
     /** A refusal has no effect, so it settles nothing; any other result does, also that there was no room. */
-    Result once(DeliveryAction.Once once) {
+    Result once(CompositeAction.Once once) {
         if (once.sequence() < 1) {
             return Execution.bad("an action of a producer under sequence " + once.sequence());
         }
@@ -124,7 +124,7 @@ final class StepExecution {
                 Reason.TOO_MANY, "there are " + Producers.MOST + " producers, and none is forgotten yet");
     }
 
-    private Result used(Producers producers, DeliveryAction.Once once, Producers.Producer last) {
+    private Result used(Producers producers, CompositeAction.Once once, Producers.Producer last) {
         execution.store(producers.with(
                 once.producer(),
                 new Producers.Producer(
@@ -133,10 +133,10 @@ final class StepExecution {
     }
 
     private static String target(Action action) {
-        if (action instanceof Action.Offer offer) {
+        if (action instanceof QueueAction.Offer offer) {
             return offer.queue();
         }
-        return action instanceof DeliveryAction.OfferDelayed offer ? offer.queue() : "";
+        return action instanceof QueueAction.OfferDelayed offer ? offer.queue() : "";
     }
 
     private static String describe(String target) {

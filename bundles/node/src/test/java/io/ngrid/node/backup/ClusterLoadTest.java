@@ -12,9 +12,9 @@ import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.node.state.Result;
 import io.ngrid.node.state.SavedProducer;
@@ -233,7 +233,7 @@ class ClusterLoadTest {
     @Test
     void anIncompleteLoadMergesNoProducer() {
         DryRun cluster = new DryRun(emptyAt(FeatureLevel.LATEST));
-        RestoreTarget failing = action -> action instanceof Action.PutAll
+        RestoreTarget failing = action -> action instanceof MapAction.PutAll
                 ? new Result.Failed(Result.Reason.STORAGE_FULL, "full")
                 : cluster.execute(action);
         ClusterLoad load = new ClusterLoad(cluster.state(), failing, false, new Progress(line -> {}));

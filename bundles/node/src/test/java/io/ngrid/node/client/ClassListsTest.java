@@ -12,7 +12,7 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.spi.FeatureLevel;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -166,8 +166,8 @@ class ClassListsTest {
     void anObjectDefinedWithoutAListGetsThatOfItsFirstCodec() {
         grid.raise();
         QueueSettings bounded = new QueueSettings("q", "kryo", List.of(), 10, FullPolicy.REJECT);
-        definitions.define(new Action.DefineQueue(bounded, false));
-        definitions.define(new Action.DefineMap(MAP, false));
+        definitions.define(new CatalogAction.DefineQueue(bounded, false));
+        definitions.define(new CatalogAction.DefineMap(MAP, false));
 
         queue(RIGHT).offering(DEBIT);
         map(RIGHT, SWAPPED).putting(DEBIT, DEBIT);
@@ -186,7 +186,7 @@ class ClassListsTest {
         queue.offer(DEBIT);
         definitions.deleteQueue("q", true);
         assertThatThrownBy(queue::poll).isInstanceOf(ConfigurationException.class);
-        definitions.define(new Action.DefineQueue(QUEUE, false));
+        definitions.define(new CatalogAction.DefineQueue(QUEUE, false));
 
         queue.offer(DEBIT);
 
@@ -243,7 +243,7 @@ class ClassListsTest {
         QueueSettings dotted = QUEUE.withClasses(List.of(Debit.class.getCanonicalName()));
         queue(kryo(Debit.class, Credit[].class)).offer(DEBIT);
 
-        definitions.define(new Action.DefineQueue(dotted, false));
+        definitions.define(new CatalogAction.DefineQueue(dotted, false));
 
         assertThat(queue(dotted, kryo(Debit.class)).peek()).isEqualTo(DEBIT);
         assertThat(recordedQueue().classes()).containsExactly(NAMES.get(0), NAMES.get(1) + "[]");
@@ -264,7 +264,7 @@ class ClassListsTest {
         wrong.peek();
         assertThat(recordedQueue().classes()).isEmpty();
 
-        definitions.define(new Action.DefineQueue(QUEUE.withClasses(NAMES), true));
+        definitions.define(new CatalogAction.DefineQueue(QUEUE.withClasses(NAMES), true));
 
         log.reset();
         assertRefused(wrong::poll);
@@ -281,7 +281,7 @@ class ClassListsTest {
         assertThat(String.join("\n", warnings())).contains("map-set --key-classes", "map-set --value-classes");
         assertThat(recordedMap()).isEqualTo(MAP);
 
-        definitions.define(new Action.DefineMap(new MapSettings("m", "kryo", NAMES, "kryo", NAMES), true));
+        definitions.define(new CatalogAction.DefineMap(new MapSettings("m", "kryo", NAMES, "kryo", NAMES), true));
 
         assertRefused(() -> wrong.get(DEBIT));
         assertThat(map(RIGHT, RIGHT).get(DEBIT)).isEqualTo(DEBIT);
@@ -305,8 +305,8 @@ class ClassListsTest {
         map(RIGHT, RIGHT).put(DEBIT, DEBIT);
         QueueSettings bounded = new QueueSettings("q", "kryo", List.of(), 10, FullPolicy.REJECT);
 
-        definitions.define(new Action.DefineQueue(bounded, true));
-        definitions.define(new Action.DefineMap(MAP.withTtl(Duration.ofHours(1)), true));
+        definitions.define(new CatalogAction.DefineQueue(bounded, true));
+        definitions.define(new CatalogAction.DefineMap(MAP.withTtl(Duration.ofHours(1)), true));
 
         assertThat(recordedQueue()).isEqualTo(bounded.withClasses(NAMES));
         assertThat(recordedMap()).isEqualTo(new MapSettings("m", "kryo", NAMES, "kryo", NAMES, Duration.ofHours(1)));

@@ -8,6 +8,7 @@ import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -171,13 +172,13 @@ class ClientProxyRandomTest {
                         issued.add(element);
                     }
                     yield new PendingWrite(
-                            new Action.Offer("q", List.of(element.getBytes(StandardCharsets.UTF_8))),
+                            new QueueAction.Offer("q", List.of(element.getBytes(StandardCharsets.UTF_8))),
                             now,
                             wait,
                             timeout,
                             this);
                 }
-                case 2, 3 -> new PendingWrite(new Action.Poll("q", 1), now, wait, timeout, this);
+                case 2, 3 -> new PendingWrite(new QueueAction.Poll("q", 1), now, wait, timeout, this);
                 default -> new PendingRead(new Query.QueueSize("q"), now, timeout, this);
             };
             calls.add(call);
@@ -211,7 +212,7 @@ class ClientProxyRandomTest {
                         .isLessThanOrEqualTo(0);
                 Throwable error = call.handle((value, e) -> e).join();
                 if (call instanceof PendingWrite write) {
-                    if (write.action instanceof Action.Offer offer) {
+                    if (write.action instanceof QueueAction.Offer offer) {
                         checkOffer(FakeCluster.text(offer.bodies().get(0)), write, error);
                     } else {
                         checkPoll(write, error, taken);
@@ -295,7 +296,7 @@ class ClientProxyRandomTest {
         private boolean succeeded(String element) {
             return calls.stream()
                     .anyMatch(call -> call instanceof PendingWrite write
-                            && write.action instanceof Action.Offer offer
+                            && write.action instanceof QueueAction.Offer offer
                             && FakeCluster.text(offer.bodies().get(0)).equals(element)
                             && !write.isCompletedExceptionally());
         }
@@ -304,11 +305,11 @@ class ClientProxyRandomTest {
 
         @Override
         public void send(Request request) {
-            if (request instanceof Request.Write write && write.action() instanceof Action.Offer offer) {
+            if (request instanceof Request.Write write && write.action() instanceof QueueAction.Offer offer) {
                 sentAs.computeIfAbsent(FakeCluster.text(offer.bodies().get(0)), e -> new HashSet<>())
                         .add(write.session() + ":" + write.sequence());
             }
-            if (request instanceof Request.Write write && write.action() instanceof Action.Poll) {
+            if (request instanceof Request.Write write && write.action() instanceof QueueAction.Poll) {
                 pollSentAs
                         .computeIfAbsent(write.action(), a -> new HashSet<>())
                         .add(write.session() + ":" + write.sequence());
@@ -339,7 +340,7 @@ class ClientProxyRandomTest {
         public void cancelled(Pending<?> call) {}
 
         @Override
-        public void unclaimed(Action.Poll poll, GridClient.Done done) {
+        public void unclaimed(QueueAction.Poll poll, GridClient.Done done) {
             done.bodies()
                     .forEach(body -> assertThat(unclaimed.add(FakeCluster.text(body)))
                             .as("unclaimed once")

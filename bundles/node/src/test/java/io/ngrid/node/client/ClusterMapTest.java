@@ -8,7 +8,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NoQuorumException;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Query;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -187,7 +187,7 @@ class ClusterMapTest {
         bytes.putAll(Map.of());
         assertThat(grid.seen.stream()
                         .filter(request ->
-                                request instanceof Request.Write write && write.action() instanceof Action.PutAll)
+                                request instanceof Request.Write write && write.action() instanceof MapAction.PutAll)
                         .count())
                 .isEqualTo(5);
         assertThat(bytes.size()).isEqualTo(10);

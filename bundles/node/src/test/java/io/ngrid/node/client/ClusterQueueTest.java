@@ -15,7 +15,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
 import java.time.Duration;
@@ -178,11 +178,11 @@ class ClusterQueueTest {
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(deleted);
 
-        definitions.define(new Action.DefineQueue(QueueSettings.of(queue.name(), "string"), false));
+        definitions.define(new CatalogAction.DefineQueue(QueueSettings.of(queue.name(), "string"), false));
         assertThat(queue.offer("c")).isTrue();
         assertThat(queue).containsExactly("c");
         definitions.deleteQueue(queue.name(), true);
-        definitions.define(new Action.DefineQueue(QueueSettings.of(queue.name(), "bytes"), false));
+        definitions.define(new CatalogAction.DefineQueue(QueueSettings.of(queue.name(), "bytes"), false));
         assertThatThrownBy(() -> queue.offer("d"))
                 .as("a queue of another codec is no longer its own")
                 .isInstanceOf(ConfigurationException.class)

@@ -3,12 +3,13 @@ package io.ngrid.node.client;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Applied;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Outcome;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
@@ -71,7 +72,7 @@ final class FakeCluster {
                 1,
                 List.of(),
                 List.of(),
-                new Action.CreateQueue(new QueueSettings("q", "string", List.of(), 8, FullPolicy.REJECT))));
+                new CatalogAction.CreateQueue(new QueueSettings("q", "string", List.of(), 8, FullPolicy.REJECT))));
     }
 
     /** The leader handles the request that arrived first. */
@@ -107,7 +108,7 @@ final class FakeCluster {
             Response.Refused[] reasons = Response.Refused.values();
             responses.add(new Response.NotExecuted(
                     write.session(), write.sequence(), reasons[random.nextInt(reasons.length)], "unkind"));
-        } else if (write.action() instanceof Action.Poll
+        } else if (write.action() instanceof QueueAction.Poll
                 && !write.resent()
                 && proposed.isEmpty()
                 && state.readyCount("q") == 0
@@ -185,7 +186,7 @@ final class FakeCluster {
         if (execute.readEmpty().contains(execute.sequence())) {
             return;
         }
-        if (execute.action() instanceof Action.Offer offer && result.equals(new Result.Flag(true))) {
+        if (execute.action() instanceof QueueAction.Offer offer && result.equals(new Result.Flag(true))) {
             String element = text(offer.bodies().get(0));
             executed.add(element);
             if (offered.put(element, name) != null) {

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,8 +61,8 @@ class LoopClientTest {
 
     private final Kept inbox = new Kept();
 
-    private static Action.Offer offer(int bytes) {
-        return new Action.Offer("q", List.of(new byte[bytes]));
+    private static QueueAction.Offer offer(int bytes) {
+        return new QueueAction.Offer("q", List.of(new byte[bytes]));
     }
 
     @Test
@@ -147,7 +147,8 @@ class LoopClientTest {
         LoopClient client = new LoopClient(inbox, System::nanoTime, 1, 1 << 20);
         client.write(offer(1), 30 * SECOND);
         AtomicReference<CompletableFuture<?>> waiting = new AtomicReference<>();
-        Thread thread = new Thread(() -> waiting.set(client.pollWaiting(new Action.Poll("q", 1), SECOND, 30 * SECOND)));
+        Thread thread =
+                new Thread(() -> waiting.set(client.pollWaiting(new QueueAction.Poll("q", 1), SECOND, 30 * SECOND)));
         thread.start();
         await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
         thread.interrupt();

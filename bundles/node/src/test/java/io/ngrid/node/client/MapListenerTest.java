@@ -8,7 +8,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
@@ -201,7 +201,9 @@ class MapListenerTest {
         grid.raise();
         map.put("a", "1");
         long index = grid.state().appliedIndex();
-        grid.client.write(new Action.DeleteMap("m", true), grid.timeoutNanos).join();
+        grid.client
+                .write(new CatalogAction.DeleteMap("m", true), grid.timeoutNanos)
+                .join();
         grid.watch
                 .follow("m", index, change -> heard.add(change.key() == null ? "clear" : "other"))
                 .tellNews();

@@ -6,9 +6,9 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.Applied;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
@@ -198,7 +198,8 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     void believe(QueueSettings settings) {
         UUID session = new UUID(8, 8);
         Command open = new Command.OpenSession(session, NODE, 1);
-        Command create = new Command.Execute(session, 1, 1, List.of(), List.of(), new Action.CreateQueue(settings));
+        Command create =
+                new Command.Execute(session, 1, 1, List.of(), List.of(), new CatalogAction.CreateQueue(settings));
         appliedHere = applied(applied(GridState.EMPTY, open).state(), create).state();
     }
 

@@ -7,6 +7,7 @@ import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.Outcome;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     PendingWrite offerOfBytes(int size, int thread) {
-        Action.Offer offer = new Action.Offer("q", List.of(new byte[size]));
+        QueueAction.Offer offer = new QueueAction.Offer("q", List.of(new byte[size]));
         return submit(new PendingWrite(offer, now, 0, TIMEOUT * MILLI, Pending.Owner.unconcerned(thread)));
     }
 
@@ -60,7 +61,7 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     PendingWrite poll() {
-        return submit(new PendingWrite(new Action.Poll("q", 1), now, 0, TIMEOUT * MILLI, NOBODY));
+        return submit(new PendingWrite(new QueueAction.Poll("q", 1), now, 0, TIMEOUT * MILLI, NOBODY));
     }
 
     PendingWrite receive() {
@@ -69,7 +70,7 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     PendingWrite pollWaiting(long waitMillis) {
-        return submit(new PendingWrite(new Action.Poll("q", 1), now, waitMillis * MILLI, TIMEOUT * MILLI, NOBODY));
+        return submit(new PendingWrite(new QueueAction.Poll("q", 1), now, waitMillis * MILLI, TIMEOUT * MILLI, NOBODY));
     }
 
     PendingWrite offerWaiting(String element, long waitMillis) {
@@ -97,8 +98,8 @@ final class ProxyScript implements ClientProxy.Out {
         proxy.cancel(call, now);
     }
 
-    private static Action.Offer offerOf(String element) {
-        return new Action.Offer("q", List.of(element.getBytes(StandardCharsets.UTF_8)));
+    private static QueueAction.Offer offerOf(String element) {
+        return new QueueAction.Offer("q", List.of(element.getBytes(StandardCharsets.UTF_8)));
     }
 
     // ---- the leader and the clock
@@ -134,7 +135,7 @@ final class ProxyScript implements ClientProxy.Out {
     /** This node has applied an operation that is on enough disks. */
     void applied(int session, long sequence, Result result) {
         Command command =
-                new Command.Execute(session(session), sequence, 1, List.of(), List.of(), new Action.Poll("q", 1));
+                new Command.Execute(session(session), sequence, 1, List.of(), List.of(), new QueueAction.Poll("q", 1));
         proxy.applied(CommandCodec.encode(command), new Outcome.Executed(result), now);
     }
 
@@ -255,7 +256,7 @@ final class ProxyScript implements ClientProxy.Out {
             return (nack.counted() ? "nack " : "release ") + nack.delivery().sequence() + " receipt "
                     + nack.delivery().receipt();
         }
-        return action instanceof Action.Offer offer
+        return action instanceof QueueAction.Offer offer
                 ? "offer " + new String(offer.bodies().get(0), StandardCharsets.UTF_8)
                 : "poll";
     }

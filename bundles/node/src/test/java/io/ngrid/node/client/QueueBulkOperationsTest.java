@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.FeatureLevel;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -155,7 +155,7 @@ class QueueBulkOperationsTest {
         queue.clear();
         ClusterQueue<byte[]> letters = grid.bytesQueue("q.dlq");
         letters.offer(new byte[] {'a'});
-        assertThat(interleaved(Action.Move.class, () -> letters.offer(new byte[] {'b'}))
+        assertThat(interleaved(QueueAction.Move.class, () -> letters.offer(new byte[] {'b'}))
                         .redrive(10))
                 .isEqualTo(1);
         assertThat(queue).containsExactly("a");

@@ -11,8 +11,8 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.QueueCounts;
 import io.ngrid.spi.FeatureLevel;
@@ -78,7 +78,7 @@ class WorkersTest {
     private void set(DeliverySettings settings) {
         grid.client
                 .write(
-                        new Action.DefineQueue(
+                        new CatalogAction.DefineQueue(
                                 QueueSettings.of("jobs", "string").with(settings), true),
                         grid.timeoutNanos)
                 .join();

@@ -3,6 +3,8 @@ package io.ngrid.node.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.MapAction;
+import io.ngrid.node.state.QueueAction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +31,11 @@ class WriteBatchesTest {
     }
 
     private static Action offer(String queue, int bytes) {
-        return new Action.Offer(queue, List.of(new byte[bytes]));
+        return new QueueAction.Offer(queue, List.of(new byte[bytes]));
     }
 
     private static Action put(String key) {
-        return new Action.Put("m", key.getBytes(StandardCharsets.UTF_8), new byte[1], Action.Condition.ALWAYS, 0);
+        return new MapAction.Put("m", key.getBytes(StandardCharsets.UTF_8), new byte[1], MapAction.Condition.ALWAYS, 0);
     }
 
     private List<Integer> sizes() {
@@ -47,7 +49,7 @@ class WriteBatchesTest {
                 send(offer("a", 1)),
                 send(offer("a", 2)),
                 send(offer("b", 3)),
-                send(new Action.Poll("a", 1)),
+                send(new QueueAction.Poll("a", 1)),
                 send(put("k")));
         assertThat(sent).isEmpty();
         assertThat(sizes()).containsExactly(5);
@@ -69,8 +71,8 @@ class WriteBatchesTest {
     void whatMayHaveBeenExecutedOrAnswersAWakeGoesAlone() {
         send(offer("a", 1));
         send(offer("a", 1), true, 0);
-        send(new Action.Poll("a", 1), false, 7);
-        send(new Action.Clear("a"));
+        send(new QueueAction.Poll("a", 1), false, 7);
+        send(new QueueAction.Clear("a"));
         assertThat(sizes()).containsExactly(1, 1, 1, 1);
         assertThat(sent).noneMatch(Request.Batch.class::isInstance);
     }

@@ -11,7 +11,7 @@ import io.ngrid.api.NodeInfo;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.leader.MemoryBodies;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
@@ -53,7 +53,8 @@ class StatusBoardTest {
             MapSettings settings = new MapSettings("m", "string", List.of(), "kryo", classes);
             append(
                     log,
-                    new Command.Execute(SESSION, log.size(), 1, List.of(), List.of(), new Action.CreateMap(settings)));
+                    new Command.Execute(
+                            SESSION, log.size(), 1, List.of(), List.of(), new CatalogAction.CreateMap(settings)));
         }
         applier.apply(log);
         return last[0];

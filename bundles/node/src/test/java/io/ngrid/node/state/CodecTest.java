@@ -115,7 +115,7 @@ class CodecTest {
     @Test
     void sequencesOfOperationsAreInRange() {
         for (long wrong : new long[] {0, -1, ByteReader.MAX_SEQUENCE + 1}) {
-            Action action = new Action.Clear("q");
+            Action action = new QueueAction.Clear("q");
             UUID session = new UUID(1, 2);
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> CommandCodec.decode(
@@ -138,7 +138,7 @@ class CodecTest {
                 5,
                 List.of(6L),
                 List.of(),
-                new Action.Offer("q", List.of(new byte[] {9, 8}, new byte[] {})));
+                new QueueAction.Offer("q", List.of(new byte[] {9, 8}, new byte[] {})));
         assertThat(CommandCodec.encode(offer))
                 .containsExactly(
                         1, 3, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 7, 5, 1, 6, 0, 3, 1, 'q', 2, 2, 9, 8, 0);

@@ -31,7 +31,7 @@ class DefinitionTest {
     }
 
     private static Action deleteQueue(boolean force) {
-        return new Action.DeleteQueue("q", "q.dlq", force);
+        return new CatalogAction.DeleteQueue("q", "q.dlq", force);
     }
 
     private Reason refusal(Action action) {
@@ -40,7 +40,7 @@ class DefinitionTest {
 
     @Test
     void aDeletedQueueComesBackOnlyWhenSomebodyCreatesItExplicitly() {
-        grid.run(new Action.CreateQueue(queue("bytes", 10)));
+        grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         grid.run(offer("q", "a", "b"));
         assertThat(refusal(deleteQueue(false))).isEqualTo(Reason.NOT_EMPTY);
         assertThat(grid.run(deleteQueue(true))).isEqualTo(DONE);
@@ -48,11 +48,12 @@ class DefinitionTest {
         assertThat(grid.bodies.size()).isZero();
 
         assertThat(refusal(offer("q", "c"))).isEqualTo(Reason.UNKNOWN_NAME);
-        assertThat(refusal(new Action.CreateQueue(queue("bytes", 10)))).isEqualTo(Reason.DELETED);
+        assertThat(refusal(new CatalogAction.CreateQueue(queue("bytes", 10)))).isEqualTo(Reason.DELETED);
         assertThat(refusal(deleteQueue(true))).isEqualTo(Reason.UNKNOWN_NAME);
 
-        assertThat(grid.run(new Action.DefineQueue(queue("string", 5), false))).isEqualTo(DONE);
-        assertThat(grid.run(new Action.CreateQueue(queue("string", 5)))).isEqualTo(DONE);
+        assertThat(grid.run(new CatalogAction.DefineQueue(queue("string", 5), false)))
+                .isEqualTo(DONE);
+        assertThat(grid.run(new CatalogAction.CreateQueue(queue("string", 5)))).isEqualTo(DONE);
         assertThat(grid.state.readyCount("q")).isZero();
     }
 
@@ -60,25 +61,25 @@ class DefinitionTest {
     void deadLettersOfOldGoWithTheirQueueAndMayComeAgain() {
         Grid grid = Grid.withSession();
         grid.raise(FeatureLevel.BATCHES);
-        grid.run(new Action.CreateQueue(queue("bytes", 10)));
+        grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         QueueSettings letters = QueueSettings.of("q.dlq", "bytes");
-        grid.run(new Action.CreateQueue(letters));
+        grid.run(new CatalogAction.CreateQueue(letters));
         grid.run(offer("q.dlq", "a"));
         assertThat(((Result.Failed) grid.run(deleteQueue(false))).reason()).isEqualTo(Reason.NOT_EMPTY);
         assertThat(grid.run(deleteQueue(true))).isEqualTo(DONE);
         assertThat(grid.state.queues()).isEmpty();
         assertThat(grid.bodies.size()).isZero();
-        assertThat(grid.run(new Action.CreateQueue(letters))).isEqualTo(DONE);
+        assertThat(grid.run(new CatalogAction.CreateQueue(letters))).isEqualTo(DONE);
     }
 
     @Test
     void deadLettersComeAndGoWithTheirQueueOnly() {
-        assertThat(refusal(new Action.CreateQueue(QueueSettings.of("q.dlq", "bytes"))))
+        assertThat(refusal(new CatalogAction.CreateQueue(QueueSettings.of("q.dlq", "bytes"))))
                 .isEqualTo(Reason.OTHER_SETTINGS);
-        grid.run(new Action.CreateQueue(queue("bytes", 10)));
+        grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         assertThat(grid.state.queues().keySet()).containsExactly("q", "q.dlq");
         assertThat(refusal(offer("q.dlq", "a"))).isEqualTo(Reason.NOT_ALLOWED);
-        assertThat(refusal(new Action.DeleteQueue("q.dlq", "", true))).isEqualTo(Reason.NOT_ALLOWED);
+        assertThat(refusal(new CatalogAction.DeleteQueue("q.dlq", "", true))).isEqualTo(Reason.NOT_ALLOWED);
         grid.run(new DeliveryAction.Bury("q", List.of(new byte[1]), "cannot be read"));
         assertThat(refusal(deleteQueue(false))).isEqualTo(Reason.NOT_EMPTY);
         assertThat(grid.run(deleteQueue(true))).isEqualTo(DONE);
@@ -88,7 +89,7 @@ class DefinitionTest {
 
     @Test
     void whatWasPolledBeforeTheDeletionCanStillBeAnswered() {
-        grid.run(new Action.CreateQueue(queue("bytes", 10)));
+        grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         grid.run(offer("q", "a", "b"));
         Result polled = grid.run(poll("q"));
         grid.execute(4, 3, deleteQueue(true));
@@ -97,38 +98,42 @@ class DefinitionTest {
 
     @Test
     void theBoundsOfAQueueChangeAnyTimeItsCodecWhileItIsEmpty() {
-        grid.run(new Action.CreateQueue(queue("bytes", 2)));
+        grid.run(new CatalogAction.CreateQueue(queue("bytes", 2)));
         grid.run(offer("q", "a", "b"));
-        assertThat(refusal(new Action.DefineQueue(queue("bytes", 1), true))).isEqualTo(Reason.OTHER_SETTINGS);
-        assertThat(refusal(new Action.DefineQueue(queue("string", 3), true))).isEqualTo(Reason.OTHER_SETTINGS);
+        assertThat(refusal(new CatalogAction.DefineQueue(queue("bytes", 1), true)))
+                .isEqualTo(Reason.OTHER_SETTINGS);
+        assertThat(refusal(new CatalogAction.DefineQueue(queue("string", 3), true)))
+                .isEqualTo(Reason.OTHER_SETTINGS);
         long before = grid.state.deleted().changedIndex();
-        assertThat(grid.run(new Action.DefineQueue(queue("bytes", 3), true))).isEqualTo(DONE);
+        assertThat(grid.run(new CatalogAction.DefineQueue(queue("bytes", 3), true)))
+                .isEqualTo(DONE);
         assertThat(grid.state.deleted().changedIndex()).isGreaterThan(before);
         assertThat(grid.run(offer("q", "c"))).isEqualTo(new Result.Flag(true));
 
-        grid.run(new Action.Clear("q"));
-        assertThat(grid.run(new Action.DefineQueue(queue("string", 3), true))).isEqualTo(DONE);
+        grid.run(new QueueAction.Clear("q"));
+        assertThat(grid.run(new CatalogAction.DefineQueue(queue("string", 3), true)))
+                .isEqualTo(DONE);
     }
 
     @Test
     void aMapIsDeletedAndGetsOtherCodecs() {
         MapSettings strings = MapSettings.of("m", "string", "string");
         MapSettings bytes = MapSettings.of("m", "bytes", "bytes");
-        grid.run(new Action.CreateMap(strings));
+        grid.run(new CatalogAction.CreateMap(strings));
         grid.run(put("m", "k", "v"));
-        assertThat(refusal(new Action.DefineMap(bytes, true))).isEqualTo(Reason.OTHER_SETTINGS);
-        assertThat(refusal(new Action.DeleteMap("m", false))).isEqualTo(Reason.NOT_EMPTY);
-        assertThat(grid.run(new Action.DeleteMap("m", true))).isEqualTo(DONE);
-        assertThat(refusal(new Action.CreateMap(strings))).isEqualTo(Reason.DELETED);
-        assertThat(grid.run(new Action.DefineMap(bytes, false))).isInstanceOf(Result.MapCreated.class);
-        assertThat(grid.run(new Action.DefineMap(strings, true))).isEqualTo(DONE);
+        assertThat(refusal(new CatalogAction.DefineMap(bytes, true))).isEqualTo(Reason.OTHER_SETTINGS);
+        assertThat(refusal(new CatalogAction.DeleteMap("m", false))).isEqualTo(Reason.NOT_EMPTY);
+        assertThat(grid.run(new CatalogAction.DeleteMap("m", true))).isEqualTo(DONE);
+        assertThat(refusal(new CatalogAction.CreateMap(strings))).isEqualTo(Reason.DELETED);
+        assertThat(grid.run(new CatalogAction.DefineMap(bytes, false))).isInstanceOf(Result.MapCreated.class);
+        assertThat(grid.run(new CatalogAction.DefineMap(strings, true))).isEqualTo(DONE);
         assertThat(grid.state.maps().get("m").get().settings()).isEqualTo(strings);
     }
 
     @Test
     void belowTheirFeatureLevelTheyAreRefusedAsByAnOldNode() {
         Grid old = Grid.withSession();
-        old.run(new Action.CreateQueue(queue("bytes", 10)));
+        old.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         assertThat(((Result.Failed) old.run(deleteQueue(true))).reason()).isEqualTo(Reason.BAD_COMMAND);
         assertThat(old.state.queues()).hasSize(1);
     }

@@ -34,7 +34,7 @@ class DeliveryModelTest {
         long capacity = random.nextBoolean() ? Long.MAX_VALUE : 6;
         Grid grid = Grid.withSession();
         grid.raise(FeatureLevel.DELIVERIES);
-        grid.run(new Action.CreateQueue(new QueueSettings("q", "bytes", List.of(), capacity, FullPolicy.REJECT)
+        grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), capacity, FullPolicy.REJECT)
                 .with(new DeliverySettings(most, null, null, strict, null))));
         DeliveryModel model = new DeliveryModel(most, strict, capacity);
         List<Held> held = new ArrayList<>();
@@ -71,17 +71,17 @@ class DeliveryModelTest {
             for (int i = 0; i < max; i++) {
                 bodies.add(new byte[i]);
             }
-            assertThat(grid.run(new Action.Offer("q", bodies))).isEqualTo(new Result.Flag(model.offer(max, 0)));
+            assertThat(grid.run(new QueueAction.Offer("q", bodies))).isEqualTo(new Result.Flag(model.offer(max, 0)));
         } else if (kind < 27) {
-            Action delayed = new DeliveryAction.OfferDelayed("q", List.of(new byte[1]), lease);
+            Action delayed = new QueueAction.OfferDelayed("q", List.of(new byte[1]), lease);
             assertThat(grid.run(delayed)).isEqualTo(new Result.Flag(model.offer(1, lease)));
         } else if (kind < 33) {
-            Result.Polled polled = (Result.Polled) grid.run(new Action.Poll(queue, max));
+            Result.Polled polled = (Result.Polled) grid.run(new QueueAction.Poll(queue, max));
             assertThat(polled.sequences()).isEqualTo(model.poll(dead, max));
         } else if (kind < 60) {
             receive(grid, model, held, dead, max, lease);
         } else if (kind < 62) {
-            grid.run(new Action.Clear(queue));
+            grid.run(new QueueAction.Clear(queue));
             model.clear(dead);
         } else if (kind < 66) {
             Result redriven = grid.run(new DeliveryAction.Redrive("q", max));
@@ -89,7 +89,7 @@ class DeliveryModelTest {
         } else if (!held.isEmpty()) {
             settle(random, grid, model, held.get(random.nextInt(held.size())), lease);
         } else {
-            grid.run(new Action.Poll("q", 0));
+            grid.run(new QueueAction.Poll("q", 0));
         }
     }
 

@@ -35,7 +35,7 @@ class DeliveryTest {
     }
 
     private void create(@Nullable Duration ttl, @Nullable Long bytes, FullPolicy policy) {
-        grid.run(new Action.CreateQueue(new QueueSettings("q", "bytes", List.of(), Long.MAX_VALUE, policy)
+        grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), Long.MAX_VALUE, policy)
                 .with(new DeliverySettings(2, ttl, bytes, null, null))));
     }
 
@@ -71,8 +71,8 @@ class DeliveryTest {
         create(null, null, FullPolicy.REJECT);
         grid.run(offer("q", "a"));
         Result.Received old = receive(1);
-        grid.run(new Action.DeleteQueue("q", "q.dlq", true));
-        grid.run(new Action.DefineQueue(QueueSettings.of("q", "bytes"), false));
+        grid.run(new CatalogAction.DeleteQueue("q", "q.dlq", true));
+        grid.run(new CatalogAction.DefineQueue(QueueSettings.of("q", "bytes"), false));
         grid.run(offer("q", "b"));
         Result.Received successor = receive(1);
         assertThat(id(successor, 0).sequence()).isEqualTo(id(old, 0).sequence());
@@ -99,7 +99,7 @@ class DeliveryTest {
     void moreThanAnEntryMovesIsMovedByTheNextTicks() {
         create(null, null, FullPolicy.REJECT);
         int many = 3 * Execution.MAX_MOVED + 1;
-        grid.run(new DeliveryAction.OfferDelayed("q", Collections.nCopies(many, new byte[1]), SECOND));
+        grid.run(new QueueAction.OfferDelayed("q", Collections.nCopies(many, new byte[1]), SECOND));
         grid.pass(2 * SECOND);
         int entries = grid.log.size();
         grid.tick();
@@ -151,16 +151,16 @@ class DeliveryTest {
     @Test
     void aStepHappensAsAWholeOrNotAtAll() {
         create(null, null, FullPolicy.REJECT);
-        grid.run(new Action.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
+        grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
         grid.run(offer("q", "a"));
         Result.Received received = receive(1);
         List<Action> steps = List.of(offer("q", "b"), Grid.put("m", "k", "v"), ack(received));
-        DeliveryAction.Condition absent = new DeliveryAction.Condition("m", Grid.bytes("k"), 0);
-        Action step = new DeliveryAction.Atomically(List.of(absent), steps);
+        CompositeAction.Condition absent = new CompositeAction.Condition("m", Grid.bytes("k"), 0);
+        Action step = new CompositeAction.Atomically(List.of(absent), steps);
         assertThat(grid.run(step)).isEqualTo(new Result.Step(Verdict.DONE, 0));
         assertThat(grid.run(step)).isEqualTo(new Result.Step(Verdict.CHANGED, 0));
         GridState before = grid.state;
-        assertThat(grid.run(new DeliveryAction.Atomically(List.of(), steps)))
+        assertThat(grid.run(new CompositeAction.Atomically(List.of(), steps)))
                 .isEqualTo(new Result.Step(Verdict.STALE, 2));
         assertThat(grid.state.queues()).isEqualTo(before.queues());
         assertThat(grid.state.maps()).isEqualTo(before.maps());
@@ -171,13 +171,13 @@ class DeliveryTest {
     void thereAreALimitedNumberOfProducersAndTheOldestMakeRoomAfterAWeek() {
         grid.createQueue("small", 1, FullPolicy.DROP_OLDEST);
         for (int i = 0; i < Producers.MOST; i++) {
-            grid.run(new DeliveryAction.Once("producer-" + i, 1, offer("small", "a")));
+            grid.run(new CompositeAction.Once("producer-" + i, 1, offer("small", "a")));
         }
-        Action another = new DeliveryAction.Once("another", 1, offer("small", "b"));
+        Action another = new CompositeAction.Once("another", 1, offer("small", "b"));
         Result.Failed refused = (Result.Failed) grid.run(another);
         assertThat(refused.reason()).isEqualTo(Reason.TOO_MANY);
         assertThat(refused.message()).isEqualTo("there are 100000 producers, and none is forgotten yet");
-        assertThat(grid.run(new DeliveryAction.Once("producer-0", 2, offer("small", "c"))))
+        assertThat(grid.run(new CompositeAction.Once("producer-0", 2, offer("small", "c"))))
                 .as("one that is known goes on")
                 .isEqualTo(YES);
 
@@ -188,26 +188,26 @@ class DeliveryTest {
     @Test
     void aProducerDoesNothingTwice() {
         create(null, null, FullPolicy.REJECT);
-        DeliveryAction once = new DeliveryAction.Once("p", 5, offer("q", "a"));
+        Action once = new CompositeAction.Once("p", 5, offer("q", "a"));
         assertThat(grid.run(once)).isEqualTo(YES);
         assertThat(grid.run(once)).isEqualTo(YES);
         assertThat(grid.state.readyCount("q")).isEqualTo(1);
-        grid.run(new Action.CreateQueue(QueueSettings.of("r", "bytes")));
-        assertThat(reason(new DeliveryAction.Once("p", 5, offer("r", "a")))).isEqualTo(Reason.NOT_ALLOWED);
-        assertThat(reason(new DeliveryAction.Once("p", 4, offer("q", "a")))).isEqualTo(Reason.SUPERSEDED);
+        grid.run(new CatalogAction.CreateQueue(QueueSettings.of("r", "bytes")));
+        assertThat(reason(new CompositeAction.Once("p", 5, offer("r", "a")))).isEqualTo(Reason.NOT_ALLOWED);
+        assertThat(reason(new CompositeAction.Once("p", 4, offer("q", "a")))).isEqualTo(Reason.SUPERSEDED);
         grid.pass(Producers.RETENTION_NANOS);
-        assertThat(grid.run(new DeliveryAction.Once("p", 1, offer("q", "b")))).isEqualTo(YES);
+        assertThat(grid.run(new CompositeAction.Once("p", 1, offer("q", "b")))).isEqualTo(YES);
     }
 
     @Test
     void whatAStepPutsCountsForTheMemoryOfMaps() {
-        grid.run(new Action.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
+        grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
         Action put = Grid.put("m", "k", "v");
-        Action step = new DeliveryAction.Atomically(List.of(), List.of(put));
+        Action step = new CompositeAction.Atomically(List.of(), List.of(put));
         assertThat(step.footprint(grid.state).mapBytes())
                 .isEqualTo(put.footprint(grid.state).mapBytes())
                 .isPositive();
-        assertThat(new DeliveryAction.Once("p", 1, step).footprint(grid.state).mapBytes())
+        assertThat(new CompositeAction.Once("p", 1, step).footprint(grid.state).mapBytes())
                 .isEqualTo(put.footprint(grid.state).mapBytes());
     }
 
@@ -217,12 +217,13 @@ class DeliveryTest {
 
     @Test
     void whoeverNamesASettingFirstSetsIt() {
-        grid.run(new Action.CreateQueue(QueueSettings.of("q", "bytes")));
+        grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")));
         create(null, null, FullPolicy.REJECT);
-        grid.run(new Action.CreateQueue(QueueSettings.of("q", "bytes")));
+        grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")));
         assertThat(grid.state.queues().get("q").get().mostDeliveries()).isEqualTo(2);
         DeliverySettings other = new DeliverySettings(3, null, null, null, null);
-        assertThat(reason(new Action.CreateQueue(QueueSettings.of("q", "bytes").with(other))))
+        assertThat(reason(new CatalogAction.CreateQueue(
+                        QueueSettings.of("q", "bytes").with(other))))
                 .isEqualTo(Reason.OTHER_SETTINGS);
     }
 
@@ -231,7 +232,7 @@ class DeliveryTest {
         Grid old = Grid.withSession();
         old.raise(FeatureLevel.BATCHES);
         for (String name : List.of("a", "a.dlq", "b")) {
-            old.run(new Action.CreateQueue(QueueSettings.of(name, "bytes")));
+            old.run(new CatalogAction.CreateQueue(QueueSettings.of(name, "bytes")));
         }
         old.run(offer("a", "x", "y"));
         assertThat(old.run(new DeliveryAction.Receive("a", 1, SECOND))).isInstanceOf(Result.Failed.class);

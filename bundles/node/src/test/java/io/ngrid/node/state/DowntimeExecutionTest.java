@@ -38,7 +38,7 @@ class DowntimeExecutionTest {
     @Test
     void aLeaseKeepsTheTimeItHadLeftAndADelayEndsAfterTheGracePeriod() {
         leaseForAMinute(FeatureLevel.DOWNTIME);
-        grid.run(new DeliveryAction.OfferDelayed("q", List.of(Grid.bytes("b")), 3_600 * SECOND));
+        grid.run(new QueueAction.OfferDelayed("q", List.of(Grid.bytes("b")), 3_600 * SECOND));
         grid.pass(20 * SECOND);
         bridge();
         assertThat(readyAfter(4)).as("[Q8]").isZero();
@@ -57,10 +57,10 @@ class DowntimeExecutionTest {
     @Test
     void aProducerThatRetriesAfterTheDowntimeIsStillDeduplicated() {
         leaseForAMinute(FeatureLevel.DOWNTIME);
-        grid.run(new DeliveryAction.Once("shop", 1, Grid.offer("q", "b")));
+        grid.run(new CompositeAction.Once("shop", 1, Grid.offer("q", "b")));
         bridge();
-        grid.run(new DeliveryAction.Once("other", 1, Grid.offer("q", "c")));
-        grid.run(new DeliveryAction.Once("shop", 1, Grid.offer("q", "b")));
+        grid.run(new CompositeAction.Once("other", 1, Grid.offer("q", "c")));
+        grid.run(new CompositeAction.Once("shop", 1, Grid.offer("q", "b")));
         assertThat(grid.state.readyCount("q")).isEqualTo(2);
     }
 }

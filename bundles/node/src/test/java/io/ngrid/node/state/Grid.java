@@ -96,19 +96,20 @@ final class Grid {
     }
 
     void createQueue(String name, long capacity, FullPolicy policy) {
-        run(new Action.CreateQueue(new QueueSettings(name, "bytes", List.of(), capacity, policy)));
+        run(new CatalogAction.CreateQueue(new QueueSettings(name, "bytes", List.of(), capacity, policy)));
     }
 
     static Action offer(String queue, String... elements) {
-        return new Action.Offer(queue, Arrays.stream(elements).map(Grid::bytes).toList());
+        return new QueueAction.Offer(
+                queue, Arrays.stream(elements).map(Grid::bytes).toList());
     }
 
     static Action poll(String queue) {
-        return new Action.Poll(queue, 1);
+        return new QueueAction.Poll(queue, 1);
     }
 
     static Action put(String map, String key, String value) {
-        return new Action.Put(map, bytes(key), bytes(value), Action.Condition.ALWAYS, 0);
+        return new MapAction.Put(map, bytes(key), bytes(value), MapAction.Condition.ALWAYS, 0);
     }
 
     static byte[] bytes(String text) {

@@ -177,7 +177,7 @@ class GridStateModelTest {
         Grid grid = Grid.withSession();
         grid.createQueue("bounded", 5, FullPolicy.REJECT);
         grid.createQueue("dropping", 4, FullPolicy.DROP_OLDEST);
-        grid.run(new Action.CreateMap(MapSettings.of("map", "bytes", "bytes")));
+        grid.run(new CatalogAction.CreateMap(MapSettings.of("map", "bytes", "bytes")));
         grid.raise(FeatureLevel.BATCHES);
         grid.apply(new Command.CloseSession(Grid.SESSION));
         return grid;

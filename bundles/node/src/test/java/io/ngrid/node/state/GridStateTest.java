@@ -62,7 +62,7 @@ class GridStateTest {
         alone.configure(NODE_1);
         alone.open(Grid.SESSION, NODE_1, 1);
         alone.createQueue("q", 5, FullPolicy.REJECT);
-        alone.run(new Action.CreateMap(MapSettings.of("m", "bytes", "bytes")));
+        alone.run(new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
         alone.run(poll("q"));
         alone.run(offer("q", "1", "2", "3", "4", "5", "6"));
         alone.configure(NODE_1);
@@ -74,8 +74,8 @@ class GridStateTest {
         assertThat(alone.state.isProvisional()).isFalse();
 
         Grid map = Grid.withSession();
-        map.run(new Action.CreateMap(MapSettings.of("m", "bytes", "bytes")));
-        map.run(new Action.Put("m", new byte[1], new byte[1], Action.Condition.PRESENT, 0));
+        map.run(new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
+        map.run(new MapAction.Put("m", new byte[1], new byte[1], MapAction.Condition.PRESENT, 0));
         assertThat(map.state.isProvisional()).isTrue();
         map.run(Grid.put("m", "k", "v"));
         assertThat(map.state.isProvisional()).isFalse();

@@ -29,7 +29,7 @@ class MapHistoryTest {
     @BeforeEach
     void createMap() {
         grid.raise(FeatureLevel.DELIVERIES);
-        grid.run(new Action.CreateMap(MapSettings.of("m", "bytes", "bytes")));
+        grid.run(new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
     }
 
     /** Whoever starts from a checkpoint goes on in the same way. */
@@ -50,7 +50,7 @@ class MapHistoryTest {
     }
 
     private void putFor(String key, String value, long nanos) {
-        grid.run(new DeliveryAction.PutForATime((Action.Put) put("m", key, value), nanos));
+        grid.run(new MapAction.PutWithTtl((MapAction.Put) put("m", key, value), nanos));
     }
 
     private List<String> behind(long index) {
@@ -87,12 +87,13 @@ class MapHistoryTest {
     void aMapGivesItsTimeToValuesWithoutOne() {
         MapSettings settings = MapSettings.of("m", "bytes", "bytes");
         grid.run(put("m", "old", "stays"));
-        grid.run(new Action.CreateMap(settings.withTtl(Duration.ofSeconds(2)))); // named for the first time: it counts
-        grid.run(new Action.CreateMap(settings.withTtl(Duration.ofSeconds(9))));
-        grid.run(new Action.CreateMap(settings));
+        grid.run(new CatalogAction.CreateMap(
+                settings.withTtl(Duration.ofSeconds(2)))); // named for the first time: it counts
+        grid.run(new CatalogAction.CreateMap(settings.withTtl(Duration.ofSeconds(9))));
+        grid.run(new CatalogAction.CreateMap(settings));
         assertThat(map().settings().ttl()).isEqualTo(Duration.ofSeconds(2));
         grid.run(put("m", "a", "1"));
-        grid.run(new Action.PutAll("m", List.of(bytes("b")), List.of(bytes("1"))));
+        grid.run(new MapAction.PutAll("m", List.of(bytes("b")), List.of(bytes("1"))));
         putFor("own", "1", 5 * SECOND);
         grid.pass(SECOND);
         grid.run(put("m", "a", "2")); // from now on
@@ -115,7 +116,7 @@ class MapHistoryTest {
         long first = grid.state.appliedIndex();
         grid.run(put("m", "b", "1"));
         grid.run(put("m", "a", "2"));
-        grid.run(new Action.Remove("m", bytes("b"), null));
+        grid.run(new MapAction.Remove("m", bytes("b"), null));
         long last = grid.state.appliedIndex();
         assertThat(behind(first)).containsExactly((last - 1) + " a=2", last + " b=-");
         assertThat(behind(last)).isEmpty();
@@ -128,12 +129,12 @@ class MapHistoryTest {
         long first = grid.state.appliedIndex();
         for (int i = 0; i <= MapHistory.MOST_REMOVED; i++) {
             grid.run(put("m", "k" + i, ""));
-            grid.run(new Action.Remove("m", bytes("k" + i), null));
+            grid.run(new MapAction.Remove("m", bytes("k" + i), null));
         }
         assertThat(map().history().removed().size()).isEqualTo(MapHistory.MOST_REMOVED);
         assertThat(behind(first)).containsExactly(map().history().forgotten() + " -=-", first + " stays=1");
         assertThat(behind(map().history().forgotten())).hasSize(MapHistory.MOST_REMOVED);
-        grid.run(new Action.ClearMap("m"));
+        grid.run(new MapAction.ClearMap("m"));
         assertThat(behind(first)).containsExactly(grid.state.appliedIndex() + " -=-");
     }
 
@@ -142,7 +143,7 @@ class MapHistoryTest {
         String text = "k".repeat(300_000);
         for (int i = 0; i < 4; i++) {
             grid.run(put("m", text + i, ""));
-            grid.run(new Action.Remove("m", bytes(text + i), null));
+            grid.run(new MapAction.Remove("m", bytes(text + i), null));
         }
         assertThat(map().history().removed().size()).isEqualTo(3);
         assertThat(map().history().forgotten()).isEqualTo(grid.state.appliedIndex() - 6);

@@ -6,7 +6,7 @@ import static io.ngrid.node.state.Grid.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.MapSettings;
-import io.ngrid.node.state.Action.Condition;
+import io.ngrid.node.state.MapAction.Condition;
 import io.ngrid.node.state.Result.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ class MapTest {
 
     @BeforeEach
     void createMap() {
-        grid.run(new Action.CreateMap(MapSettings.of("m", "bytes", "bytes")));
+        grid.run(new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
     }
 
     @Test
@@ -35,7 +35,7 @@ class MapTest {
             before = "v" + i;
             version = grid.state.appliedIndex();
         }
-        Result.Previous removed = (Result.Previous) grid.run(new Action.Remove("m", bytes("k"), null));
+        Result.Previous removed = (Result.Previous) grid.run(new MapAction.Remove("m", bytes("k"), null));
         assertThat(removed).isEqualTo(new Result.Previous(true, bytes("v9"), version));
         assertThat(grid.run(put("m", "k", "again"))).isEqualTo(new Result.Previous(true, null, 0));
     }
@@ -53,11 +53,12 @@ class MapTest {
         long second = grid.state.appliedIndex();
         assertThat(conditional(Condition.PRESENT, "c", 0)).isEqualTo(new Result.Previous(true, bytes("b"), second));
         long third = grid.state.appliedIndex();
-        assertThat(grid.run(new Action.Remove("m", bytes("k"), second)))
+        assertThat(grid.run(new MapAction.Remove("m", bytes("k"), second)))
                 .isEqualTo(new Result.Previous(false, bytes("c"), third));
-        assertThat(grid.run(new Action.Remove("m", bytes("k"), third)))
+        assertThat(grid.run(new MapAction.Remove("m", bytes("k"), third)))
                 .isEqualTo(new Result.Previous(true, bytes("c"), third));
-        assertThat(grid.run(new Action.Remove("m", bytes("k"), null))).isEqualTo(new Result.Previous(false, null, 0));
+        assertThat(grid.run(new MapAction.Remove("m", bytes("k"), null)))
+                .isEqualTo(new Result.Previous(false, null, 0));
     }
 
     @Test
@@ -67,11 +68,11 @@ class MapTest {
         grid.run(put("m", "k", "longer value"));
         assertThat(map().bytes()).isEqualTo(1 + 12 + 2 + 1);
         assertThat(map().puts()).isEqualTo(3);
-        grid.run(new Action.Remove("m", bytes("k"), null));
-        grid.run(new Action.Remove("m", bytes("k"), null));
+        grid.run(new MapAction.Remove("m", bytes("k"), null));
+        grid.run(new MapAction.Remove("m", bytes("k"), null));
         assertThat(map().bytes()).isEqualTo(3);
         assertThat(map().removes()).isEqualTo(1);
-        assertThat(grid.run(new Action.ClearMap("m"))).isEqualTo(new Result.Done());
+        assertThat(grid.run(new MapAction.ClearMap("m"))).isEqualTo(new Result.Done());
         assertThat(map().bytes()).isZero();
         assertThat(map().removes()).isEqualTo(2);
         assertThat(grid.state.query(new Query.MapSize("m"))).isEqualTo(new Answer.Count(0));
@@ -80,12 +81,12 @@ class MapTest {
     @Test
     void putAllPutsAllOrNothing() {
         List<byte[]> keys = List.of(bytes("a"), bytes("b"), bytes("a"));
-        assertThat(grid.run(new Action.PutAll("m", keys, List.of(bytes("1"), bytes("2"), bytes("3")))))
+        assertThat(grid.run(new MapAction.PutAll("m", keys, List.of(bytes("1"), bytes("2"), bytes("3")))))
                 .isEqualTo(new Result.Done());
         assertThat(get("a")).isEqualTo("3");
         assertThat(get("b")).isEqualTo("2");
         assertThat(map().bytes()).isEqualTo(4);
-        Result.Failed failed = (Result.Failed) grid.run(new Action.PutAll("m", keys, List.of(bytes("9"))));
+        Result.Failed failed = (Result.Failed) grid.run(new MapAction.PutAll("m", keys, List.of(bytes("9"))));
         assertThat(failed.reason()).isEqualTo(Reason.BAD_COMMAND);
         assertThat(get("a")).isEqualTo("3");
     }
@@ -93,7 +94,7 @@ class MapTest {
     @Test
     void pagesComeInTheOrderOfUnsignedBytes() {
         for (int i = 255; i >= 0; i--) {
-            grid.run(new Action.Put("m", new byte[] {(byte) i}, bytes("v" + i), Condition.ALWAYS, 0));
+            grid.run(new MapAction.Put("m", new byte[] {(byte) i}, bytes("v" + i), Condition.ALWAYS, 0));
         }
         List<Integer> seen = new ArrayList<>();
         byte[] after = null;
@@ -106,15 +107,15 @@ class MapTest {
         }
         assertThat(seen)
                 .isEqualTo(java.util.stream.IntStream.range(0, 256).boxed().toList());
-        grid.run(new Action.Remove("m", new byte[] {5}, null));
+        grid.run(new MapAction.Remove("m", new byte[] {5}, null));
         assertThat(page(new byte[] {5}, 1).keys().get(0)).containsExactly(6);
     }
 
     @Test
     void aPageIsBoundedInBytesButMakesProgress() {
         byte[] large = new byte[QueryAnswers.PAGE_BYTES];
-        grid.run(new Action.Put("m", bytes("a"), large, Condition.ALWAYS, 0));
-        grid.run(new Action.Put("m", bytes("b"), large, Condition.ALWAYS, 0));
+        grid.run(new MapAction.Put("m", bytes("a"), large, Condition.ALWAYS, 0));
+        grid.run(new MapAction.Put("m", bytes("b"), large, Condition.ALWAYS, 0));
         assertThat(page(null, 10).keys()).hasSize(1);
         assertThat(page(bytes("a"), 10).keys()).hasSize(1);
         assertThat(page(bytes("b"), 10).keys()).isEmpty();
@@ -124,9 +125,9 @@ class MapTest {
     void H05_anUnknownMapIsAnsweredWithTheWayOut() {
         for (Action action : List.of(
                 put("prices", "k", "v"),
-                new Action.PutAll("prices", List.of(), List.of()),
-                new Action.Remove("prices", bytes("k"), null),
-                new Action.ClearMap("prices"))) {
+                new MapAction.PutAll("prices", List.of(), List.of()),
+                new MapAction.Remove("prices", bytes("k"), null),
+                new MapAction.ClearMap("prices"))) {
             Result.Failed failed = (Result.Failed) grid.run(action);
             assertThat(failed.reason()).isEqualTo(Reason.UNKNOWN_NAME);
             assertThat(failed.message()).contains("no map named prices").contains("etc/io.ngrid.map-prices.cfg");
@@ -166,11 +167,11 @@ class MapTest {
     }
 
     private Result create(MapSettings settings) {
-        return grid.run(new Action.CreateMap(settings));
+        return grid.run(new CatalogAction.CreateMap(settings));
     }
 
     private Result conditional(Condition condition, String value, long version) {
-        return grid.run(new Action.Put("m", bytes("k"), bytes(value), condition, version));
+        return grid.run(new MapAction.Put("m", bytes("k"), bytes(value), condition, version));
     }
 
     private String get(String key) {
@@ -188,11 +189,11 @@ class MapTest {
     @Test
     void aMapKeepsTheFeatureLevelOfItsKeysAndTellsItFromTheFirstLevelOn() {
         Grid grid = Grid.withSession();
-        Action old = new Action.CreateMap(MapSettings.of("old", "bytes", "bytes"));
+        Action old = new CatalogAction.CreateMap(MapSettings.of("old", "bytes", "bytes"));
         assertThat(grid.run(old)).isEqualTo(new Result.Done());
         grid.raise(1);
         assertThat(grid.run(old)).isEqualTo(new Result.MapCreated(0));
-        Action later = new Action.CreateMap(MapSettings.of("later", "bytes", "bytes"));
+        Action later = new CatalogAction.CreateMap(MapSettings.of("later", "bytes", "bytes"));
         assertThat(grid.run(later)).isEqualTo(new Result.MapCreated(1));
         grid.raise(2);
         assertThat(grid.run(later)).isEqualTo(new Result.MapCreated(1));

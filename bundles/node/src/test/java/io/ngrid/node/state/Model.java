@@ -135,23 +135,23 @@ final class Model {
     }
 
     private String perform(long index, Action action) {
-        if (action instanceof Action.Offer offer) {
+        if (action instanceof QueueAction.Offer offer) {
             Deque<String> queue = queues.get(offer.queue());
             return queue == null ? "failed UNKNOWN_NAME" : offer(queue, offer);
-        } else if (action instanceof Action.Poll poll) {
+        } else if (action instanceof QueueAction.Poll poll) {
             Deque<String> queue = queues.get(poll.queue());
             return queue == null ? "failed UNKNOWN_NAME" : poll(queue, poll.max());
-        } else if (action instanceof Action.Clear clear) {
+        } else if (action instanceof QueueAction.Clear clear) {
             Deque<String> queue = queues.get(clear.queue());
             if (queue == null) {
                 return "failed UNKNOWN_NAME";
             }
             queue.clear();
             return "done";
-        } else if (action instanceof Action.Put put) {
+        } else if (action instanceof MapAction.Put put) {
             TreeMap<String, String> map = maps.get(put.map());
             return map == null ? "failed UNKNOWN_NAME" : put(index, map, put);
-        } else if (action instanceof Action.Remove remove) {
+        } else if (action instanceof MapAction.Remove remove) {
             TreeMap<String, String> map = maps.get(remove.map());
             if (map == null) {
                 return "failed UNKNOWN_NAME";
@@ -166,7 +166,7 @@ final class Model {
         throw new AssertionError("not modelled: " + action);
     }
 
-    private String offer(Deque<String> queue, Action.Offer offer) {
+    private String offer(Deque<String> queue, QueueAction.Offer offer) {
         long capacity = capacities.get(offer.queue());
         int count = offer.bodies().size();
         if (count == 0) {
@@ -193,7 +193,7 @@ final class Model {
         return taken.toString();
     }
 
-    private static String put(long index, TreeMap<String, String> map, Action.Put put) {
+    private static String put(long index, TreeMap<String, String> map, MapAction.Put put) {
         String key = Grid.text(put.key());
         String before = map.get(key);
         boolean holds = switch (put.condition()) {

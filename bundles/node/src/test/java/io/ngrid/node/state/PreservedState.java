@@ -160,18 +160,18 @@ final class PreservedState {
     static Grid build() {
         Grid grid = Grid.withSession();
         grid.raise(FeatureLevel.LATEST);
-        grid.run(new Action.CreateMap(MapSettings.of("deleted", "bytes", "bytes")));
-        grid.run(new Action.DeleteMap("deleted", true));
-        grid.run(new Action.CreateMap(MAP.withTtl(null)));
+        grid.run(new CatalogAction.CreateMap(MapSettings.of("deleted", "bytes", "bytes")));
+        grid.run(new CatalogAction.DeleteMap("deleted", true));
+        grid.run(new CatalogAction.CreateMap(MAP.withTtl(null)));
         grid.run(Grid.put("m", "permanent", "1"));
-        grid.run(new Action.DefineMap(MAP, true));
+        grid.run(new CatalogAction.DefineMap(MAP, true));
         grid.run(Grid.put("m", "default", "2"));
-        grid.run(new DeliveryAction.PutForATime((Action.Put) Grid.put("m", "own", "3"), 70 * HOUR));
-        grid.run(new DeliveryAction.PutForATime((Action.Put) Grid.put("m", "expired", "4"), HOUR));
+        grid.run(new MapAction.PutWithTtl((MapAction.Put) Grid.put("m", "own", "3"), 70 * HOUR));
+        grid.run(new MapAction.PutWithTtl((MapAction.Put) Grid.put("m", "expired", "4"), HOUR));
 
-        grid.run(new Action.CreateQueue(QUEUE.with(QUEUE.deliveries().withStrict(false))));
+        grid.run(new CatalogAction.CreateQueue(QUEUE.with(QUEUE.deliveries().withStrict(false))));
         grid.run(Grid.offer("q", "polled", "redriven", "dead", "retrying", "in flight", "retried"));
-        grid.run(new DeliveryAction.OfferDelayed("q", List.of(Grid.bytes("delayed")), 30 * HOUR));
+        grid.run(new QueueAction.OfferDelayed("q", List.of(Grid.bytes("delayed")), 30 * HOUR));
         grid.run(Grid.offer("q", "old"));
         grid.run(Grid.poll("q"));
         long created = ((Result.Received) grid.run(new DeliveryAction.Receive("q", 5, HOUR))).queue();
@@ -180,14 +180,14 @@ final class PreservedState {
         grid.run(new DeliveryAction.Nack(new DeliveryId("q", created, 4, 1), 15 * HOUR, true, "later"));
         grid.pass(6 * HOUR);
         Action tooLarge = Grid.offer("q", "x".repeat(6_000));
-        grid.run(new DeliveryAction.Once("shop", Long.MAX_VALUE, Grid.offer("q", "young")));
-        grid.run(new DeliveryAction.Once("full", 1, tooLarge));
-        grid.run(new DeliveryAction.Once(
-                "step", 1, new DeliveryAction.Atomically(List.of(), List.of(Grid.put("m", "k", "v"), tooLarge))));
+        grid.run(new CompositeAction.Once("shop", Long.MAX_VALUE, Grid.offer("q", "young")));
+        grid.run(new CompositeAction.Once("full", 1, tooLarge));
+        grid.run(new CompositeAction.Once(
+                "step", 1, new CompositeAction.Atomically(List.of(), List.of(Grid.put("m", "k", "v"), tooLarge))));
         grid.pass(4 * HOUR);
         grid.run(new DeliveryAction.Receive("q", 1, HOUR));
         grid.run(new DeliveryAction.Redrive("q", 1));
-        grid.run(new Action.DefineQueue(QUEUE, true));
+        grid.run(new CatalogAction.DefineQueue(QUEUE, true));
         return grid;
     }
 

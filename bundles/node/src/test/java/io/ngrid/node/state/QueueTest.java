@@ -23,7 +23,7 @@ class QueueTest {
         grid.run(offer("q", "a", "b"));
         grid.run(offer("q", "c"));
         assertThat(grid.elements(grid.run(poll("q")))).containsExactly("a");
-        assertThat(grid.elements(grid.run(new Action.Poll("q", 10)))).containsExactly("b", "c");
+        assertThat(grid.elements(grid.run(new QueueAction.Poll("q", 10)))).containsExactly("b", "c");
         assertThat(grid.elements(grid.run(poll("q")))).isEmpty();
     }
 
@@ -48,7 +48,7 @@ class QueueTest {
 
     @Test
     void H05_anUnknownNameIsAnsweredWithTheWayOut() {
-        List<Action> actions = List.of(offer("orders", "a"), poll("orders"), new Action.Clear("orders"));
+        List<Action> actions = List.of(offer("orders", "a"), poll("orders"), new QueueAction.Clear("orders"));
         for (Action action : actions) {
             Result.Failed failed = (Result.Failed) grid.run(action);
             assertThat(failed.reason()).isEqualTo(Reason.UNKNOWN_NAME);
@@ -89,7 +89,7 @@ class QueueTest {
         assertThat(grid.bodies.releases).isEqualTo(1);
         assertThat(grid.run(offer("q", "1", "2", "3", "4"))).isEqualTo(new Result.Flag(false));
         assertThat(grid.run(offer("q", "e", "f", "g"))).isEqualTo(new Result.Flag(true));
-        assertThat(grid.elements(grid.run(new Action.Poll("q", 9)))).containsExactly("e", "f", "g");
+        assertThat(grid.elements(grid.run(new QueueAction.Poll("q", 9)))).containsExactly("e", "f", "g");
         assertThat(grid.state.roomCount("q")).isEqualTo(3);
     }
 
@@ -97,9 +97,9 @@ class QueueTest {
     void H07_sequencesAreNotUsedAgainAfterClear() {
         grid.createQueue("q", 9, FullPolicy.REJECT);
         grid.run(offer("q", "a", "b"));
-        assertThat(grid.run(new Action.Clear("q"))).isEqualTo(new Result.Done());
+        assertThat(grid.run(new QueueAction.Clear("q"))).isEqualTo(new Result.Done());
         assertThat(grid.bodies.references()).isEmpty();
-        assertThat(grid.run(new Action.Clear("q"))).isEqualTo(new Result.Done());
+        assertThat(grid.run(new QueueAction.Clear("q"))).isEqualTo(new Result.Done());
         grid.run(offer("q", "c")); // LiveBodies refuses a sequence used before
         assertThat(grid.elements(grid.run(poll("q")))).containsExactly("c");
         QueueState queue = grid.state.queues().get("q").get();
@@ -112,7 +112,7 @@ class QueueTest {
         grid.createQueue("q", 9, FullPolicy.REJECT);
         grid.run(offer("q", "a", "b"));
         Result polled = grid.run(poll("q"));
-        grid.execute(4, 3, new Action.Clear("q"));
+        grid.execute(4, 3, new QueueAction.Clear("q"));
         assertThat(grid.elements(polled)).containsExactly("a");
         assertThat(grid.bodies.references()).isEqualTo(LiveBodies.referencesOf(grid.state));
     }
@@ -120,8 +120,8 @@ class QueueTest {
     @Test
     void senselessActionsAreAnsweredAndTheSessionGoesOn() {
         grid.createQueue("q", 9, FullPolicy.REJECT);
-        for (Action action :
-                List.of(new Action.Offer("q", List.of()), new Action.Poll("q", 0), new Action.Poll("q", -5))) {
+        for (Action action : List.of(
+                new QueueAction.Offer("q", List.of()), new QueueAction.Poll("q", 0), new QueueAction.Poll("q", -5))) {
             assertThat(((Result.Failed) grid.run(action)).reason()).isEqualTo(Reason.BAD_COMMAND);
         }
         assertThat(grid.run(offer("q", "a"))).isEqualTo(new Result.Flag(true));
@@ -133,7 +133,7 @@ class QueueTest {
         String[] many = new String[QueueExecution.MAX_POLL + 1];
         java.util.Arrays.fill(many, "x");
         grid.run(offer("q", many));
-        Result.Polled polled = (Result.Polled) grid.run(new Action.Poll("q", Integer.MAX_VALUE));
+        Result.Polled polled = (Result.Polled) grid.run(new QueueAction.Poll("q", Integer.MAX_VALUE));
         assertThat(polled.sequences()).hasSize(QueueExecution.MAX_POLL);
         assertThat(grid.state.readyCount("q")).isEqualTo(1);
     }
@@ -195,11 +195,11 @@ class QueueTest {
     }
 
     private Result create(QueueSettings settings) {
-        return grid.run(new Action.CreateQueue(settings));
+        return grid.run(new CatalogAction.CreateQueue(settings));
     }
 
     private static Action move(long first, String... elements) {
-        return new Action.Move("from", first, "to", ((Action.Offer) offer("from", elements)).bodies());
+        return new QueueAction.Move("from", first, "to", ((QueueAction.Offer) offer("from", elements)).bodies());
     }
 
     private Grid twoQueues() {
@@ -218,8 +218,8 @@ class QueueTest {
         assertThat(grid.run(move(1, "a", "b"))).isEqualTo(new Result.Flag(true));
         assertThat(grid.run(move(1, "a", "b"))).as("they are gone").isEqualTo(new Result.Flag(false));
         assertThat(grid.run(move(3, "c"))).as("no room, and nothing is dropped").isEqualTo(new Result.Flag(false));
-        assertThat(grid.elements(grid.run(new Action.Poll("to", 9)))).containsExactly("x", "a", "b");
-        assertThat(grid.elements(grid.run(new Action.Poll("from", 9)))).containsExactly("c");
+        assertThat(grid.elements(grid.run(new QueueAction.Poll("to", 9)))).containsExactly("x", "a", "b");
+        assertThat(grid.elements(grid.run(new QueueAction.Poll("from", 9)))).containsExactly("c");
         assertThat(grid.bodies.areThoseOf(grid.state)).isTrue();
     }
 
@@ -228,9 +228,9 @@ class QueueTest {
         Grid grid = twoQueues();
         grid.raise(1);
         assertThat(((Result.Failed) grid.run(move(1))).reason()).isEqualTo(Result.Reason.BAD_COMMAND);
-        Action intoItself = new Action.Move("from", 1, "from", List.of(Grid.bytes("a")));
+        Action intoItself = new QueueAction.Move("from", 1, "from", List.of(Grid.bytes("a")));
         assertThat(((Result.Failed) grid.run(intoItself)).reason()).isEqualTo(Result.Reason.BAD_COMMAND);
-        Action nowhere = new Action.Move("from", 1, "nowhere", List.of(Grid.bytes("a")));
+        Action nowhere = new QueueAction.Move("from", 1, "nowhere", List.of(Grid.bytes("a")));
         assertThat(((Result.Failed) grid.run(nowhere)).reason()).isEqualTo(Result.Reason.UNKNOWN_NAME);
     }
 

@@ -135,15 +135,15 @@ final class RandomCommands {
         long version = Math.max(1, index - random.nextInt(12));
         switch (random.nextInt(20)) {
             case 0:
-                return new Action.Clear(queue);
+                return new QueueAction.Clear(queue);
             case 1, 2, 3:
-                Action.Condition[] conditions = Action.Condition.values();
-                return new Action.Put(
+                MapAction.Condition[] conditions = MapAction.Condition.values();
+                return new MapAction.Put(
                         map, key, Grid.bytes("v" + elements++), conditions[random.nextInt(conditions.length)], version);
             case 4, 5:
-                return new Action.Remove(map, key, random.nextBoolean() ? version : null);
+                return new MapAction.Remove(map, key, random.nextBoolean() ? version : null);
             case 6, 7, 8, 9, 10, 11:
-                return new Action.Poll(queue, random.nextInt(15) == 0 ? 0 : 1 + random.nextInt(3));
+                return new QueueAction.Poll(queue, random.nextInt(15) == 0 ? 0 : 1 + random.nextInt(3));
             default:
                 List<byte[]> bodies = new ArrayList<>();
                 for (int i = random.nextInt(8) == 0 ? 7 : random.nextInt(15) == 0 ? 0 : 1 + random.nextInt(3);
@@ -151,7 +151,7 @@ final class RandomCommands {
                         i--) {
                     bodies.add(Grid.bytes("e" + elements++));
                 }
-                return new Action.Offer(queue, bodies);
+                return new QueueAction.Offer(queue, bodies);
         }
     }
 }

@@ -20,7 +20,7 @@ class RestoreActionTest {
     @BeforeEach
     void createQueue() {
         grid.raise(FeatureLevel.FULL_RESTORE);
-        grid.run(new Action.CreateQueue(
+        grid.run(new CatalogAction.CreateQueue(
                 QueueSettings.of("q", "bytes").with(DeliverySettings.UNSET.withElementTtl(Duration.ofSeconds(1_000)))));
     }
 
@@ -56,7 +56,7 @@ class RestoreActionTest {
             restore(SECOND);
         }
         readyAfter(999);
-        assertThat(grid.elements(grid.run(new Action.Poll("q", 10_000))))
+        assertThat(grid.elements(grid.run(new QueueAction.Poll("q", 10_000))))
                 .filteredOn("new"::equals)
                 .hasSize(Stamps.MOST);
     }
@@ -66,7 +66,7 @@ class RestoreActionTest {
         for (int first = 0; first < Producers.MOST; first += RestoreAction.MAX_ITEMS) {
             assertThat(merge(first, RestoreAction.MAX_ITEMS)).isEqualTo(new Result.Done());
         }
-        assertThat(grid.run(new DeliveryAction.Once("p5", 2, Grid.offer("q", "next"))))
+        assertThat(grid.run(new CompositeAction.Once("p5", 2, Grid.offer("q", "next"))))
                 .isEqualTo(new Result.Flag(true));
         assertThat(SavedProducer.all(grid.state)).hasSize(Producers.MOST);
         assertThat(((Result.Failed) merge(Producers.MOST, 1)).reason()).isEqualTo(Result.Reason.TOO_MANY);

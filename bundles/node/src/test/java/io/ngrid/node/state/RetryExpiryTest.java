@@ -41,7 +41,7 @@ class RetryExpiryTest {
         assertThat(grid.state.hasRoom("q", 1, 95))
                 .as("it counts for capacity.bytes again")
                 .isFalse();
-        assertThat(grid.elements(grid.run(new Action.Poll("q", 9)))).containsExactly("failed");
+        assertThat(grid.elements(grid.run(new QueueAction.Poll("q", 9)))).containsExactly("failed");
     }
 
     @ParameterizedTest
@@ -54,7 +54,7 @@ class RetryExpiryTest {
 
     private QueueCounts expire(int level, Expires when) {
         grid.raise(level);
-        grid.run(new Action.CreateQueue(QueueSettings.of("q", "bytes")
+        grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")
                 .with(DeliverySettings.UNSET
                         .withElementTtl(Duration.ofSeconds(10))
                         .withCapacityBytes(100L))));

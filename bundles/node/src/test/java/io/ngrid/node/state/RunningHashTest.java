@@ -78,7 +78,7 @@ class RunningHashTest {
     @Test
     void itIsTheSameInEveryRelease() {
         Grid grid = Grid.withSession();
-        grid.run(new Action.CreateMap(io.ngrid.api.MapSettings.of("m", "string", "string")));
+        grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "string", "string")));
         grid.run(Grid.put("m", "k", "v"));
         grid.run(Grid.put("m", "k", "w"));
         grid.run(Grid.poll("nowhere"));
@@ -91,7 +91,7 @@ class RunningHashTest {
         Grid one = Grid.withSession();
         Grid two = Grid.withSession();
         for (Grid grid : List.of(one, two)) {
-            grid.run(new Action.CreateMap(io.ngrid.api.MapSettings.of("m", "string", "string")));
+            grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "string", "string")));
         }
         one.run(Grid.put("m", "k", "right"));
         two.run(Grid.put("m", "k", "wrong"));

@@ -46,7 +46,7 @@ public final class Samples {
         while (operations.isEmpty() || random.nextInt(5) > 0) {
             Action action = action();
             if (random.nextInt(3) > 0) {
-                operations.add(new Action.Offer("q-" + random.nextInt(2), List.of(bytes())));
+                operations.add(new QueueAction.Offer("q-" + random.nextInt(2), List.of(bytes())));
             } else if (action.mayShareAnEntry()) {
                 operations.add(action);
             }
@@ -57,25 +57,25 @@ public final class Samples {
     public Action action() {
         return switch (random.nextInt(20)) {
             case 14, 15, 16, 17, 18 -> delivery();
-            case 19 -> new DeliveryAction.Once(text(), number(), random.nextBoolean() ? offer() : atomically());
-            case 0 -> new Action.CreateQueue(queueSettings());
-            case 1 -> new Action.CreateMap(anyMapSettings());
-            case 2 -> new Action.Offer(text(), list(this::bytes));
-            case 3 -> new Action.Poll(text(), random.nextInt());
-            case 4 -> new Action.Clear(text());
-            case 5 -> new Action.Put(text(), bytes(), bytes(), pick(Action.Condition.values()), number());
-            case 6 -> new Action.PutAll(text(), list(this::bytes), list(this::bytes));
-            case 7 -> new Action.Remove(text(), bytes(), random.nextBoolean() ? number() : null);
-            case 8 -> new Action.Move(text(), number(), text(), list(this::bytes));
-            case 9 -> new Action.DefineQueue(queueSettings(), random.nextBoolean());
-            case 10 -> new Action.DefineMap(anyMapSettings(), random.nextBoolean());
-            case 11 -> new Action.DeleteQueue(text(), text(), random.nextBoolean());
-            case 12 -> new Action.DeleteMap(text(), random.nextBoolean());
-            default -> new Action.ClearMap(text());
+            case 19 -> new CompositeAction.Once(text(), number(), random.nextBoolean() ? offer() : atomically());
+            case 0 -> new CatalogAction.CreateQueue(queueSettings());
+            case 1 -> new CatalogAction.CreateMap(anyMapSettings());
+            case 2 -> new QueueAction.Offer(text(), list(this::bytes));
+            case 3 -> new QueueAction.Poll(text(), random.nextInt());
+            case 4 -> new QueueAction.Clear(text());
+            case 5 -> new MapAction.Put(text(), bytes(), bytes(), pick(MapAction.Condition.values()), number());
+            case 6 -> new MapAction.PutAll(text(), list(this::bytes), list(this::bytes));
+            case 7 -> new MapAction.Remove(text(), bytes(), random.nextBoolean() ? number() : null);
+            case 8 -> new QueueAction.Move(text(), number(), text(), list(this::bytes));
+            case 9 -> new CatalogAction.DefineQueue(queueSettings(), random.nextBoolean());
+            case 10 -> new CatalogAction.DefineMap(anyMapSettings(), random.nextBoolean());
+            case 11 -> new CatalogAction.DeleteQueue(text(), text(), random.nextBoolean());
+            case 12 -> new CatalogAction.DeleteMap(text(), random.nextBoolean());
+            default -> new MapAction.ClearMap(text());
         };
     }
 
-    private DeliveryAction delivery() {
+    private Action delivery() {
         return switch (random.nextInt(9)) {
             case 7 -> new DeliveryAction.Bury(text(), list(this::bytes), text());
             case 0 -> new DeliveryAction.Receive(text(), random.nextInt(), number());
@@ -83,19 +83,19 @@ public final class Samples {
             case 2 -> new DeliveryAction.Nack(deliveryId(), number(), random.nextBoolean(), text());
             case 3 -> new DeliveryAction.Extend(deliveryId(), number());
             case 4 -> new DeliveryAction.Reject(deliveryId(), text());
-            case 5 -> new DeliveryAction.OfferDelayed(text(), list(this::bytes), number());
+            case 5 -> new QueueAction.OfferDelayed(text(), list(this::bytes), number());
             case 6 -> new DeliveryAction.Redrive(text(), random.nextInt());
             default -> atomically();
         };
     }
 
     private Action offer() {
-        return new Action.Offer(text(), list(this::bytes));
+        return new QueueAction.Offer(text(), list(this::bytes));
     }
 
-    private DeliveryAction atomically() {
-        return new DeliveryAction.Atomically(
-                list(() -> new DeliveryAction.Condition(text(), bytes(), number())),
+    private Action atomically() {
+        return new CompositeAction.Atomically(
+                list(() -> new CompositeAction.Condition(text(), bytes(), number())),
                 list(() -> random.nextBoolean() ? offer() : new DeliveryAction.Ack(deliveryId())));
     }
 

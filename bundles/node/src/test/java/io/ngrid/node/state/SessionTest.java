@@ -22,7 +22,10 @@ class SessionTest {
 
     @BeforeEach
     void createQueue() {
-        grid.execute(1, 1, new Action.CreateQueue(new QueueSettings("q", "bytes", List.of(), 100, FullPolicy.REJECT)));
+        grid.execute(
+                1,
+                1,
+                new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), 100, FullPolicy.REJECT)));
     }
 
     @Test
@@ -192,7 +195,7 @@ class SessionTest {
     @Test
     void closingASessionReleasesWhatItPolled() {
         grid.execute(2, 1, offer("q", "a", "b", "c"));
-        grid.execute(3, 1, new Action.Poll("q", 2));
+        grid.execute(3, 1, new QueueAction.Poll("q", 2));
         assertThat(grid.apply(new Command.CloseSession(SESSION))).isEqualTo(new Outcome.Executed(new Result.Done()));
         assertThat(grid.bodies.references())
                 .isEqualTo(LiveBodies.referencesOf(grid.state))

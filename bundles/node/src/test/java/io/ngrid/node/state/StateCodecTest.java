@@ -103,10 +103,10 @@ class StateCodecTest {
     @Test
     void atTheFirstLevelTheFormatIsTheOneThatEveryVersionReads() throws IOException {
         Grid grid = Grid.withSession();
-        grid.run(new Action.CreateMap(io.ngrid.api.MapSettings.of("old", "bytes", "bytes")));
+        grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("old", "bytes", "bytes")));
         assertThat(write(grid.state)).startsWith(3);
         grid.raise(1);
-        grid.run(new Action.CreateMap(io.ngrid.api.MapSettings.of("new", "bytes", "bytes")));
+        grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("new", "bytes", "bytes")));
         assertThat(write(grid.state)).startsWith(4);
         assertThat(grid.state.maps().get("old").get().keyLevel()).isZero();
         assertThat(grid.state.maps().get("new").get().keyLevel()).isEqualTo(1);
@@ -122,8 +122,8 @@ class StateCodecTest {
         byte[] large = new byte[3_000_001];
         new Random(1).nextBytes(large);
         Grid grid = Grid.withSession();
-        grid.run(new Action.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
-        grid.run(new Action.Put("m", large, large, Action.Condition.ALWAYS, 0));
+        grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
+        grid.run(new MapAction.Put("m", large, large, MapAction.Condition.ALWAYS, 0));
         assertThat(read(write(grid.state))).isEqualTo(grid.state);
     }
 

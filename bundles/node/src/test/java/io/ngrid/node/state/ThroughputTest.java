@@ -24,7 +24,7 @@ class ThroughputTest {
         byte[] body = new byte[100];
         for (int i = 0; i < ENTRIES; i++) {
             long sequence = i + 2L;
-            Action action = i % 2 == 0 ? new Action.Offer("q", List.of(body)) : Grid.poll("q");
+            Action action = i % 2 == 0 ? new QueueAction.Offer("q", List.of(body)) : Grid.poll("q");
             Command command = new Command.Execute(
                     Grid.SESSION, sequence, Math.max(1, sequence - WINDOW), List.of(), List.of(), action);
             log.add(new LogEntry(i + 3L, 1, 1000, EntryKind.COMMAND, CommandCodec.encode(command)));

@@ -3,6 +3,7 @@ package io.ngrid.node.loop.leader;
 import io.ngrid.node.client.Response;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,8 +126,9 @@ final class Wakes {
         Key key = keys.get(number);
         Waiting waiting = key == null ? null : queues.get(key);
         if (waiting != null) {
-            Size offer =
-                    action instanceof Action.Offer some ? new Size(some.bodies().size(), some.bytes()) : null;
+            Size offer = action instanceof QueueAction.Offer some
+                    ? new Size(some.bodies().size(), some.bytes())
+                    : null;
             waiting.proposed(number, offer);
         }
     }

@@ -8,9 +8,11 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.loop.leader.MemoryBodies;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
@@ -47,12 +49,13 @@ class ApplierTest {
                 new Command.OpenSession(SESSION, new Member(new NodeId("node-1"), new StorageId(new UUID(7, 1))), 1),
                 execute(
                         1,
-                        new Action.CreateQueue(new QueueSettings("q", "bytes", List.of(), 100, FullPolicy.REJECT)))));
+                        new CatalogAction.CreateQueue(
+                                new QueueSettings("q", "bytes", List.of(), 100, FullPolicy.REJECT)))));
         assertThat(applier.freeze().bodies().index()).isEqualTo(2);
 
         bodies.room = 5;
         List<byte[]> ten = Collections.nCopies(10, new byte[1]);
-        List<LogEntry> batch = entries(execute(2, new Action.Offer("q", ten)));
+        List<LogEntry> batch = entries(execute(2, new QueueAction.Offer("q", ten)));
         assertThatThrownBy(() -> applier.apply(batch)).isInstanceOf(OutOfMemoryError.class);
 
         bodies.room = Long.MAX_VALUE;

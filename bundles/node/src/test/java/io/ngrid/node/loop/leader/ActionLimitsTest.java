@@ -18,12 +18,16 @@ import io.ngrid.node.loop.leader.ActionTable.Row;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Agenda;
 import io.ngrid.node.state.ByteWriter;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
+import io.ngrid.node.state.CompositeAction;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
 import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Outcome;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.file.Path;
@@ -100,7 +104,7 @@ class ActionLimitsTest {
         Action large = ActionTable.put('b', 2_000);
         cluster.run(large);
         long executed = cluster.sequence;
-        cluster.run(new Action.Remove("m", new byte[] {'b'}, null));
+        cluster.run(new MapAction.Remove("m", new byte[] {'b'}, null));
         cluster.at(Limit.MAP_MEMORY).sequence = executed - 1;
         assertThat(cluster.refuses(large, Sent.RESENT)).isFalse();
     }
@@ -109,7 +113,7 @@ class ActionLimitsTest {
     void theLastElementBelowEachHeldLimitIsAccepted() {
         assertThat(new Cluster()
                         .holding(1_999_999)
-                        .refuses(new DeliveryAction.OfferDelayed("q", BODY, MINUTE), Sent.FIRST))
+                        .refuses(new QueueAction.OfferDelayed("q", BODY, MINUTE), Sent.FIRST))
                 .isFalse();
         assertThat(new Cluster().holding(2_099_999).refuses(new DeliveryAction.Bury("q", BODY, "why"), Sent.FIRST))
                 .isFalse();
@@ -125,12 +129,12 @@ class ActionLimitsTest {
             bound(100, 100);
             run(LeaderScript.offer("1"));
             run(LeaderScript.offer("2"));
-            run(new DeliveryAction.Once("known", 1, LeaderScript.offer("3")));
+            run(new CompositeAction.Once("known", 1, LeaderScript.offer("3")));
             run(new DeliveryAction.Receive("q", 2, MINUTE));
             run(new DeliveryAction.Reject(new DeliveryId("q", 3, 1, 1), "why"));
-            run(new Action.CreateQueue(QueueSettings.of("other", "bytes")));
-            run(new Action.Offer("other", BODY));
-            run(new Action.CreateMap(ActionTable.MAP));
+            run(new CatalogAction.CreateQueue(QueueSettings.of("other", "bytes")));
+            run(new QueueAction.Offer("other", BODY));
+            run(new CatalogAction.CreateMap(ActionTable.MAP));
             run(ActionTable.put('a', 100));
         }
 
@@ -154,7 +158,7 @@ class ActionLimitsTest {
         }
 
         Cluster bound(long elements, long bytes) {
-            return run(new Action.DefineQueue(
+            return run(new CatalogAction.DefineQueue(
                     new QueueSettings(
                             QUEUE.name(),
                             QUEUE.codec(),
@@ -192,7 +196,7 @@ class ActionLimitsTest {
 
         boolean refuses(Action action, Sent sent) {
             if (sent == Sent.BATCHED) {
-                script.writeTogether(sequence + 1, new Action.Remove("m", new byte[] {'x'}, null), action);
+                script.writeTogether(sequence + 1, new MapAction.Remove("m", new byte[] {'x'}, null), action);
                 sequence += 2;
             } else {
                 script.ask(new Request.Write(SESSION, ++sequence, 1, List.of(), sent == Sent.RESENT, 0, action));

@@ -11,8 +11,12 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.CompositeAction;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.state.MapAction;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.RestoreAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.node.state.SavedElement;
@@ -50,36 +54,36 @@ final class ActionTable {
     private static final QueueSettings NEW_QUEUE = QueueSettings.of("new", "bytes");
     private static final QueueSettings STRICT = NEW_QUEUE.with(DeliverySettings.UNSET.withStrict(true));
     private static final MapSettings EXPIRING = MAP.withTtl(Duration.ofHours(1));
-    private static final Action OFFER = new Action.Offer("q", BODY);
-    private static final Action DELAYED = new DeliveryAction.OfferDelayed("q", BODY, MINUTE);
+    private static final Action OFFER = new QueueAction.Offer("q", BODY);
+    private static final Action DELAYED = new QueueAction.OfferDelayed("q", BODY, MINUTE);
     private static final Action ACK = new DeliveryAction.Ack(IN_FLIGHT);
 
     static final List<Row> ROWS = List.of(
-            row("create-queue", 0, new Action.CreateQueue(NEW_QUEUE)),
-            row("create-strict-queue", 4, new Action.CreateQueue(STRICT)),
-            row("create-map", 0, new Action.CreateMap(MAP)),
-            row("create-expiring-map", 4, new Action.CreateMap(EXPIRING)),
-            row("define-queue", 1, new Action.DefineQueue(QUEUE, true)),
-            row("define-strict-queue", 4, new Action.DefineQueue(STRICT, false)),
-            row("define-map", 1, new Action.DefineMap(MAP, false)),
-            row("define-expiring-map", 4, new Action.DefineMap(EXPIRING, true)),
-            row("delete-queue", 1, new Action.DeleteQueue("q", "q.dlq", true)),
-            row("delete-map", 1, new Action.DeleteMap("m", true)),
+            row("create-queue", 0, new CatalogAction.CreateQueue(NEW_QUEUE)),
+            row("create-strict-queue", 4, new CatalogAction.CreateQueue(STRICT)),
+            row("create-map", 0, new CatalogAction.CreateMap(MAP)),
+            row("create-expiring-map", 4, new CatalogAction.CreateMap(EXPIRING)),
+            row("define-queue", 1, new CatalogAction.DefineQueue(QUEUE, true)),
+            row("define-strict-queue", 4, new CatalogAction.DefineQueue(STRICT, false)),
+            row("define-map", 1, new CatalogAction.DefineMap(MAP, false)),
+            row("define-expiring-map", 4, new CatalogAction.DefineMap(EXPIRING, true)),
+            row("delete-queue", 1, new CatalogAction.DeleteQueue("q", "q.dlq", true)),
+            row("delete-map", 1, new CatalogAction.DeleteMap("m", true)),
             row("offer", 0, OFFER, DISK, CAPACITY, CAPACITY_BYTES),
             row("offer-delayed", 4, DELAYED, DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
-            row("poll", 0, new Action.Poll("q", 2)),
-            row("move", 1, new Action.Move("other", 1, "q", BODY), DISK, CAPACITY, CAPACITY_BYTES),
-            row("clear", 0, new Action.Clear("q")),
+            row("poll", 0, new QueueAction.Poll("q", 2)),
+            row("move", 1, new QueueAction.Move("other", 1, "q", BODY), DISK, CAPACITY, CAPACITY_BYTES),
+            row("clear", 0, new QueueAction.Clear("q")),
             row("put", 0, put('b', 1), DISK, MAP_MEMORY),
             row("put-smaller", 0, put('a', 1), DISK),
-            row("put-if-absent-without-effect", 0, putIf('a', Action.Condition.ABSENT), DISK),
-            row("put-if-present-without-effect", 0, putIf('b', Action.Condition.PRESENT), DISK),
-            row("put-if-version-without-effect", 0, putIf('a', Action.Condition.VERSION), DISK),
-            row("put-with-ttl", 4, new DeliveryAction.PutForATime(put('b', 1), MINUTE), DISK, MAP_MEMORY),
-            row("put-all", 0, new Action.PutAll("m", List.of(key('b')), BODY), DISK, MAP_MEMORY),
-            row("remove", 0, new Action.Remove("m", key('a'), null)),
-            row("remove-if-version", 0, new Action.Remove("m", key('a'), 7L)),
-            row("clear-map", 0, new Action.ClearMap("m")),
+            row("put-if-absent-without-effect", 0, putIf('a', MapAction.Condition.ABSENT), DISK),
+            row("put-if-present-without-effect", 0, putIf('b', MapAction.Condition.PRESENT), DISK),
+            row("put-if-version-without-effect", 0, putIf('a', MapAction.Condition.VERSION), DISK),
+            row("put-with-ttl", 4, new MapAction.PutWithTtl(put('b', 1), MINUTE), DISK, MAP_MEMORY),
+            row("put-all", 0, new MapAction.PutAll("m", List.of(key('b')), BODY), DISK, MAP_MEMORY),
+            row("remove", 0, new MapAction.Remove("m", key('a'), null)),
+            row("remove-if-version", 0, new MapAction.Remove("m", key('a'), 7L)),
+            row("clear-map", 0, new MapAction.ClearMap("m")),
             row("receive", 4, new DeliveryAction.Receive("q", 2, MINUTE), HELD, HELD_RESERVE),
             row("receive-dead-letter", 4, new DeliveryAction.Receive("q.dlq", 2, MINUTE)),
             row("ack", 4, ACK),
@@ -98,7 +102,7 @@ final class ActionTable {
             row("idempotent-offer", 4, once(OFFER), DISK, CAPACITY, CAPACITY_BYTES),
             row("idempotent-delayed", 4, once(DELAYED), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
             row("idempotent-atomic-put", 4, once(atomically(put('b', 1))), DISK, MAP_MEMORY),
-            row("idempotent-duplicate", 4, new DeliveryAction.Once("known", 1, DELAYED), DISK),
+            row("idempotent-duplicate", 4, new CompositeAction.Once("known", 1, DELAYED), DISK),
             row("restore-element", 6, restore(0, null), DISK, CAPACITY, CAPACITY_BYTES),
             row("restore-delayed", 6, restore(MINUTE, null), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
             row(
@@ -131,20 +135,20 @@ final class ActionTable {
         return new byte[] {(byte) name};
     }
 
-    static Action.Put put(char key, int size) {
-        return new Action.Put("m", key(key), new byte[size], Action.Condition.ALWAYS, 0);
+    static MapAction.Put put(char key, int size) {
+        return new MapAction.Put("m", key(key), new byte[size], MapAction.Condition.ALWAYS, 0);
     }
 
-    private static Action putIf(char key, Action.Condition condition) {
-        return new Action.Put("m", key(key), new byte[] {42}, condition, 1);
+    private static Action putIf(char key, MapAction.Condition condition) {
+        return new MapAction.Put("m", key(key), new byte[] {42}, condition, 1);
     }
 
     private static Action atomically(Action... steps) {
-        return new DeliveryAction.Atomically(List.of(new DeliveryAction.Condition("m", key('c'), 0)), List.of(steps));
+        return new CompositeAction.Atomically(List.of(new CompositeAction.Condition("m", key('c'), 0)), List.of(steps));
     }
 
     private static Action once(Action action) {
-        return new DeliveryAction.Once("producer", 7, action);
+        return new CompositeAction.Once("producer", 7, action);
     }
 
     private static Action restore(long delay, SavedElement.@Nullable DeadLetter letter) {

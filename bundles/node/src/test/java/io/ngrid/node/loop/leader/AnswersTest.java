@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.client.Request;
 import io.ngrid.node.client.Response;
-import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +22,7 @@ class AnswersTest {
 
     /** A queue of elements of 1 MiB each, at a leader whose answers find no room from now on. */
     private void fillAndStall() {
-        leader.write(1, new Action.Offer("q", Collections.nCopies(ELEMENTS, new byte[] {1})));
+        leader.write(1, new QueueAction.Offer("q", Collections.nCopies(ELEMENTS, new byte[] {1})));
         leader.commit();
         leader.answers();
         leader.bodies.size = MIB;
@@ -30,7 +30,7 @@ class AnswersTest {
     }
 
     private void poll(long sequence, int max) {
-        leader.write(sequence, new Action.Poll("q", max));
+        leader.write(sequence, new QueueAction.Poll("q", max));
         leader.commit();
     }
 

@@ -9,11 +9,13 @@ import io.ngrid.node.client.WriteBatches;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.state.Action;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Command;
 import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.node.state.Outcome;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -83,7 +85,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         append(new Command.OpenSession(SESSION, NODE, 1));
         append(new Command.OpenSession(OTHER_SESSION, OTHER, 1));
         QueueSettings settings = new QueueSettings("q", "bytes", List.of(), 100, FullPolicy.REJECT);
-        append(new Command.Execute(OTHER_SESSION, 1, 1, List.of(), List.of(), new Action.CreateQueue(settings)));
+        append(new Command.Execute(OTHER_SESSION, 1, 1, List.of(), List.of(), new CatalogAction.CreateQueue(settings)));
         applier.apply(log);
         committed = log.size();
         log.add(new LogEntry(log.size() + 1, 2, log.size(), EntryKind.NO_OP, new byte[0]));
@@ -150,11 +152,11 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     }
 
     static Action offer(String element) {
-        return new Action.Offer("q", List.of(element.getBytes(StandardCharsets.UTF_8)));
+        return new QueueAction.Offer("q", List.of(element.getBytes(StandardCharsets.UTF_8)));
     }
 
     static Action poll() {
-        return new Action.Poll("q", 1);
+        return new QueueAction.Poll("q", 1);
     }
 
     /** Time passes, and the event loop looks at the clock. */

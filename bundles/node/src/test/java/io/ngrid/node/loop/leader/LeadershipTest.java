@@ -12,8 +12,11 @@ import io.ngrid.node.client.Request;
 import io.ngrid.node.client.Response;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.Command;
+import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.Query;
+import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.CorruptionException;
@@ -95,14 +98,14 @@ class LeadershipTest {
     }
 
     private static Action put(String key, int bytes) {
-        return new Action.Put("m", key.getBytes(US_ASCII), new byte[bytes], Action.Condition.ALWAYS, 0);
+        return new MapAction.Put("m", key.getBytes(US_ASCII), new byte[bytes], MapAction.Condition.ALWAYS, 0);
     }
 
     /** Every node has all maps on its heap. */
     @Test
     void mapsThatAreFullTakeNothingThatMakesThemLarger() {
         LeaderScript leader = LeaderScript.ready();
-        leader.write(1, new Action.CreateMap(MapSettings.of("m", "bytes", "bytes")));
+        leader.write(1, new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
         leader.commit();
         leader.write(2, put("a", 870)); // and 1 for the key, 128 for the entry
         leader.commit();
@@ -117,7 +120,7 @@ class LeadershipTest {
         leader.write(5, put("a", 872));
         leader.write(
                 6,
-                new Action.PutAll(
+                new MapAction.PutAll(
                         "m", List.of(new byte[] {'a'}, new byte[] {'b'}), List.of(new byte[800], new byte[0])));
         assertThat(leader.answers())
                 .containsExactly(
@@ -129,15 +132,15 @@ class LeadershipTest {
         leader.ask(new Request.Write(SESSION, 7, 7, List.of(), false, 0, put("a", 871)));
         leader.commit();
         assertThat(leader.answers()).hasSize(1).allMatch(Response.Executed.class::isInstance);
-        leader.write(8, new Action.Put("m", new byte[] {'a'}, new byte[900], Action.Condition.ABSENT, 0));
-        leader.write(9, new Action.Put("m", new byte[] {'b'}, new byte[900], Action.Condition.PRESENT, 0));
-        leader.write(10, new Action.Put("m", new byte[] {'a'}, new byte[900], Action.Condition.VERSION, 1));
+        leader.write(8, new MapAction.Put("m", new byte[] {'a'}, new byte[900], MapAction.Condition.ABSENT, 0));
+        leader.write(9, new MapAction.Put("m", new byte[] {'b'}, new byte[900], MapAction.Condition.PRESENT, 0));
+        leader.write(10, new MapAction.Put("m", new byte[] {'a'}, new byte[900], MapAction.Condition.VERSION, 1));
         leader.ask(new Request.Write(SESSION, 11, 11, List.of(), true, 0, put("a", 871)));
         leader.commit();
         assertThat(leader.answers()).hasSize(4).allMatch(Response.Executed.class::isInstance);
 
         leader.write(12, offer("q is no map"));
-        leader.write(13, new Action.Remove("m", new byte[] {'a'}, null));
+        leader.write(13, new MapAction.Remove("m", new byte[] {'a'}, null));
         leader.commit();
         leader.write(14, put("b", 5_000));
         leader.commit();
@@ -290,7 +293,7 @@ class LeadershipTest {
     @Test
     void aPollOfNoElementsIsRefusedAlsoWhileTheQueueIsEmpty() {
         LeaderScript leader = LeaderScript.ready();
-        leader.write(1, new Action.Poll("q", -1));
+        leader.write(1, new QueueAction.Poll("q", -1));
         leader.confirm();
         leader.commit();
         assertThat(leader.answers()).singleElement().asString().contains("BAD_COMMAND");
@@ -323,7 +326,7 @@ class LeadershipTest {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll());
         leader.confirm();
-        leader.write(2, new Action.Clear("q"));
+        leader.write(2, new QueueAction.Clear("q"));
         leader.commit();
         leader.answers();
         assertThat(polled(leader, 4, 1)).as("3 is open").isEqualTo(new Response.Gap(SESSION, 4, 3));
@@ -602,7 +605,7 @@ class LeadershipTest {
     @Test
     void aWokenOfferThatDoesNotFitIsTriedAgainWhenItMayFit() {
         LeaderScript script = LeaderScript.ready();
-        script.write(1, new Action.Offer("q", Collections.nCopies(98, new byte[1])));
+        script.write(1, new QueueAction.Offer("q", Collections.nCopies(98, new byte[1])));
         script.commit();
         script.answers();
 
@@ -632,7 +635,7 @@ class LeadershipTest {
     }
 
     private static void offerThreeInVain(LeaderScript script, long sequence, Response.Wake wake) {
-        Action three = new Action.Offer("q", Collections.nCopies(3, new byte[1]));
+        Action three = new QueueAction.Offer("q", Collections.nCopies(3, new byte[1]));
         script.ask(new Request.Write(SESSION, sequence, 1, List.of(), false, wake.wake(), three));
         script.ask(new Request.Interest("q", true, 0));
         script.commit();
