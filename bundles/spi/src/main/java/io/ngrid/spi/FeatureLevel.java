@@ -15,7 +15,7 @@ package io.ngrid.spi;
  * <tr><td>4</td><td>deliveries: leases, dead letters that share their queue's elements, times, steps of several parts</td></tr>
  * <tr><td>5</td><td>many reads in one message, and many answers to reads</td></tr>
  * <tr><td>6</td><td>downtime counts as log time; online restore and import of all state; dead letters for elements that expire
- * during a retry wait; recorded and checked class lists</td></tr>
+ * during a retry wait; paged redrive</td></tr>
  * </table>
  */
 public final class FeatureLevel {
@@ -43,8 +43,8 @@ public final class FeatureLevel {
     /** From this level on an element that expires while it waits for a retry becomes a dead letter instead of being dropped. */
     public static final int RETRY_EXPIRY = 6;
 
-    /** From this level on Kryo class lists are always recorded, and a known class at another position is refused. */
-    public static final int CLASS_LISTS = 6;
+    /** From this level on a redrive skips dead letters that were added after it began. */
+    public static final int PAGED_REDRIVE = 6;
 
     /** The highest level that this version knows. */
     public static final int LATEST = 6;

@@ -9,7 +9,9 @@ import io.ngrid.node.state.CompositeAction;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
 import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.state.RestoreAction;
 import io.ngrid.node.state.Result;
+import io.ngrid.node.state.SavedElement;
 import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,19 +83,29 @@ final class Consumers {
     private void act(SimulatedNode node) {
         GridClient client = node.client();
         int kind = random.nextInt(20);
+        boolean level6 = client.level() >= FeatureLevel.FULL_RESTORE && calls % 2 == 0;
         if (!client.hasCreated(new CatalogAction.CreateQueue(settings))) {
             write(node, new CatalogAction.CreateQueue(settings));
         } else if (kind < 7) {
             write(node, new QueueAction.Offer(DeliveryWatch.QUEUE, values()));
         } else if (kind < 8) {
-            write(node, new QueueAction.OfferDelayed(DeliveryWatch.QUEUE, values(), nanos()));
+            write(
+                    node,
+                    level6
+                            ? restore(values(), nanos())
+                            : new QueueAction.OfferDelayed(DeliveryWatch.QUEUE, values(), nanos()));
         } else if (kind < 9) {
             Action offer = new QueueAction.Offer(DeliveryWatch.QUEUE, values());
             Action once = new CompositeAction.Once("producer-" + node, ++produced, offer);
             write(node, once);
             write(node, once); // as after a restart of the producer's process
         } else if (kind < 10) {
-            write(node, new DeliveryAction.Redrive(DeliveryWatch.QUEUE, 1 + random.nextInt(3)));
+            int max = 1 + random.nextInt(3);
+            write(
+                    node,
+                    level6
+                            ? new DeliveryAction.RedrivePage(DeliveryWatch.QUEUE, max, 0, Long.MAX_VALUE)
+                            : new DeliveryAction.Redrive(DeliveryWatch.QUEUE, max));
         } else {
             String queue = kind < 11 ? DeliveryWatch.LETTERS : DeliveryWatch.QUEUE;
             DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, 1 + random.nextInt(3), nanos());
@@ -107,6 +119,18 @@ final class Consumers {
                 }
             });
         }
+    }
+
+    /** A delayed element, followed by dead letters. */
+    private static Action restore(List<byte[]> bodies, long delay) {
+        List<SavedElement> elements = new ArrayList<>();
+        for (byte[] body : bodies) {
+            SavedElement.DeadLetter letter =
+                    elements.isEmpty() ? null : new SavedElement.DeadLetter("restored", 1, delay);
+            elements.add(new SavedElement(
+                    body, 0, letter == null ? delay : 0, false, RestoreAction.DEFAULT_TTL, null, letter));
+        }
+        return new RestoreAction.AddElements(DeliveryWatch.QUEUE, elements);
     }
 
     private List<byte[]> values() {

@@ -8,7 +8,9 @@ import io.ngrid.node.state.DeliveryId;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.QueueState;
+import io.ngrid.node.state.RestoreAction;
 import io.ngrid.node.state.Result;
+import io.ngrid.node.state.SavedElement;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
@@ -115,6 +117,15 @@ final class DeliveryWatch {
             received(receive, received);
         } else if (action instanceof DeliveryAction.Redrive && result instanceof Result.Count count) {
             redriven += count.value();
+        } else if (result instanceof Result.Redriven page) {
+            redriven += page.count();
+        } else if (action instanceof RestoreAction.AddElements restore && isTrue(result)) {
+            for (SavedElement element : restore.elements()) {
+                notBefore.put(++offered, time + element.delayNanos());
+                if (element.deadLetter() != null) {
+                    dead.add(offered);
+                }
+            }
         } else if (action instanceof QueueAction.Offer offer && offer.queue().equals(QUEUE) && isTrue(result)) {
             offered += offer.bodies().size();
         } else if (action instanceof QueueAction.OfferDelayed offer && isTrue(result)) {

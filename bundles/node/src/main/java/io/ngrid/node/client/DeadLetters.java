@@ -107,7 +107,7 @@ final class DeadLetters {
             return former.redrive(max);
         }
         String letters = name();
-        long moved = level >= DeliveryAction.RedrivePage.LEVEL ? redrivePages(max) : redriveLowest(letters, max);
+        long moved = level >= FeatureLevel.PAGED_REDRIVE ? redrivePages(max) : redriveLowest(letters, max);
         return moved < max && !former.name().equals(letters) ? moved + former.redrive(max - moved) : moved;
     }
 

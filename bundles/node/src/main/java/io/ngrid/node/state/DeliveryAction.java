@@ -286,9 +286,6 @@ public sealed interface DeliveryAction extends Action {
      * @param cutoff log time after which dead letters are skipped; {@link Long#MAX_VALUE} for the first page
      */
     record RedrivePage(String queue, int max, long from, long cutoff) implements DeliveryAction {
-        /** The feature level that introduced it. */
-        public static final int LEVEL = 6;
-
         @Override
         public long bytes() {
             return 0;
@@ -296,7 +293,7 @@ public sealed interface DeliveryAction extends Action {
 
         @Override
         public int level() {
-            return LEVEL;
+            return FeatureLevel.PAGED_REDRIVE;
         }
 
         @Override
