@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>ngrid-api</artifactId>
-  <version>1.1.0-SNAPSHOT</version>
+  <version>1.2.0-SNAPSHOT</version>
 
   <name>NGrid :: API</name>
   <description>What a consumer bundle imports: queues, maps, node, codecs, errors</description>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>ngrid-services</artifactId>
-  <version>1.1.0-SNAPSHOT</version>
+  <version>1.2.0-SNAPSHOT</version>
 
   <name>NGrid :: Services</name>
   <description>Registers the DistributedQueue and DistributedMap services</description>
