@@ -83,4 +83,14 @@ class EndedBackupTest {
         assertThat(ended.get(10, TimeUnit.SECONDS)).isInstanceOf(NodeClosedException.class);
         assertThat(backup).doesNotExist();
     }
+
+    @Test
+    void aFailingProgressConsumerEndsIt() {
+        AssertionError failure = new AssertionError("from the consumer");
+        assertThatThrownBy(() -> ((NodeView) node).backup(backup, line -> {
+                    throw failure;
+                }))
+                .isSameAs(failure);
+        assertThat(backup).doesNotExist();
+    }
 }

@@ -96,7 +96,14 @@ public final class Backups {
                         logTime,
                         Backups::describe,
                         pace(copying, step))));
-        Backup backup = await(written, copying, progress);
+        Backup backup;
+        try {
+            backup = await(written, copying, progress);
+        } finally {
+            // If the progress consumer has thrown, the copy is still running. Cancelling it deletes its files.
+            copying.cancelled = true;
+            written.handle((done, error) -> true).join();
+        }
         long seconds = (System.nanoTime() - began) / 1_000_000_000L;
         LOG.info(
                 "event=backup directory={} entry={} bytes={}", Printable.of(target), backup.position(), backup.bytes());
