@@ -106,4 +106,37 @@ class OldCopiesTest extends ThreeNodes {
         assertThat(reason(last)).contains("node-1", "had acknowledged", "may be the last log");
         assertThat(lastIndex(last)).isGreaterThanOrEqualTo(end);
     }
+
+    @Test
+    void aDetectedCopyStaysDegradedAfterAPowerCut() {
+        detectCopyAndCutPower();
+        cluster.node(1).start();
+        cluster.time().runFor(2 * SECOND);
+        assertThat(reason(cluster.node(1))).contains("older copy");
+    }
+
+    @Test
+    void aPeerRemembersADetectedCopyAfterAPowerCut() {
+        cluster.node(1).restore(detectCopyAndCutPower());
+        cluster.node(1).start();
+        cluster.node(2).start();
+        cluster.time().runFor(2 * SECOND);
+        assertThat(reason(cluster.node(1))).contains("older copy");
+    }
+
+    /** Node-2 detects the copy of node-1 while there is no leader, and before its next periodic save. Returns the same copy again. */
+    private MemoryDisk detectCopyAndCutPower() {
+        start();
+        SimulatedNode old = cluster.node(1);
+        MemoryDisk again = old.backup();
+        MemoryDisk copy = copy(old);
+        cluster.time().runFor(2 * SECOND);
+        cluster.node(3).crash(Loss.NONE);
+        setBack(old, copy);
+        cluster.time().runUntil(() -> old.is(NodeState.DEGRADED), 10 * SECOND);
+        cluster.time().runFor(SECOND / 2);
+        old.crash(Loss.ALL);
+        cluster.node(2).crash(Loss.ALL);
+        return again;
+    }
 }

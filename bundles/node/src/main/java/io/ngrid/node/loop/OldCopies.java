@@ -141,7 +141,9 @@ final class OldCopies {
         return refused.contains(from);
     }
 
-    void received(Member from, StorageHistories message) {
+    void received(Member from, StorageHistories message, Lane checkpoint) {
+        boolean wasOutdated = isOutdated;
+        boolean wasRefused = refuses(from);
         for (Known heard : message.known()) {
             if (heard.member().equals(self)) {
                 judgeOwn(heard.history(), from.node());
@@ -150,6 +152,9 @@ final class OldCopies {
             } else {
                 hearsay(heard.member(), heard.history());
             }
+        }
+        if (!wasOutdated && (isOutdated || (!wasRefused && refuses(from)))) {
+            save(checkpoint); // otherwise a crash before the periodic save would let the copy vote again
         }
     }
 
@@ -280,11 +285,15 @@ final class OldCopies {
             if (committed != null) {
                 forgetAllBut(committed.allVoters());
             }
-            List<Known> latest = histories();
-            if (!latest.equals(kept)) {
-                kept = latest;
-                checkpoint.execute(() -> store.keepHistories(latest));
-            }
+            save(checkpoint);
+        }
+    }
+
+    private void save(Lane checkpoint) {
+        List<Known> latest = histories();
+        if (!latest.equals(kept)) {
+            kept = latest;
+            checkpoint.execute(() -> store.keepHistories(latest));
         }
     }
 

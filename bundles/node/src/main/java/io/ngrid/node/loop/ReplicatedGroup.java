@@ -222,7 +222,7 @@ final class ReplicatedGroup {
     private void receive(Member from, Message message, long at) {
         now = at;
         if (message instanceof StorageHistories histories) {
-            copies.received(from, histories);
+            copies.received(from, histories, lanes.checkpoint());
             return;
         } else if (copies.refuses(from)) {
             return;
