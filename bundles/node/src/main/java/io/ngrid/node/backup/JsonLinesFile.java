@@ -63,7 +63,10 @@ final class JsonLinesFile {
      */
     static void send(Path file, Content to) {
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(file + (Files.exists(file) ? " is no file" : " does not exist"));
+            throw new IllegalArgumentException(file
+                    + (Files.exists(file)
+                            ? " is not a file; load a backup directory with ngrid:restore"
+                            : " does not exist"));
         }
         JsonLinesFile reader = new JsonLinesFile(to);
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
@@ -89,7 +92,7 @@ final class JsonLinesFile {
         for (String line = next(in); line != null; line = next(in)) {
             if (!line.isBlank()) {
                 empty = false;
-                line(new JsonMembers(line));
+                line(parse(line));
             }
         }
         if (empty) {
@@ -113,6 +116,17 @@ final class JsonLinesFile {
             line.append((char) c);
         }
         return line.toString();
+    }
+
+    private static JsonMembers parse(String line) {
+        try {
+            return new JsonMembers(line);
+        } catch (IllegalArgumentException e) {
+            throw line.startsWith("{") && !line.stripTrailing().endsWith("}")
+                    ? new IllegalArgumentException(
+                            e.getMessage() + ". The file is cut short, or an object spans several lines", e)
+                    : e;
+        }
     }
 
     private void line(JsonMembers line) {

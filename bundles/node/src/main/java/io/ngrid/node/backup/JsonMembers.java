@@ -45,7 +45,8 @@ final class JsonMembers {
         if (get(name) instanceof String text) {
             return text;
         }
-        throw new IllegalArgumentException("it needs a member " + name + " with a text");
+        throw new IllegalArgumentException(
+                "it needs a member " + name + " with a text, and has " + Printable.value(members.keySet()));
     }
 
     long number(String name) {
@@ -130,7 +131,8 @@ final class JsonMembers {
             return Base64.getDecoder().decode(text(name + JsonLines.BASE64));
         }
         if (!codec.equals(Codecs.string().name())) {
-            throw new IllegalArgumentException("codec " + codec + " needs a member " + name + JsonLines.BASE64);
+            throw new IllegalArgumentException(
+                    "codec " + codec + " needs a member " + name + JsonLines.BASE64 + "; only codec string takes text");
         }
         return Codecs.string().encode(text(name));
     }

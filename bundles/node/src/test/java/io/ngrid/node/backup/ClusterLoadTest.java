@@ -142,6 +142,8 @@ class ClusterLoadTest {
         assertRefused(
                 QUEUE.replace("}", ",'elementTtl':'PT1H'}") + ELEMENT.replace("}", ",'delay':'PT2H'}"),
                 "would expire first");
+        assertRefused(QUEUE + ELEMENT.replace("element", "elemnt"), "has [queue, elemnt]");
+        assertRefused(QUEUE + ELEMENT.substring(0, 9), "The file is cut short");
         assertRefused(QUEUE + ELEMENT + QUEUE + ELEMENT, "queue q occurs twice");
         assertRefused(QUEUE + ELEMENT.replace("'a'", "'" + "a".repeat((8 << 20) + 1) + "'"), "8 MiB");
         assertRefused("{'export':3}", "requires a newer version");
