@@ -356,11 +356,12 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Closes a consumer when the bundle that obtained this queue as a service stops. Has no effect outside OSGi. {@link
-     * QueueConsumer#start} calls this method; applications do not need to.
+     * Closes a consumer when its bundle stops. Has no effect outside OSGi. {@link QueueConsumer#start} calls this method;
+     * applications do not need to.
      *
      * @param consumer a consumer of this queue
+     * @param listener the class of its listener, which identifies the bundle if this queue was not obtained as a service
      * @since 1.2
      */
-    default void closeOnBundleStop(QueueConsumer consumer) {}
+    default void closeOnBundleStop(QueueConsumer consumer, Class<?> listener) {}
 }

@@ -13,6 +13,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationId;
+import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.Backups;
 import io.ngrid.node.backup.Recovery;
@@ -42,9 +43,13 @@ import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -75,6 +80,10 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     private final Backups backups;
     private final CallbackExecutor callbacks;
     private final ListenerThreads listenerThreads;
+
+    /** The listener class of each worker. Weak keys: a running worker is reachable from its threads. */
+    private final Map<QueueConsumer, Class<?>> workers = Collections.synchronizedMap(new WeakHashMap<>());
+
     private final NodeListeners listeners;
 
     RunningNode(NGridConfig config, StorageFactory storage, Function<NodeEngine.Listener, NodeEngine> engine) {
@@ -265,7 +274,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     @Override
     public <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec) {
         return new ClusterQueue<>(
-                settings, codec, client, config.operationTimeout().toNanos());
+                settings, codec, client, config.operationTimeout().toNanos(), workers::put);
     }
 
     @Override
@@ -337,6 +346,13 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     @Override
     public void closeListeners(Predicate<Class<?>> selected) {
         listenerThreads.closeIf(selected);
+        for (QueueConsumer worker : new ArrayList<>(workers.keySet())) {
+            Class<?> listener = workers.get(worker);
+            if (listener != null && selected.test(listener)) {
+                workers.remove(worker);
+                worker.close();
+            }
+        }
     }
 
     @Override

@@ -89,7 +89,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
         if (args.length == 0 && VIEWS.contains(method.getName())) {
             return views.computeIfAbsent(method.getName(), name -> view(method));
         }
-        if (args.length == 1
+        if (args.length == 2
                 && args[0] instanceof QueueConsumer worker
                 && method.getName().equals("closeOnBundleStop")) {
             workers.add(worker);

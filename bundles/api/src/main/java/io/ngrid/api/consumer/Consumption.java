@@ -94,7 +94,7 @@ public final class Consumption<E> implements QueueConsumer {
         timer.setDaemon(true);
         timer.setContextClassLoader(listener.getClass().getClassLoader());
         try {
-            queue.closeOnBundleStop(consumer);
+            queue.closeOnBundleStop(consumer, listener.getClass());
             consumer.supervisor.check(System.nanoTime());
             timer.start();
         } catch (RuntimeException | Error e) { // the caller gets no handle to stop the threads that did start

@@ -7,6 +7,7 @@ import io.ngrid.api.DeadLetter;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.OperationId;
+import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.CatalogAction;
@@ -28,6 +29,7 @@ import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     private final ClusterCalls door;
     private final DeadLetters deadLetters;
     private final Deliveries<E> deliveries;
+    private final BiConsumer<QueueConsumer, Class<?>> workers;
 
     /**
      * A queue; nothing is sent before the first operation.
@@ -56,6 +59,17 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
      * @param timeoutNanos {@code operation.timeout}
      */
     public ClusterQueue(QueueSettings settings, Codec<E> codec, GridClient client, long timeoutNanos) {
+        this(settings, codec, client, timeoutNanos, (worker, listener) -> {});
+    }
+
+    /** A queue that reports each worker that is started on it, with the class of its listener. */
+    public ClusterQueue(
+            QueueSettings settings,
+            Codec<E> codec,
+            GridClient client,
+            long timeoutNanos,
+            BiConsumer<QueueConsumer, Class<?>> workers) {
+        this.workers = workers;
         this.name = settings.name();
         this.codec = codec;
         this.client = client;
@@ -67,6 +81,11 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public void closeOnBundleStop(QueueConsumer consumer, Class<?> listener) {
+        workers.accept(consumer, listener);
     }
 
     // ---- offering

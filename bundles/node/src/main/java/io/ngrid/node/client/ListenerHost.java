@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 /** A node whose listeners can be closed by the container that loaded their classes. */
 public interface ListenerHost {
     /**
-     * Closes node listeners and map listeners.
+     * Closes node listeners, map listeners and workers.
      *
      * @param selected selects them by class
      */

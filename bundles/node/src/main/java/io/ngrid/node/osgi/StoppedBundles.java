@@ -15,7 +15,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Closes the listeners that a stopped bundle left on the {@link NGridNode} service, which all bundles share. */
+/** Closes the listeners and workers that a stopped bundle left on the {@link NGridNode} service, which all bundles share. */
 @Component(
         service = {},
         immediate = true)

@@ -3,10 +3,13 @@ package io.ngrid.node.osgi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.Codecs;
+import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridListener;
 import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.QueueListener;
 import io.ngrid.node.NGridNodes;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -59,12 +62,17 @@ class StoppedBundlesTest {
             CompletableFuture<Thread> survivor = new CompletableFuture<>();
             node.addListener(stopping.listener(NGridListener.class, ofNode));
             map.addListener(stopping.listener(MapListener.class, ofMap));
+            var queue = node.queue("q", Codecs.string());
+            CompletableFuture<Thread> ofWorker = new CompletableFuture<>();
+            QueueConsumer.start(queue, ConsumerSettings.DEFAULT, stopping.listener(QueueListener.class, ofWorker));
+            queue.offer("job");
             map.put("a", "1");
-            CompletableFuture.allOf(ofNode, ofMap).get();
+            CompletableFuture.allOf(ofNode, ofMap, ofWorker).get();
             map.addListener(other.listener(MapListener.class, survivor));
 
             component.bundleChanged(new BundleEvent(BundleEvent.STOPPED, stopping.getBundle()));
 
+            assertThat(ofWorker.get().isAlive()).isFalse();
             ofNode.get().join();
             ofMap.get().join();
             map.put("a", "2");
