@@ -17,22 +17,29 @@ public final class Mutants {
      * mutant any more, the build goes through all seeds and prints the one to write here.
      */
     static final Map<String, Long> FOUND_BY = Map.ofEntries(
+            Map.entry("3", 3L),
+            Map.entry("6", 3L),
             Map.entry("7", 47L),
             Map.entry("8", 5L),
             Map.entry("11", 5L),
             Map.entry("12", 28L),
-            Map.entry("13a", 224L),
-            Map.entry("13b", 100L),
+            Map.entry("13a", 9L),
+            Map.entry("13b", 70L),
+            Map.entry("14", 3L),
+            Map.entry("15", 8L),
             Map.entry("16", 15L),
-            Map.entry("17", 11L),
+            Map.entry("17", 28L),
             Map.entry("19", 44L),
             Map.entry("21", 34L),
-            Map.entry("22", 8L),
+            Map.entry("22", 9L),
             Map.entry("23", 37L),
-            Map.entry("29", 71L),
+            Map.entry("29", 32L),
+            Map.entry("32", 4L),
             Map.entry("33", 52L),
+            Map.entry("34", 4L),
+            Map.entry("35", 2L),
             Map.entry("36", 7L),
-            Map.entry("37", 101L),
+            Map.entry("37", 51L),
             Map.entry("38", 18L),
             Map.entry("39", 9L),
             Map.entry("40", 28L),
@@ -57,7 +64,8 @@ public final class Mutants {
             Map.entry("73", 244L),
             Map.entry("74", 244L),
             Map.entry("75", 28L),
-            Map.entry("49", 6L));
+            Map.entry("49", 8L),
+            Map.entry("51", 3L));
 
     /** All of them. */
     public static final List<Mutant> ALL = List.of(
