@@ -26,7 +26,7 @@ class ReplayMutantsTest {
         "4, commit, 1", // committed by counting an older epoch's entry
         "6, grant, 2", // votes given without looking at the candidate's log
         "8, lead, 3", // election quorum without the majority floor
-        "9, replicate, 2", // a conflicting tail not cut
+        "9, replicate, 3", // a conflicting tail not cut
         "12, confirm, 2", // reads answered without confirmation
     })
     void isRejected(String number, String step, long first) throws Exception {
