@@ -92,7 +92,10 @@ final class ClusterLoad implements Content {
     public void queue(Queue next) {
         QueueSettings saved = next.settings();
         begin("queue " + saved.name(), next.elements());
-        requireEmpty(saved.name());
+        if (next.elements() != 0
+                || next.deadLetters() <= 0) { // dead letters alone only need their own queue to be empty
+            requireEmpty(saved.name());
+        }
         name = owner(saved.name());
         onlyDeadLetters = !name.equals(saved.name());
         savedTtl = saved.deliveries().elementTtl();

@@ -217,6 +217,15 @@ class ClusterLoadTest {
     }
 
     @Test
+    void purgedDeadLettersCanBeRestoredWhileTheirQueueHasElements() throws IOException {
+        Path backup = backupOf(QUEUE + DEAD + ELEMENT);
+        queue("q").offer("live");
+        restore(backup, "q.dlq", null);
+        queue("q").redrive(9);
+        assertThat(queue("q")).containsExactly("live", "d");
+    }
+
+    @Test
     void producersOnlyMoveForwards() throws IOException {
         queue("q").offer("9", new OperationId("p", 9));
         queue("q").offer("1", new OperationId("behind", 1));
