@@ -104,4 +104,24 @@ class SmallDiskTest {
                 .runUntil(
                         () -> three.watch().logs.installs() == 1 && note(small).isEmpty(), 60 * SECOND);
     }
+
+    /** [D3] The periodic save of the storage histories needs a new file. */
+    @Test
+    void aDiskThatAnotherProgramFillsDoesNotDegradeTheNode() {
+        cluster.startAll();
+        cluster.awaitLeader();
+        cluster.await(
+                node.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        byte[] saved = node.disk().content("group-0/histories");
+        node.leaveRoom(0);
+        cluster.time().runFor(25 * SECOND);
+        assertThat(node.leads()).isTrue();
+
+        node.disk().capacity(Long.MAX_VALUE);
+        cluster.time().runFor(40 * SECOND);
+        assertThat(node.disk().content("group-0/histories"))
+                .as("the save is retried")
+                .isNotEqualTo(saved);
+        cluster.await(node.client().write(new QueueAction.Offer("orders", List.of(BODY)), 20 * SECOND));
+    }
 }

@@ -2,6 +2,7 @@ package io.ngrid.node.loop;
 
 import io.ngrid.api.Durability;
 import io.ngrid.api.NodeId;
+import io.ngrid.api.Printable;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
@@ -15,6 +16,7 @@ import io.ngrid.spi.message.StorageHistories.Known;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.UnfinishedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +25,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Recognizes older copies of data directories [M8]. A storage that was put back from a backup, or set back with its machine, has
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * storage, and its node begins anew as soon as it is told. Event loop only.
  */
 final class OldCopies {
+    private static final Logger LOG = LoggerFactory.getLogger(OldCopies.class);
     private static final long SHOW_NANOS = 1_000_000_000L;
     private static final long KEEP_NANOS = 10_000_000_000L;
 
@@ -63,6 +68,9 @@ final class OldCopies {
     private List<Known> kept;
     private long showDueNanos;
     private long keepDueNanos;
+
+    /** Written by the checkpoint lane. */
+    private volatile boolean saveFailed;
 
     OldCopies(Member self, Group store, Durability durability, LongSupplier random, Host host, long now) {
         this.self = self;
@@ -291,17 +299,33 @@ final class OldCopies {
 
     private void save(Lane checkpoint) {
         List<Known> latest = histories();
-        if (!latest.equals(kept)) {
+        if (saveFailed || !latest.equals(kept)) {
             kept = latest;
-            checkpoint.execute(() -> store.keepHistories(latest));
+            checkpoint.execute(() -> write(latest));
+        }
+    }
+
+    /** A shortage leaves the previous file intact, so the node continues [D3]. A failed fsync is not caught. */
+    private void write(List<Known> histories) {
+        try {
+            store.keepHistories(histories);
+            saveFailed = false;
+        } catch (UnfinishedException e) {
+            if (!saveFailed) {
+                LOG.warn(
+                        "event=histories_not_saved node={} reason={}: check free space and open files; retrying every 10 s",
+                        self.node(),
+                        Printable.message(e.getMessage()));
+            }
+            saveFailed = true;
         }
     }
 
     /** The group's lanes have ended, its files are open: what was heard last is kept. */
     void end() {
         List<Known> latest = histories();
-        if (!latest.equals(kept)) {
-            store.keepHistories(latest);
+        if (saveFailed || !latest.equals(kept)) {
+            write(latest);
         }
     }
 
