@@ -207,8 +207,11 @@ public final class Recovery {
     }
 
     private static void delete(Disk disk, String path) throws IOException {
-        for (String name : disk.list(path)) {
-            delete(disk, path(path, name));
+        if (!disk.isLink(path)) {
+            disk.deleteInvalidNames(path);
+            for (String name : disk.list(path)) {
+                delete(disk, path(path, name));
+            }
         }
         disk.delete(path);
     }

@@ -95,7 +95,8 @@ public final class BodyStore implements Bodies {
             queues.put(entry.getKey(), new Queue(store, memoryBytes));
         }
         for (String name : disk.list(directory)) {
-            if (listed.keySet().stream().noneMatch(queue -> name.equals(String.valueOf(queue)))) {
+            if (Segments.isNumbered(name)
+                    && listed.keySet().stream().noneMatch(queue -> name.equals(String.valueOf(queue)))) {
                 Segments.deleteTree(disk, Segments.path(directory, name));
             }
         }

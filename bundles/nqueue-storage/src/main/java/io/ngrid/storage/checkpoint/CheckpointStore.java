@@ -97,6 +97,7 @@ public final class CheckpointStore implements Checkpoints {
         boolean deleted = false;
         for (String found : disk.list(directory())) {
             boolean old = found.startsWith(Current.CHECKPOINT)
+                    && Segments.isNumbered(found)
                     && (named == null || !found.equals(Current.name(named.index())));
             if (old || found.equals(ReceivedSnapshot.SOURCE)) {
                 disk.delete(Segments.path(directory(), found));
@@ -109,7 +110,9 @@ public final class CheckpointStore implements Checkpoints {
         for (String found : disk.list(group)) {
             if (found.equals(Current.directory(generation + 1))) {
                 unfinished = true; // a snapshot that a peer may send the rest of
-            } else if (found.startsWith(Current.GENERATION) && !found.equals(Current.directory(generation))) {
+            } else if (found.startsWith(Current.GENERATION)
+                    && Segments.isNumbered(found)
+                    && !found.equals(Current.directory(generation))) {
                 Segments.deleteTree(disk, Segments.path(group, found));
             }
         }

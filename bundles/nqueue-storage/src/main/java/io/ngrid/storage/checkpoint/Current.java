@@ -6,6 +6,7 @@ import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.SmallFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,6 @@ public record Current(int generation, long index, boolean restartsLog) {
     }
 
     static String name(long index) {
-        return String.format("%s%012d", CHECKPOINT, index);
+        return String.format(Locale.ROOT, "%s%012d", CHECKPOINT, index);
     }
 }

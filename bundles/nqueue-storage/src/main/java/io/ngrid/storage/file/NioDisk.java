@@ -6,20 +6,30 @@ import io.ngrid.spi.storage.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +55,7 @@ public final class NioDisk implements Disk {
     private final boolean posix;
     private final boolean readOnly;
     private final Set<NioFile> openFiles = ConcurrentHashMap.newKeySet();
+    private final MappedSpace mappedSpace = new MappedSpace();
     private @Nullable FileChannel lockChannel;
     private @Nullable Path lockedFile;
 
@@ -127,30 +138,94 @@ public final class NioDisk implements Disk {
     @Override
     public void createDirectory(String directory) throws IOException {
         checkWritable();
-        Files.createDirectories(resolve(directory), rights("rwx------"));
+        if (Files.notExists(root)) {
+            throw missing(root);
+        }
+        createDirectories(resolve(directory));
+    }
+
+    private void createDirectories(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) { // early updates of JDK 17 reject a symbolic link to a directory
+            Files.createDirectories(directory, rights("rwx------"));
+        }
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
         checkWritable();
-        loseName(resolve(from));
-        loseName(resolve(to));
-        Files.move(resolve(from), resolve(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Path source = resolve(from);
+        Path target = resolve(to);
+        Map<NioFile, Path> moved = new HashMap<>();
+        Map<NioFile, Path> replaced = new HashMap<>();
+        try {
+            loseName(source, moved);
+            loseName(target, replaced);
+            mappedSpace.unlink(
+                    target,
+                    () -> Files.move(
+                            source, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
+        } catch (IOException e) {
+            moved.forEach(NioFile::setName);
+            replaced.forEach(NioFile::setName);
+            throw e;
+        }
+        moved.forEach((file, name) -> file.setName(target.resolve(source.relativize(name))));
     }
 
     @Override
     public void delete(String path) throws IOException {
         checkWritable();
-        loseName(resolve(path));
-        Files.deleteIfExists(resolve(path));
+        Path target = resolve(path);
+        Map<NioFile, Path> deleted = new HashMap<>();
+        try {
+            loseName(target, deleted);
+            mappedSpace.unlink(target, () -> Files.deleteIfExists(target));
+        } catch (IOException e) {
+            deleted.forEach(NioFile::setName);
+            throw e;
+        }
     }
 
-    /** An open file opens its writer by its name, and only when it is needed, to save descriptors. This is the last moment for that. */
-    private void loseName(Path name) throws IOException {
+    /**
+     * Detaches the open files at or below a path from their names, which are added to {@code former}. A file opens its writer
+     * by name, and lazily to save descriptors, so this is the last chance to open it.
+     */
+    private void loseName(Path path, Map<NioFile, Path> former) throws IOException {
         for (NioFile file : openFiles) {
-            if (file.path.startsWith(name)) {
+            Path name = file.name;
+            if (name != null && name.startsWith(path)) {
                 file.keepWritable();
+                file.setName(null);
+                former.put(file, name);
             }
+        }
+    }
+
+    @Override
+    public boolean isLink(String path) throws IOException {
+        return Files.isSymbolicLink(resolve(path));
+    }
+
+    @Override
+    public void deleteInvalidNames(String directory) throws IOException {
+        checkWritable();
+        deleteEntries(resolve(directory), name -> !isValid(name));
+    }
+
+    /** Works on paths, because a name in another encoding does not survive conversion to a string. */
+    private static void deleteEntries(Path directory, Predicate<String> names) throws IOException {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+            for (Path entry : entries) {
+                if (names.test(entry.getFileName().toString())) {
+                    deleteEntries(entry, name -> true);
+                    Files.deleteIfExists(entry);
+                }
+            }
+        } catch (DirectoryIteratorException e) {
+            throw new IOException("cannot list " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -159,11 +234,14 @@ public final class NioDisk implements Disk {
         if (!posix) {
             return; // a directory cannot be opened there, and its journal keeps the order of its entries
         }
-        force(resolve(directory));
+        Path path = resolve(directory);
+        mappedSpace.freeAfter(
+                path, () -> force(path), key -> openFiles.stream().anyMatch(file -> key.equals(file.key)));
     }
 
+    /** An interrupt does not close this kind of channel; the constructor runs on the caller's thread. */
     private static void force(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
@@ -174,7 +252,7 @@ public final class NioDisk implements Disk {
         while (there != null && !Files.exists(there)) {
             there = there.getParent();
         }
-        Files.createDirectories(root, rights("rwx------"));
+        createDirectories(root);
         for (Path made = root; posix && made != null && !made.equals(there); made = made.getParent()) {
             Path parent = made.getParent();
             if (parent != null) {
@@ -239,6 +317,7 @@ public final class NioDisk implements Disk {
 
     @Override
     public void close() throws IOException {
+        mappedSpace.close();
         FileChannel channel = lockChannel;
         lockChannel = null;
         Path locked = lockedFile;
@@ -259,10 +338,23 @@ public final class NioDisk implements Disk {
         if (path.isEmpty()) {
             return root;
         }
-        if (!PATH.matcher(path).matches() || path.contains("..")) {
+        if (!isValid(path)) {
             throw new IOException("path '" + path + "' is not allowed: names out of A-Z a-z 0-9 . _ - without '..'");
         }
         return root.resolve(path);
+    }
+
+    private static boolean isValid(String path) {
+        return PATH.matcher(path).matches() && !path.contains("..");
+    }
+
+    private static @Nullable Object keyOf(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    }
+
+    private static IOException missing(Path path) {
+        return new IOException(Printable.of(path)
+                + " was deleted, moved or replaced while in use: stop this process, then restore the directory");
     }
 
     private FileAttribute<?>[] rights(@Nullable String rights) {
@@ -285,6 +377,11 @@ public final class NioDisk implements Disk {
         private final Path path;
         private final boolean writable;
         private final FileChannel channel;
+        private final @Nullable Object key;
+
+        /** The current path; null while this disk renames the file, and after it has deleted it. */
+        private volatile @Nullable Path name;
+
         private @Nullable CallersWriter writer;
         private volatile @Nullable Window window;
         private volatile long knownSize;
@@ -295,7 +392,35 @@ public final class NioDisk implements Disk {
             this.path = path;
             this.writable = writable;
             this.channel = channel;
-            this.knownSize = channel.size();
+            this.name = path;
+            try {
+                this.knownSize = channel.size();
+                this.key = keyOf(path);
+            } catch (IOException e) {
+                channel.close();
+                throw e;
+            }
+        }
+
+        void setName(@Nullable Path newName) {
+            name = newName;
+        }
+
+        @Override
+        public void checkPresent() throws IOException {
+            Path expected = name;
+            // The name is read again because another thread may rename the file through this disk during the check.
+            if (expected != null && !isAt(expected) && expected.equals(name)) {
+                throw missing(expected);
+            }
+        }
+
+        private boolean isAt(Path expected) throws IOException {
+            try {
+                return Objects.equals(key, keyOf(expected));
+            } catch (NoSuchFileException e) {
+                return false;
+            }
         }
 
         @Override
@@ -343,7 +468,7 @@ public final class NioDisk implements Disk {
         }
 
         synchronized void keepWritable() throws IOException {
-            if (channel.isOpen() && Files.exists(path)) {
+            if (channel.isOpen() && isAt(path)) {
                 writer();
             }
         }
@@ -354,7 +479,7 @@ public final class NioDisk implements Disk {
                 if (!writable) {
                     throw new AccessDeniedException(path + " is only read here");
                 }
-                if (!channel.isOpen() || !Files.exists(path)) { // a writer would make a file that gets no fsync
+                if (!channel.isOpen() || !isAt(path)) { // a writer would make a file that gets no fsync
                     throw new IOException(path + " is closed, or another program has moved or deleted it");
                 }
                 out = CallersWriter.open(path, posix);
@@ -385,7 +510,9 @@ public final class NioDisk implements Disk {
             long size = channel.size();
             try {
                 fillWithZeros(Math.max(size, from), to);
-                window = new Window(channel.map(FileChannel.MapMode.READ_WRITE, from, to - from), from);
+                MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_WRITE, from, to - from);
+                MappedSpace.register(key, bytes);
+                window = new Window(bytes, from);
                 knownSize = Math.max(size, to);
                 sizeChanged = true;
             } catch (IOException e) { // no space, or no more maps: it goes without
@@ -418,6 +545,7 @@ public final class NioDisk implements Disk {
             boolean lengthToo = sizeChanged; // without a new length, content is all that needs the fsync
             sizeChanged = false;
             channel.force(lengthToo);
+            checkPresent();
         }
 
         @Override

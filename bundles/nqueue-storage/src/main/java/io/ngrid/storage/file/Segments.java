@@ -7,20 +7,29 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Names and zeros: what all stores with numbered files need. */
 public final class Segments {
     private static final int ZEROS = 1 << 20;
     private static final byte[] ZERO = new byte[ZEROS];
+    private static final Pattern NUMBERED =
+            Pattern.compile("(gen-|checkpoint-|left-)?[0-9]+(-[0-9]+)?(\\.seg|\\.new)?");
 
     private Segments() {}
+
+    /** Whether a name has the form of NGrid's numbered files and directories. Cleanup skips other names. */
+    public static boolean isNumbered(String name) {
+        return NUMBERED.matcher(name).matches();
+    }
 
     public static String path(String directory, String name) {
         return directory.isEmpty() ? name : directory + "/" + name;
     }
 
     public static String name(long number, String suffix) {
-        return String.format("%016d%s", number, suffix);
+        return String.format(Locale.ROOT, "%016d%s", number, suffix);
     }
 
     /** Numbers of the files in a directory that have a suffix, rising. Other names are ignored. */
@@ -69,9 +78,10 @@ public final class Segments {
         }
     }
 
-    /** Deletes a directory and all in it, children first, with an fsync of each directory. */
+    /** Deletes a directory and all in it, children first, with an fsync of each directory. Links are not followed. */
     public static void deleteTree(Disk disk, String directory) throws IOException {
-        List<String> names = disk.list(directory);
+        disk.deleteInvalidNames(directory);
+        List<String> names = disk.isLink(directory) ? List.of() : disk.list(directory);
         for (String name : names) {
             deleteTree(disk, path(directory, name));
         }

@@ -50,7 +50,7 @@ public final class LogRecovery {
     private void prepare() throws IOException {
         StorageFailures.forceDirectory(disk, directory); // a killed process may have left names in the page cache only
         for (String name : disk.list(directory)) {
-            if (name.endsWith(LogFiles.UNFINISHED)) {
+            if (name.endsWith(LogFiles.UNFINISHED) && Segments.isNumbered(name)) {
                 disk.delete(Segments.path(directory, name));
             }
         }

@@ -89,6 +89,8 @@ final class LogWriter {
     void force() throws IOException {
         if (forcing) {
             forceAll();
+        } else {
+            current.file.checkPresent();
         }
     }
 

@@ -21,6 +21,7 @@ import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore.Listed;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class DirectoryCheck {
     private static final String GROUP = NodeGroup.DIRECTORY;
     private static final Pattern DIRECTORIES = Pattern.compile(GROUP + "(/log|/gen-\\d+(/queues(/\\d+)?)?)?");
     private static final Pattern GONE = Pattern.compile(GROUP + "/(gen-|log/).*");
+    private static final Set<String> FIXED_NAMES = Set.of("log", "queues", "source");
     private static final String NEXT_START = "the next start deletes it, or the next checkpoint";
 
     private static final String NO_START = "no start looks at it";
@@ -303,7 +305,7 @@ public final class DirectoryCheck {
             try {
                 leftOver(path);
             } catch (IOException e) { // as of lost+found
-                if (GONE.matcher(path).matches()) {
+                if (isDeletedAtStart(path) && !disk.isLink(path)) {
                     throw e; // the next start could not delete it
                 }
                 if (!seen.contains(path)) {
@@ -313,8 +315,16 @@ public final class DirectoryCheck {
         }
     }
 
+    private static boolean isDeletedAtStart(String path) {
+        return GONE.matcher(path).matches()
+                && Arrays.stream(path.split("/"))
+                        .skip(1)
+                        .allMatch(name -> Segments.isNumbered(name) || FIXED_NAMES.contains(name));
+    }
+
     private void leftOver(String path) throws IOException {
-        if (!disk.list(path).isEmpty()) {
+        if ((!disk.isLink(path) || DIRECTORIES.matcher(path).matches())
+                && !disk.list(path).isEmpty()) {
             leftOvers(path);
         } else if (path.equals(Segments.path(GROUP, Reserve.FILE))) {
             ok(path, "space held back", 0, size(path), "");
@@ -323,7 +333,7 @@ public final class DirectoryCheck {
         } else if (!seen.contains(path)
                 && !path.equals(NodeStorage.LOCK)
                 && !DIRECTORIES.matcher(path).matches()) {
-            boolean deleted = GONE.matcher(path).matches();
+            boolean deleted = isDeletedAtStart(path);
             add(path, "left over", 0, size(path), Verdict.LEFT_OVER, deleted ? NEXT_START : NO_START);
         }
     }

@@ -199,7 +199,7 @@ public final class QueueStore {
         boolean deleted = false;
         for (String name : disk.list(directory)) {
             boolean keep = listed.stream().anyMatch(l -> name.equals(l.name()));
-            if (!keep) {
+            if (!keep && Segments.isNumbered(name)) {
                 disk.delete(Segments.path(directory, name));
                 deleted = true;
             }

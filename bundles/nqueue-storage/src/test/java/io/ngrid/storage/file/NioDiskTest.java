@@ -10,6 +10,7 @@ import io.ngrid.spi.storage.DiskFile;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -179,5 +180,92 @@ class NioDiskTest {
                     .hasMessageContaining("moved or deleted");
             assertThat(disk.exists("f")).isFalse();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anFsyncFailsAfterAnotherProgramDeletedTheFile(boolean replaced) throws IOException {
+        try (DiskFile file = disk.open("f", true)) {
+            disk.rename("f", "g");
+            disk.delete("f");
+            file.force();
+            Files.delete(directory.resolve("a/b/g"));
+            if (replaced) {
+                Files.createFile(directory.resolve("a/b/g"));
+            }
+
+            assertThatThrownBy(file::force).hasMessageContaining("deleted, moved or replaced");
+        }
+    }
+
+    @Test
+    void aDeletedRootIsNotCreatedAgain() throws IOException {
+        Files.delete(directory.resolve("a/b"));
+
+        assertThatThrownBy(() -> disk.createDirectory("x/y")).hasMessageContaining("deleted, moved or replaced");
+        assertThat(directory.resolve("a/b")).doesNotExist();
+    }
+
+    @Test
+    void anInterruptedThreadCanCreateTheRoot() throws IOException {
+        Thread.currentThread().interrupt();
+        try {
+            new NioDisk(directory.resolve("c")).close();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(directory.resolve("c")).isDirectory();
+    }
+
+    private DiskFile mappedFile() throws IOException {
+        DiskFile file = disk.open("f", true);
+        file.prepare(0, 4096);
+        return file;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMappedFileFreesItsSpaceOnceItsDeletionIsDurable(boolean replaced) throws IOException {
+        DiskFile file = mappedFile();
+        Path path = directory.resolve("a/b/f");
+        try (NioDisk reopened = new NioDisk(directory.resolve("a/b"));
+                FileChannel observer = FileChannel.open(path)) {
+            if (replaced) {
+                reopened.open("g", true).close();
+                reopened.rename("g", "f");
+            } else {
+                reopened.delete("f");
+            }
+            file.close(); // not earlier: a garbage collection could release the mapping
+            reopened.createDirectory("other");
+            reopened.forceDirectory("other");
+            assertThat(observer.size())
+                    .as("a power cut could still restore the file")
+                    .isEqualTo(4096);
+
+            reopened.forceDirectory("");
+
+            assertThat(observer.size()).isZero();
+        }
+    }
+
+    @Test
+    void aDeletedMappedFileKeepsItsContentWhileItIsOpen() throws IOException {
+        try (DiskFile file = mappedFile()) {
+            disk.delete("f");
+            disk.forceDirectory("");
+            file.force();
+            assertThat(file.size()).isEqualTo(4096);
+        }
+        disk.close();
+    }
+
+    @Test
+    void aDeletedMappedFileKeepsItsContentUnderAHardLink() throws IOException {
+        mappedFile().close();
+        Path copy = Files.createLink(directory.resolve("copy"), directory.resolve("a/b/f"));
+        disk.delete("f");
+        disk.forceDirectory("");
+        assertThat(copy).hasSize(4096);
     }
 }

@@ -66,6 +66,26 @@ public interface Disk extends AutoCloseable {
     void delete(String path) throws IOException;
 
     /**
+     * Whether a path is a symbolic link. Code that walks a tree must not descend into one.
+     *
+     * @param path the path
+     * @return false if it is anything else, or missing
+     * @throws IOException if that cannot be determined
+     */
+    default boolean isLink(String path) throws IOException {
+        return false;
+    }
+
+    /**
+     * Prepares a directory for deletion: deletes the entries, left by other programs, whose names the other methods reject.
+     * Symbolic links are not followed.
+     *
+     * @param directory the directory; anything else is ignored
+     * @throws IOException if that fails
+     */
+    default void deleteInvalidNames(String directory) throws IOException {}
+
+    /**
      * Makes the entries of a directory durable.
      *
      * @param directory the directory, empty for the root

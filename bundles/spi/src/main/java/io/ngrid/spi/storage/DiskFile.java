@@ -62,6 +62,14 @@ public interface DiskFile extends AutoCloseable {
      */
     void force() throws IOException;
 
+    /**
+     * Checks that a restart would find this file: the operating system still accepts writes to a deleted one.
+     * {@link #force} includes this check.
+     *
+     * @throws IOException if another program has deleted, moved or replaced the file
+     */
+    default void checkPresent() throws IOException {}
+
     /** Closes the file. */
     @Override
     void close() throws IOException;
