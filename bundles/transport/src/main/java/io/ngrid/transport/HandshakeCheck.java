@@ -45,7 +45,7 @@ final class HandshakeCheck {
         if (theirs.maxVersion() < ours.minVersion() || theirs.minVersion() > ours.maxVersion()) {
             return new Verdict(
                     Refusal.Kind.VERSION,
-                    "no common protocol version: %s speaks %d to %d, %s speaks %d to %d; upgrade %s"
+                    "no common protocol version: %s speaks %s to %s, %s speaks %s to %s; upgrade %s"
                             .formatted(
                                     name(ours),
                                     ours.minVersion(),
@@ -81,7 +81,7 @@ final class HandshakeCheck {
                 ? null
                 : new Verdict(
                         Refusal.Kind.VERSION,
-                        "the cluster of %s is at feature level %d, and %s knows %d at most: upgrade %s"
+                        "the cluster of %s is at feature level %s, and %s knows %s at most: upgrade %s"
                                 .formatted(
                                         name(newer),
                                         level,
@@ -99,7 +99,7 @@ final class HandshakeCheck {
     static Verdict tooMany(Handshake ours, Handshake theirs) {
         return new Verdict(
                 Refusal.Kind.TOO_MANY_NODES,
-                "%s knows %d other nodes, all connected, voters or configured, and has no place for %s; stop nodes that are not wanted"
+                "%s knows %s other nodes, all connected, voters or configured, and has no place for %s; stop nodes that are not wanted"
                         .formatted(name(ours), PeerUpdate.MAX_PEERS, name(theirs)));
     }
 

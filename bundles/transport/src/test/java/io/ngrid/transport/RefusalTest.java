@@ -18,6 +18,7 @@ import io.ngrid.transport.wire.Refused;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -192,6 +193,17 @@ class RefusalTest {
         Refusal told = awaitRefusal(Refusal.Kind.UNEXPECTED_NODE_ID, a, b).get(1);
         assertThat(told.message()).contains("node-3", "node-1");
         assertThat(b.resolved).isEmpty();
+    }
+
+    @Test
+    void numbersInARefusalDoNotDependOnTheLocale() throws Exception {
+        Locale before = Locale.getDefault(Locale.Category.FORMAT);
+        Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG-u-nu-arab"));
+        try {
+            anotherProtocolVersion();
+        } finally {
+            Locale.setDefault(Locale.Category.FORMAT, before);
+        }
     }
 
     @Test

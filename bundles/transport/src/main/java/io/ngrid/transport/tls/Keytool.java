@@ -14,12 +14,13 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The keytool of the running JDK, which makes X.509 certificates, on a key store that lives as long as this object. Java has no
@@ -27,7 +28,7 @@ import java.util.List;
  */
 final class Keytool implements AutoCloseable {
     private static final DateTimeFormatter START =
-            DateTimeFormatter.ofPattern("yyyy/MM/dd HH:mm:ss").withZone(ZoneId.systemDefault());
+            DateTimeFormatter.ofPattern("yyyy/MM/dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final String PASSWORD = "NGRID_KEYTOOL_PASSWORD";
 
     private final Path directory;
@@ -99,6 +100,7 @@ final class Keytool implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-J-XX:TieredStopAtLevel=1",
+                "-J-Duser.timezone=UTC", // -startdate cannot name a zone
                 "-J-Duser.language=en"));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
