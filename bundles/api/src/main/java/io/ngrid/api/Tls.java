@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificate this node's certificate, with those between it and the authority: PEM, or PKCS12 with the key in it; null for
  *     no TLS
- * @param key the certificate's private key: PEM (PKCS8), or PKCS12; null if it is in the file of the certificate
+ * @param key the certificate's private key: PEM or PKCS12; null if it is in the file of the certificate
  * @param trusted certificates of the authorities whose nodes are let in: PEM or PKCS12
  * @param passwordFile a file whose first line is the password of the PKCS12 files, or null if they have none
  * @param verify what the certificates of the other nodes have to name

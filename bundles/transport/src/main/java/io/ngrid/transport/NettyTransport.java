@@ -105,7 +105,8 @@ final class NettyTransport implements Transport {
         }
         InetSocketAddress address = new InetSocketAddress(listenAddress(), options.port());
         Workers workers = new Workers(options.node().value(), "tls", TLS_THREADS);
-        NodeTls tls = options.tls().isOn() ? NodeTls.open(options.node(), options.tls(), workers) : null;
+        NodeTls tls =
+                options.tls().isOn() ? NodeTls.open(options.node(), options.host(), options.tls(), workers) : null;
         Lookup lookup = new Lookup(options.node().value());
         ChannelFuture bound = await(server(loop).bind(address));
         Running started = new Running(

@@ -6,6 +6,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
+import java.security.spec.MGF1ParameterSpec;
+import java.security.spec.PSSParameterSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -18,10 +21,13 @@ import javax.net.ssl.TrustManager;
 /** This node's key and certificate, and the authorities that it trusts, as the files have them at one moment. */
 final class Credentials {
     private static final byte[] PROBE = {1, 2, 3};
+    private static final PSSParameterSpec PSS =
+            new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, 32, 1);
 
     private final Tls settings;
     private final TlsFiles.Own own;
     private final Set<X509Certificate> trusted;
+    private final CertificatePath path;
     private final PeerTrust trust;
     private final SSLContext context;
 
@@ -29,6 +35,7 @@ final class Credentials {
         this.settings = settings;
         this.own = own;
         this.trusted = trusted;
+        this.path = CertificatePath.of(own.chain(), trusted);
         this.trust = new PeerTrust(trusted);
         this.context = SSLContext.getInstance("TLS");
         context.init(new KeyManager[] {new OneKey(own)}, new TrustManager[] {trust}, null);
@@ -72,17 +79,29 @@ final class Credentials {
         }
     }
 
-    private static boolean belongTogether(TlsFiles.Own own) {
+    private static boolean belongTogether(TlsFiles.Own own) throws GeneralSecurityException {
         String algorithm = switch (own.key().getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
             case "EC" -> "SHA256withECDSA";
             default -> own.key().getAlgorithm();
         };
+        Signature signature;
+        byte[] signed;
         try {
-            Signature signature = Signature.getInstance(algorithm);
+            signature = Signature.getInstance(algorithm);
+            if (algorithm.equals("RSASSA-PSS") && own.key() instanceof RSAKey key) {
+                signature.setParameter(key.getParams() == null ? PSS : key.getParams());
+            }
             signature.initSign(own.key());
             signature.update(PROBE);
-            byte[] signed = signature.sign();
+            signed = signature.sign();
+        } catch (GeneralSecurityException e) {
+            throw new GeneralSecurityException(
+                    "this JDK cannot sign with the " + own.key().getAlgorithm() + " key of tls.certificate ("
+                            + e.getMessage() + "); use RSA, Ed25519, or EC with P-256, P-384 or P-521",
+                    e);
+        }
+        try {
             signature.initVerify(own.chain().get(0).getPublicKey());
             signature.update(PROBE);
             return signature.verify(signed);
@@ -112,8 +131,17 @@ final class Credentials {
         return own.chain().get(0);
     }
 
+    List<String> validityProblems(Instant now) {
+        return CertificatePath.validityProblems(path.certificates(), now);
+    }
+
+    X509Certificate firstToExpire() {
+        return path.firstToExpire();
+    }
+
+    /** The earliest expiry of the certificate and its issuers. */
     Instant expires() {
-        return certificate().getNotAfter().toInstant();
+        return firstToExpire().getNotAfter().toInstant();
     }
 
     boolean stillAccepts(List<X509Certificate> chain) {

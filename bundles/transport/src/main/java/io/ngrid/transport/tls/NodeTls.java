@@ -11,7 +11,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executor;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The TLS of one node: what its files say, read again when they change. Safe for any thread but for {@link #refresh}. */
+/** The TLS of one node: what its files say, read again when they change. Thread-safe. */
 public final class NodeTls {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
     private static final Duration WARN_BEFORE = Duration.ofDays(30);
@@ -30,36 +30,46 @@ public final class NodeTls {
     private static final int FLUSH_MILLIS = 100;
 
     private final NodeId node;
+    private final @Nullable String ownHost;
     private final Tls settings;
     private final Executor workers;
-    private final InstantSource clock;
     private TlsFiles files;
+    private boolean acceptsItself;
     private String complaint = "";
     private Instant nextWarning = Instant.MIN;
     private volatile Credentials credentials;
 
-    private NodeTls(NodeId node, Tls settings, Executor workers, InstantSource clock) throws IOException {
+    private NodeTls(NodeId node, @Nullable String host, Tls settings, Executor workers) throws IOException {
         this.node = node;
+        this.ownHost = host;
         this.settings = settings;
         this.workers = workers;
-        this.clock = clock;
         this.files = TlsFiles.read(settings);
         this.credentials = Credentials.of(files, settings);
-        loaded();
+        // There are no previous credentials to keep at startup, and the files may work despite these problems.
+        List<String> problems = new ArrayList<>(files.incomplete(null));
+        String wrongName = ownMismatch(credentials);
+        if (wrongName != null) {
+            problems.add(wrongName);
+        }
+        problems.forEach(problem -> LOG.warn("node={}: {}", node, Printable.message(problem)));
+        loaded(handshakeFailure(credentials));
     }
 
     /**
      * Reads the files.
      *
+     * @param host the host that this node announces, or null to skip checking its certificate against it
      * @param workers does the slow steps of handshakes, off the thread that sends heartbeats
      * @throws IOException if they cannot be used; the message names the key and the file
      */
-    public static NodeTls open(NodeId node, Tls settings, Executor workers) throws IOException {
-        return open(node, settings, workers, InstantSource.system());
+    public static NodeTls open(NodeId node, @Nullable String host, Tls settings, Executor workers) throws IOException {
+        return new NodeTls(node, host, settings, workers);
     }
 
-    static NodeTls open(NodeId node, Tls settings, Executor workers, InstantSource clock) throws IOException {
-        return new NodeTls(node, settings, workers, clock);
+    /** Reads the files of a node whose host is unknown. */
+    public static NodeTls open(NodeId node, Tls settings, Executor workers) throws IOException {
+        return open(node, null, settings, workers);
     }
 
     /** TLS for one connection. */
@@ -72,27 +82,68 @@ public final class NodeTls {
     }
 
     /**
-     * Takes over what the files say now. What they cannot say, as while they are being replaced, changes nothing. One thread at a
-     * time.
+     * Reloads the files if they have changed and are valid; otherwise keeps the current credentials.
      *
      * @return whether something changed
      */
-    public boolean refresh() {
+    public synchronized boolean refresh() {
         try {
             TlsFiles now = TlsFiles.read(settings);
             boolean changed = !now.equalTo(files);
             if (changed) {
-                credentials = Credentials.of(now, settings);
-                files = now;
-                loaded();
-            } else {
-                warnOfEnd();
+                reload(now);
             }
             complaint = "";
             return changed;
         } catch (IOException e) {
             complain(Printable.message(e.getMessage()));
             return false;
+        } finally {
+            warnOfEnd();
+        }
+    }
+
+    /**
+     * Validates, then swaps. A check that the current credentials also fail does not block the reload: a node works with an expired
+     * root, or when it trusts only the certificates of its peers, and must still be able to renew its own.
+     */
+    private void reload(TlsFiles changed) throws IOException {
+        List<String> incomplete = changed.incomplete(files);
+        if (!incomplete.isEmpty()) {
+            throw new IOException(String.join("; ", incomplete));
+        }
+        Credentials candidate = Credentials.of(changed, settings);
+        Instant now = Instant.now();
+        List<String> problems = new ArrayList<>(candidate.validityProblems(now));
+        problems.removeAll(credentials.validityProblems(now));
+        String wrongName = ownMismatch(candidate);
+        if (wrongName != null && ownMismatch(credentials) == null) {
+            problems.add(wrongName);
+        }
+        String failure = handshakeFailure(candidate);
+        // Credentials that were not yet valid at startup may have become valid since.
+        if (failure != null && (acceptsItself || handshakeFailure(credentials) == null)) {
+            problems.add(failure);
+        }
+        if (!problems.isEmpty()) {
+            throw new IOException("tls.certificate = " + settings.certificate() + " with tls.trusted = "
+                    + settings.trusted() + " cannot be used: " + problems.get(0));
+        }
+        credentials = candidate;
+        files = changed;
+        loaded(failure);
+    }
+
+    private @Nullable String ownMismatch(Credentials own) {
+        return mismatch(own.certificate(), ownHost, node);
+    }
+
+    private static @Nullable String handshakeFailure(Credentials own) {
+        try {
+            Rehearsal.run(own);
+            return null;
+        } catch (SSLException e) {
+            return String.valueOf(e.getMessage());
         }
     }
 
@@ -106,34 +157,33 @@ public final class NodeTls {
         }
     }
 
-    private void loaded() {
+    private void loaded(@Nullable String handshakeFailure) {
+        acceptsItself = handshakeFailure == null;
         LOG.info("node={} tls=loaded {}", node, credentials);
         files.exposed()
                 .forEach(file -> LOG.warn(
                         "node={} file={}: others than its owner can read this secret; change that by chmod 600",
                         node,
                         Printable.of(file)));
-        try {
-            Rehearsal.run(credentials);
-        } catch (SSLException e) {
+        if (handshakeFailure != null) {
             LOG.warn(
                     "node={}: nodes with the same tls.trusted will refuse this one: {}",
                     node,
-                    Printable.message(e.getMessage()));
+                    Printable.message(handshakeFailure));
         }
         nextWarning = Instant.MIN;
         warnOfEnd();
     }
 
     private void warnOfEnd() {
-        Instant now = clock.instant();
+        Instant now = Instant.now();
         Instant end = credentials.expires();
         if (end.minus(WARN_BEFORE).isBefore(now) && !now.isBefore(nextWarning)) {
             nextWarning = now.plus(WARN_EVERY);
             LOG.warn(
-                    "node={} certificate=\"{}\" expires={}: without a new one this node cannot connect from then on",
+                    "node={} certificate=\"{}\" expires={}: renew it; peers may refuse this node's chain after that time",
                     node,
-                    CertificateNames.subject(credentials.certificate()),
+                    CertificateNames.subject(credentials.firstToExpire()),
                     end);
         }
     }
@@ -193,9 +243,14 @@ public final class NodeTls {
     private String refusedThere(String alert) {
         Credentials mine = credentials;
         String name = "the other end refuses this node's certificate " + CertificateNames.subject(mine.certificate());
-        return mine.expires().isBefore(clock.instant())
-                ? name + ", which has expired (" + mine.expires() + "): give this node a new one"
-                : name + " (" + alert + "): it was issued by " + CertificateNames.issuer(mine.certificate())
-                        + ", which has to be in tls.trusted there";
+        Instant now = Instant.now();
+        Instant end = mine.certificate().getNotAfter().toInstant();
+        if (end.isBefore(now)) {
+            return name + ", which has expired (" + end + "): give this node a new one";
+        }
+        List<String> causes = new ArrayList<>(mine.validityProblems(now));
+        causes.add("it was issued by " + CertificateNames.issuer(mine.certificate())
+                + ", which has to be in tls.trusted there");
+        return name + " (" + alert + "): " + String.join("; ", causes);
     }
 }

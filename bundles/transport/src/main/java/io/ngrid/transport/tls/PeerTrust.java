@@ -7,6 +7,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -57,18 +58,19 @@ final class PeerTrust extends X509ExtendedTrustManager {
             check.run();
         } catch (CertificateException e) {
             // With the cause, of which the JDK makes the alert for the other end.
-            throw new CertificateException(sentence(chain[0], e), e.getCause());
+            throw new CertificateException(sentence(chain, e), e.getCause());
         }
     }
 
-    private static String sentence(X509Certificate certificate, CertificateException refused) {
+    private static String sentence(X509Certificate[] chain, CertificateException refused) {
+        X509Certificate certificate = chain[0];
         String name = "the certificate " + CertificateNames.subject(certificate);
-        if (cause(refused, CertificateExpiredException.class) != null) {
-            return name + " has expired (" + certificate.getNotAfter().toInstant() + "): give that node a new one";
-        }
-        if (cause(refused, CertificateNotYetValidException.class) != null) {
-            return name + " is not valid before " + certificate.getNotBefore().toInstant()
-                    + ": compare the clocks of the two machines";
+        if (cause(refused, CertificateExpiredException.class) != null
+                || cause(refused, CertificateNotYetValidException.class) != null) {
+            List<String> problems = CertificatePath.validityProblems(List.of(chain), Instant.now());
+            if (!problems.isEmpty()) {
+                return String.join("; ", problems);
+            }
         }
         String why = String.valueOf(refused.getMessage());
         return name + " was issued by " + CertificateNames.issuer(certificate)

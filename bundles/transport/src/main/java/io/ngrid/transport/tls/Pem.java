@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateFactory;
@@ -23,19 +24,37 @@ final class Pem {
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String KEY = "PRIVATE KEY";
 
+    private static final String BEGIN = "-----BEGIN ";
+    private static final Pattern ENCRYPTION_HEADER = Pattern.compile("Proc-Type: *4,ENCRYPTED\\s+DEK-Info:.*");
+    private static final String CONVERT_KEY = "convert it with `openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW`";
+
     private record Block(String label, byte[] content) {}
 
     private final List<Block> blocks = new ArrayList<>();
 
-    private Pem() {}
+    private final String text;
+
+    private Pem(byte[] file) {
+        text = new String(file, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Whether a block starts but does not end, as in a partially written file. */
+    static boolean isIncomplete(byte[] file) {
+        String text = ENCRYPTION_HEADER
+                .matcher(new String(file, StandardCharsets.ISO_8859_1))
+                .replaceAll("");
+        String rest = BLOCK.matcher(text).replaceAll("");
+        String lastLine = rest.substring(rest.lastIndexOf('\n') + 1);
+        return rest.contains(BEGIN) || (isPem(file) && !lastLine.isEmpty() && BEGIN.startsWith(lastLine));
+    }
 
     static boolean isPem(byte[] file) {
-        return new String(file, StandardCharsets.ISO_8859_1).contains("-----BEGIN ");
+        return new String(file, StandardCharsets.ISO_8859_1).contains(BEGIN);
     }
 
     static Pem read(byte[] file) throws GeneralSecurityException {
-        Pem pem = new Pem();
-        Matcher blocks = BLOCK.matcher(new String(file, StandardCharsets.ISO_8859_1));
+        Pem pem = new Pem(file);
+        Matcher blocks = BLOCK.matcher(pem.text);
         while (blocks.find()) {
             try {
                 pem.blocks.add(
@@ -56,22 +75,67 @@ final class Pem {
                         (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.content())));
             }
         }
+        if (certificates.isEmpty() && has("PKCS7")) {
+            throw new GeneralSecurityException(
+                    "it is PKCS7; convert it with `openssl pkcs7 -print_certs -in OLD -out NEW`");
+        }
+        if (certificates.isEmpty() && has("TRUSTED CERTIFICATE")) {
+            throw new GeneralSecurityException(
+                    "it has OpenSSL trust settings; convert it with `openssl x509 -in OLD -out NEW`");
+        }
         return certificates;
     }
 
-    /** The first private key, or null. */
+    private boolean has(String label) {
+        return blocks.stream().anyMatch(block -> block.label().equals(label));
+    }
+
+    /** The first private key, which must have the type of the given public key, or null. */
     @Nullable
-    PrivateKey key(String algorithm) throws GeneralSecurityException {
+    PrivateKey key(PublicKey certified) throws GeneralSecurityException {
         for (Block block : blocks) {
-            if (block.label().equals(KEY)) {
-                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(block.content()));
+            if (List.of(KEY, "RSA " + KEY, "EC " + KEY).contains(block.label())) {
+                try {
+                    return KeyFactory.getInstance(certified.getAlgorithm())
+                            .generatePrivate(new PKCS8EncodedKeySpec(pkcs8(block, certified)));
+                } catch (GeneralSecurityException e) {
+                    throw new GeneralSecurityException(
+                            "its block " + block.label() + " is not a valid key of type " + certified.getAlgorithm()
+                                    + ", which the certificate requires (" + e.getMessage() + ")",
+                            e);
+                }
             }
-            if (block.label().endsWith(KEY)) { // older forms, and those with a password
-                throw new GeneralSecurityException("it has a block " + block.label()
-                        + ", which is not supported; change it by `openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW`");
+        }
+        if (has("ENCRYPTED " + KEY) || ENCRYPTION_HEADER.matcher(text).find()) {
+            throw new GeneralSecurityException(
+                    "its key is encrypted, which is supported only in PKCS12; " + CONVERT_KEY);
+        }
+        if (has("OPENSSH " + KEY)) {
+            throw new GeneralSecurityException(
+                    "it is an OpenSSH key; convert a copy with `ssh-keygen -p -N '' -m PKCS8 -f COPY`");
+        }
+        for (Block block : blocks) {
+            if (block.label().endsWith(KEY)) {
+                throw new GeneralSecurityException("its block " + block.label() + " is not supported; " + CONVERT_KEY);
             }
         }
         return null;
+    }
+
+    /** The JDK reads only PKCS#8, which wraps a PKCS#1 or SEC1 key together with its algorithm identifier. */
+    private static byte[] pkcs8(Block block, PublicKey certified) throws GeneralSecurityException {
+        if (block.label().equals(KEY)) {
+            return block.content();
+        }
+        Der algorithm = Der.read(certified.getEncoded()).child(0);
+        for (Der field : Der.read(block.content()).children()) {
+            if (field.tag() == Der.CONTEXT_0) { // the curve of a SEC1 key
+                algorithm = Der.sequence(algorithm.child(0), field.child(0));
+            }
+        }
+        Der version = new Der(Der.INTEGER, new byte[1]);
+        return Der.sequence(version, algorithm, new Der(Der.OCTET_STRING, block.content()))
+                .encoded();
     }
 
     static String of(PrivateKey key) {

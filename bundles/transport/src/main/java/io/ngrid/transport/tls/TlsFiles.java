@@ -1,20 +1,16 @@
 package io.ngrid.transport.tls;
 
 import io.ngrid.api.Tls;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.GeneralSecurityException;
-import java.security.Key;
-import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,13 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files of the TLS settings, all read at one moment. A complaint names the key and the file, and never a secret. */
 final class TlsFiles {
     private static final int MAX_BYTES = 1 << 20;
+    private static final String INCOMPLETE = " has an incomplete PEM block; write the whole file again";
     private static final Set<PosixFilePermission> OF_OTHERS =
             Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ);
 
@@ -61,7 +57,9 @@ final class TlsFiles {
             }
             contents.put(file, Files.readAllBytes(file));
         } catch (IOException e) {
-            String why = e instanceof NoSuchFileException ? "there is no such file" : String.valueOf(e.getMessage());
+            String why = e instanceof NoSuchFileException
+                    ? "there is no such file"
+                    : e instanceof AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
             throw new IOException(setting + " = " + file + " cannot be read: " + why, e);
         }
     }
@@ -103,53 +101,40 @@ final class TlsFiles {
     }
 
     private List<X509Certificate> certificates(String setting, Path file, boolean withKey) throws IOException {
-        List<X509Certificate> found = parse(
-                setting,
-                file,
-                () -> Pem.isPem(content(file)) ? Pem.read(content(file)).certificates() : stored(file, withKey));
+        List<X509Certificate> found = parse(setting, file, () -> {
+            if (Pem.isPem(content(file))) {
+                return Pem.read(content(file)).certificates();
+            }
+            Pkcs12 store = Pkcs12.read(content(file), password());
+            return withKey ? store.chain() : store.trusted();
+        });
         if (found.isEmpty()) {
-            throw new IOException(setting + " = " + file + " has no certificate");
+            throw new IOException(setting + " = " + file + lacks(file, "certificate"));
         }
         return found;
     }
 
-    private PrivateKey key(Path file, X509Certificate certificate) throws GeneralSecurityException, IOException {
-        PrivateKey found = null;
-        if (Pem.isPem(content(file))) {
-            found = Pem.read(content(file)).key(certificate.getPublicKey().getAlgorithm());
-        } else {
-            KeyStore store = store(file);
-            for (String alias : Collections.list(store.aliases())) {
-                Key key = store.getKey(alias, password());
-                found = key instanceof PrivateKey known ? known : found;
-            }
-        }
+    private PrivateKey key(Path file, X509Certificate certificate) throws GeneralSecurityException {
+        PrivateKey found = Pem.isPem(content(file))
+                ? Pem.read(content(file)).key(certificate.getPublicKey())
+                : Pkcs12.read(content(file), password()).key();
         if (found == null) {
-            throw new GeneralSecurityException("it has no private key");
+            throw new GeneralSecurityException("it" + lacks(file, "private key"));
         }
         return found;
     }
 
-    /** Certificates of a PKCS12 file: with the key the chain of that, else all. */
-    private List<X509Certificate> stored(Path file, boolean withKey) throws GeneralSecurityException, IOException {
-        KeyStore store = store(file);
-        List<X509Certificate> found = new ArrayList<>();
-        for (String alias : Collections.list(store.aliases())) {
-            Certificate[] chain = store.getCertificateChain(alias);
-            if (withKey && store.isKeyEntry(alias) && chain != null) {
-                return Arrays.stream(chain).map(X509Certificate.class::cast).collect(Collectors.toList());
-            }
-            if (!withKey) {
-                found.add((X509Certificate) store.getCertificate(alias));
-            }
-        }
-        return found;
+    private String lacks(Path file, String what) {
+        return Pem.isIncomplete(content(file)) ? INCOMPLETE : " has no " + what;
     }
 
-    private KeyStore store(Path file) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(new ByteArrayInputStream(content(file)), password());
-        return store;
+    /** Describes each partially written PEM file, except those that are unchanged since {@code previous}. */
+    List<String> incomplete(@Nullable TlsFiles previous) {
+        return contents.keySet().stream()
+                .filter(file -> previous == null || !Arrays.equals(content(file), previous.content(file)))
+                .filter(file -> Pem.isIncomplete(content(file)))
+                .map(file -> file + INCOMPLETE)
+                .toList();
     }
 
     private char @Nullable [] password() {
@@ -175,10 +160,7 @@ final class TlsFiles {
         try {
             return parser.parse();
         } catch (GeneralSecurityException | IOException e) {
-            throw new IOException(
-                    setting + " = " + file + " cannot be used: " + e.getMessage()
-                            + " (allowed: PEM, or PKCS12 with its password in tls.password.file)",
-                    e);
+            throw new IOException(setting + " = " + file + " cannot be used: " + e.getMessage(), e);
         }
     }
 }

@@ -117,7 +117,7 @@ class NodeTlsTest {
 
         Files.writeString(
                 files.resolve("key.pem"), "-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----\n");
-        assertThatThrownBy(() -> open(settings)).hasMessageContaining("tls.key = ", "openssl pkcs8 -topk8 -nocrypt");
+        assertThatThrownBy(() -> open(settings)).hasMessageContainingAll("tls.key = ", "is not a valid key of type EC");
 
         Files.delete(files.resolve("key.pem"));
         assertThatThrownBy(() -> open(settings))

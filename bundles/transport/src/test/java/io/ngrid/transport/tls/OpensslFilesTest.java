@@ -1,0 +1,212 @@
+package io.ngrid.transport.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.api.Tls;
+import io.ngrid.api.TlsVerify;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Loads and reloads files written by OpenSSL; see openssl/generate.sh in the test resources. */
+class OpensslFilesTest {
+    @TempDir
+    Path directory;
+
+    /** Concatenates resources, whose names are separated by spaces, into a new file. */
+    private Path file(String names) throws IOException {
+        return write(Files.createTempFile(directory, "tls", ""), names);
+    }
+
+    private static Path write(Path file, String names) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            for (String name : names.split(" ", -1)) {
+                try (InputStream in = OpensslFilesTest.class.getResourceAsStream("/openssl/" + name)) {
+                    in.transferTo(out);
+                }
+            }
+        }
+        return file;
+    }
+
+    private Tls settings(String certificate, @Nullable String key, String trusted, @Nullable String password)
+            throws IOException {
+        return new Tls(
+                file(certificate),
+                key == null ? null : file(key),
+                file(trusted),
+                password == null ? null : file(password),
+                TlsVerify.ADDRESS,
+                List.of(),
+                List.of());
+    }
+
+    private static Credentials load(Tls settings) throws IOException {
+        return Credentials.of(TlsFiles.read(settings), settings);
+    }
+
+    private static NodeTls open(Tls settings) throws IOException {
+        return NodeTls.open(new NodeId("ec"), "127.0.0.1", settings, Runnable::run);
+    }
+
+    private List<X509Certificate> chain(String name) throws Exception {
+        return Pem.read(Files.readAllBytes(file(name))).certificates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rsa.crt, rsa.key, ca.crt,",
+        "sec1.crt, sec1.key, ca.crt,",
+        "pss.crt, pss.key, ca.crt,",
+        "ed.crt, ed.key, ca.crt,",
+        "rsa.key rsa.crt, , ca.crt,",
+        "node.p12, , node.p12, password",
+        "legacy.p12, , legacy.p12, password",
+        "empty.p12, , empty.p12,",
+        "legacy-empty.p12, , legacy-empty.p12,",
+        "node.p12, , empty.p12, password",
+        "ec.crt, node.p12, trust.p12, password",
+        "ec.crt, ec.key, plain.p12,"
+    })
+    void acceptsCommonFormats(String certificate, String key, String trusted, String password) throws Exception {
+        Credentials credentials = load(settings(certificate, key, trusted, password));
+        Rehearsal.run(credentials);
+        assertThat(credentials.stillAccepts(chain("renewed.crt"))).isTrue();
+        assertThat(credentials.stillAccepts(chain("of-old-ca.crt"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rsa.crt, encrypted-pkcs1.key, ca.crt, , is encrypted, openssl pkcs8",
+        "ec.crt, encrypted-pkcs8.key, ca.crt, , is encrypted, openssl pkcs8",
+        "ec.crt, rsa.key, ca.crt, , RSA PRIVATE KEY, type EC",
+        "ec.crt, sec1.key, ca.crt, , tls.key, is not the one of the certificate",
+        "k1.crt, k1.key, ca.crt, , cannot sign, P-256",
+        "certificate.der, ec.key, ca.crt, , DER certificate, openssl x509",
+        "ec.crt, key.der, ca.crt, , DER key, openssl pkey",
+        "ec.crt, ec.key, pkcs7.crt, , PKCS7, openssl pkcs7",
+        "node.p12, , ca.crt, , needs a password, tls.password.file",
+        "ec.crt, ec.key, trust.p12, , needs a password, tls.password.file",
+        "node.p12, , ca.crt, ca.crt, is wrong, tls.password.file",
+        "plain.p12, , ca.crt, , unencrypted, openssl pkcs12",
+        "password, , ca.crt, , tls.certificate, neither PEM nor"
+    })
+    void refusalNamesCauseAndRemedy(
+            String certificate, String key, String trusted, String password, String cause, String remedy) {
+        assertThatThrownBy(() -> load(settings(certificate, key, trusted, password)))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll(cause, remedy)
+                .hasMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JKS,", "PKCS12, password"})
+    void storeWithTrustedEntriesDoesNotTrustTheIssuerOfItsKey(String type, String password) throws Exception {
+        Tls settings = settings("ec.crt ca.crt", "ec.key", "ca.crt", password);
+        TlsFiles.Own own = TlsFiles.read(settings).own();
+        KeyStore store = KeyStore.getInstance(type);
+        store.load(null, null);
+        store.setKeyEntry("key", own.key(), "secret".toCharArray(), own.chain().toArray(new X509Certificate[0]));
+        store.setCertificateEntry("authority", chain("old-ca.crt").get(0));
+        try (OutputStream out = Files.newOutputStream(settings.trusted())) {
+            store.store(out, "secret".toCharArray());
+        }
+        assertThat(TlsFiles.read(settings).trusted()).hasSameElementsAs(chain("ec.crt old-ca.crt"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"chain.crt, ca.crt, 2021", "of-old-ca.crt, old-ca.crt, 2021", "ec.crt mid.crt, old-ca.crt ca.crt, 2110"
+    })
+    void expiryIsTheEarliestOnThePathToTheAuthority(String certificate, String trusted, String year)
+            throws IOException {
+        assertThat(load(settings(certificate, "ec.key", trusted, null)).expires())
+                .isEqualTo(Instant.parse(year + "-01-01T00:00:00Z"));
+    }
+
+    @Test
+    void bothEndsNameAnExpiredIntermediate() throws IOException {
+        Tls settings = settings("chain.crt", "ec.key", "ca.crt", null);
+        assertThatThrownBy(() -> Rehearsal.run(load(settings))).hasMessageContainingAll("CN=mid", "has expired (2021");
+        assertThat(open(settings).reason(new SSLHandshakeException("Received fatal alert: certificate_unknown")))
+                .contains("CN=mid", "has expired (2021");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"expired.crt", "future.crt", "chain.crt", "elsewhere.crt", "of-old-ca.crt", "server-only.crt"})
+    void reloadRejectsAnUnusableCertificate(String name) throws IOException {
+        Tls settings = settings("ec.crt", "ec.key", "ca.crt old-ca.crt", null);
+        NodeTls tls = open(settings);
+        write(settings.certificate(), name);
+        assertThat(tls.refresh()).isFalse();
+        assertThat(tls.reason(new SSLHandshakeException("Received fatal alert: unknown_ca")))
+                .contains("CN=ec ");
+        write(settings.certificate(), "renewed.crt");
+        assertThat(tls.refresh()).isTrue();
+    }
+
+    @Test
+    void reloadRejectsTheCertificateOfAnotherNodeId() throws IOException {
+        Tls settings =
+                new Tls(file("ec.crt"), file("ec.key"), file("ca.crt"), null, TlsVerify.NODE_ID, List.of(), List.of());
+        NodeTls tls = open(settings);
+        write(settings.certificate(), "renewed.crt");
+        assertThat(tls.refresh()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"old-ca.crt ca.crt", "trust.p12"})
+    void reloadRejectsEveryPrefixOfTheAuthorities(String names) throws Exception {
+        Tls settings = settings("ec.crt", "ec.key", names, "password");
+        NodeTls tls = open(settings);
+        byte[] whole = Files.readAllBytes(settings.trusted());
+        for (int length = 0; length < whole.length - 1; length++) {
+            Files.write(settings.trusted(), Arrays.copyOf(whole, length));
+            assertThat(tls.refresh()).as("%s bytes", length).isFalse();
+        }
+        assertThat(tls.stillAccepts(chain("renewed.crt"))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-----BEG", "-----BEGIN CERTIFICATE-----\nAAAA"})
+    void incompleteBlockIsToleratedOnlyInTheFileThatTheNodeStartedWith(String tail) throws IOException {
+        Tls settings = settings("ec.crt", "ec.key", "ca.crt", null);
+        NodeTls running = open(settings);
+        Files.writeString(settings.trusted(), tail, StandardOpenOption.APPEND);
+        assertThat(running.refresh()).isFalse();
+        NodeTls restarted = open(settings);
+        write(settings.certificate(), "renewed.crt");
+        assertThat(restarted.refresh()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ec.crt, rsa.crt, renewed.crt",
+        "of-old-ca.crt, old-ca.crt, of-old-ca.crt old-ca.crt",
+        "expired.crt, ca.crt, ec.crt"
+    })
+    void checkThatTheCurrentFilesFailDoesNotBlockRenewal(String certificate, String trusted, String next)
+            throws IOException {
+        Tls settings = settings(certificate, "ec.key", trusted, null);
+        NodeTls tls = open(settings);
+        write(settings.certificate(), next);
+        assertThat(tls.refresh()).isTrue();
+    }
+}
