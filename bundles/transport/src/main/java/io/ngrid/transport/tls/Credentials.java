@@ -36,7 +36,7 @@ final class Credentials {
         this.own = own;
         this.trusted = trusted;
         this.path = CertificatePath.of(own.chain(), trusted);
-        this.trust = new PeerTrust(trusted);
+        this.trust = new PeerTrust(trusted, String.valueOf(settings.trusted()));
         this.context = SSLContext.getInstance("TLS");
         context.init(new KeyManager[] {new OneKey(own)}, new TrustManager[] {trust}, null);
     }

@@ -23,8 +23,14 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private static final String NO_PATH = "PKIX path building failed";
 
     private final X509ExtendedTrustManager jdk;
+    private final String advice;
 
-    PeerTrust(Set<X509Certificate> authorities) throws GeneralSecurityException {
+    PeerTrust(Set<X509Certificate> authorities, String file) throws GeneralSecurityException {
+        advice = authorities.stream().anyMatch(trusted -> trusted.getBasicConstraints() >= 0)
+                ? ""
+                : "; " + file
+                        + " trusts only individual certificates. To trust the issuers of a PKCS12 key, extract them:"
+                        + " openssl pkcs12 -in FILE -cacerts -nokeys -out ca.crt";
         KeyStore store = Credentials.emptyStore();
         int number = 0;
         for (X509Certificate authority : authorities) {
@@ -53,7 +59,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
         void run() throws CertificateException;
     }
 
-    private static void explained(X509Certificate[] chain, Check check) throws CertificateException {
+    private void explained(X509Certificate[] chain, Check check) throws CertificateException {
         try {
             check.run();
         } catch (CertificateException e) {
@@ -62,7 +68,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
         }
     }
 
-    private static String sentence(X509Certificate[] chain, CertificateException refused) {
+    private String sentence(X509Certificate[] chain, CertificateException refused) {
         X509Certificate certificate = chain[0];
         String name = "the certificate " + CertificateNames.subject(certificate);
         if (cause(refused, CertificateExpiredException.class) != null
@@ -75,7 +81,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
         String why = String.valueOf(refused.getMessage());
         return name + " was issued by " + CertificateNames.issuer(certificate)
                 + (why.startsWith(NO_PATH)
-                        ? ", and no authority in tls.trusted vouches for it"
+                        ? ", and no authority in tls.trusted vouches for it" + advice
                         : ", and cannot be used: " + why);
     }
 

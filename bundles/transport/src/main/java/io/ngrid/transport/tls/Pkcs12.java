@@ -115,22 +115,17 @@ final class Pkcs12 {
                         + CONVERT);
     }
 
-    /** The certificates to trust: the entries of a store that marks some as trusted, as keytool does; otherwise all. */
+    /**
+     * The certificates to trust: the entries that the JDK sees, or all if it sees none, as in openssl's trust stores. The issuers of a key
+     * are not entries: trusting them would open a cluster that pins one shared certificate to every holder of one from that authority.
+     */
     List<X509Certificate> trusted() throws GeneralSecurityException {
-        for (String alias : Collections.list(store.aliases())) {
-            if (store.isCertificateEntry(alias)) {
-                return entries();
-            }
-        }
+        List<X509Certificate> entries = entries();
         try {
-            return allCertificates();
+            return entries.isEmpty() ? allCertificates() : entries;
         } catch (GeneralSecurityException | IOException e) {
-            List<X509Certificate> entries = entries(); // KeyStore also reads BER and JKS
-            if (entries.isEmpty()) {
-                throw new GeneralSecurityException(
-                        "its certificates cannot be read (" + e.getMessage() + "); " + CONVERT, e);
-            }
-            return entries;
+            throw new GeneralSecurityException(
+                    "its certificates cannot be read (" + e.getMessage() + "); " + CONVERT, e);
         }
     }
 

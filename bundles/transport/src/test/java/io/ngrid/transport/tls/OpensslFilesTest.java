@@ -77,11 +77,10 @@ class OpensslFilesTest {
         "pss.crt, pss.key, ca.crt,",
         "ed.crt, ed.key, ca.crt,",
         "rsa.key rsa.crt, , ca.crt,",
-        "node.p12, , node.p12, password",
-        "legacy.p12, , legacy.p12, password",
-        "empty.p12, , empty.p12,",
-        "legacy-empty.p12, , legacy-empty.p12,",
-        "node.p12, , empty.p12, password",
+        "node.p12, , ca.crt, password",
+        "legacy.p12, , ca.crt, password",
+        "empty.p12, , ca.crt,",
+        "legacy-empty.p12, , ca.crt,",
         "ec.crt, node.p12, trust.p12, password",
         "ec.crt, ec.key, plain.p12,"
     })
@@ -90,6 +89,17 @@ class OpensslFilesTest {
         Rehearsal.run(credentials);
         assertThat(credentials.stillAccepts(chain("renewed.crt"))).isTrue();
         assertThat(credentials.stillAccepts(chain("of-old-ca.crt"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node.p12", "legacy.p12", "empty.p12", "legacy-empty.p12"})
+    void aKeyStoreDoesNotMakeTheIssuersOfItsKeyTrusted(String store) throws Exception {
+        Tls settings = settings("node.p12", null, store, "password");
+        Rehearsal.run(load(settings));
+        PeerTrust trust = new PeerTrust(TlsFiles.read(settings).trusted(), store);
+        assertThatThrownBy(
+                        () -> trust.checkClientTrusted(chain("renewed.crt").toArray(X509Certificate[]::new), "UNKNOWN"))
+                .hasMessageContainingAll(store, "openssl pkcs12");
     }
 
     @ParameterizedTest
