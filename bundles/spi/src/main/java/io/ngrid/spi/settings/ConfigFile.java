@@ -11,10 +11,12 @@ import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +25,16 @@ import org.jspecify.annotations.Nullable;
  * <p>It mostly comes from a {@code .cfg} file. Karaf reads these as Latin-1 whatever their encoding, takes single backslashes
  * away, and puts nothing in place of a variable that it does not know. What a value has lost on that way is found out here:
  * it must not silently mean something else.
+ *
+ * <p>Keys are case-insensitive, as in Configuration Admin. It delivers no update when only the case of a key changes, so a key that
+ * was refused for its case would stay refused after the correction.
  */
 public final class ConfigFile {
     private static final String FILE = "felix.fileinstall.filename";
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    private final Map<String, Object> properties = new TreeMap<>();
+    private final Map<String, Object> properties = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<String> ambiguous = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> known = new LinkedHashSet<>();
     private final @Nullable WrittenFile written;
     private final String source;
@@ -43,6 +49,9 @@ public final class ConfigFile {
             String key = repaired(name).replace(BYTE_ORDER_MARK, "");
             boolean comment = !key.equals(repaired(name)) && key.matches("([#!].*)?");
             if (!comment) {
+                if (properties.containsKey(key) && properties.keySet().stream().noneMatch(key::equals)) {
+                    ambiguous.add(key);
+                }
                 properties.put(key, value);
             }
         });
@@ -99,6 +108,10 @@ public final class ConfigFile {
         if (properties.keySet().stream().anyMatch(name -> name.indexOf('\0') >= 0)) {
             throw new ConfigurationException(source + " is encoded in UTF-16; save it in UTF-8");
         }
+        if (ambiguous.contains(key)) {
+            throw new ConfigurationException(
+                    source + ": " + key + " is set more than once, in different letter case; keep one line");
+        }
         String delivered = delivered(key);
         String text = Value.unquoted(repaired(delivered).trim());
         String loss = written == null ? null : written.loss(key, delivered);
@@ -149,15 +162,15 @@ public final class ConfigFile {
      */
     public void refuseOtherKeys() {
         for (Map.Entry<String, Object> property : properties.entrySet()) {
-            String key = property.getKey();
+            String key = property.getKey().toLowerCase(Locale.ROOT);
             boolean foreign = key.startsWith(".")
                     || key.startsWith("service.")
                     || key.startsWith("component.")
                     || key.startsWith("felix.")
                     || key.startsWith("org.apache.")
                     || key.endsWith(".target"); // of references, among them one that every component has
-            if (!foreign && !known.contains(key)) {
-                throw refused(key, property.getValue(), "the keys " + String.join(", ", known));
+            if (!foreign && known.stream().noneMatch(key::equalsIgnoreCase)) {
+                throw refused(property.getKey(), property.getValue(), "the keys " + String.join(", ", known));
             }
         }
     }

@@ -6,7 +6,9 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +21,10 @@ final class WrittenFile {
     /** A backslash before one of these is an escape on purpose, as tools write it. */
     private static final String ESCAPED = "\\:=#! \t$[]{}\"',;@";
 
-    private final Properties texts;
+    private final Map<String, String> texts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    private WrittenFile(Properties texts) {
-        this.texts = texts;
+    private WrittenFile(Properties lines) {
+        lines.stringPropertyNames().forEach(key -> texts.put(key, lines.getProperty(key)));
     }
 
     /** Reads a file; null if it cannot be read, and its values count as they are delivered. */
@@ -60,7 +62,7 @@ final class WrittenFile {
      */
     @Nullable
     String loss(String key, String delivered) {
-        String text = texts.getProperty(key, "").trim();
+        String text = texts.getOrDefault(key, "").trim();
         if (text.indexOf('\\') < 0 && text.indexOf('$') < 0) {
             return null;
         }

@@ -103,6 +103,30 @@ class ConfigFileTest {
     }
 
     @Test
+    void keysAreCaseInsensitive() {
+        ConfigFile file = with("Heartbeat", "50ms");
+
+        assertThat(file.read("heartbeat", TEXT)).isEqualTo("50ms");
+        file.refuseOtherKeys();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Path, Path", "path, Path", "Path, path"})
+    void anUnsetVariableIsRefusedInAnyCaseOfTheKey(String written, String delivered) throws IOException {
+        ConfigFile file = file(written + " = ${env:UNSET}/ngrid", delivered, "/ngrid");
+
+        assertThatThrownBy(() -> file.read("path", TEXT)).hasMessageContaining("${env:UNSET} has no value");
+    }
+
+    @Test
+    void keysThatDifferOnlyInCaseAreRefused() {
+        ConfigFile file = new ConfigFile(Map.of("service.pid", "some.pid", "Path", "a", "path", "b"));
+
+        assertThatThrownBy(() -> file.read("path", TEXT))
+                .hasMessage("some.pid: path is set more than once, in different letter case; keep one line");
+    }
+
+    @Test
     void wordsAndQuotes() {
         assertThat(with("word", "Drop_Oldest").read("word", Value.oneOf("reject", "drop-oldest")))
                 .isEqualTo("drop-oldest");
