@@ -33,7 +33,7 @@ abstract class NodeCommand implements Action {
     @Override
     public final @Nullable Object execute() throws CommandException {
         AccessList.check(context, getClass().getAnnotation(Command.class).name(), role());
-        PrintStream out = session.getConsole();
+        PrintStream out = System.out; // Karaf binds it to this thread's pipe or redirection
         if (view == null) {
             String reason = MissingNode.reason(context);
             if (reason != null) {

@@ -334,7 +334,7 @@ final class Tables {
     }
 
     private static ShellTable table(String... columns) {
-        ShellTable table = new ShellTable();
+        ShellTable table = new ShellTable().forceAscii(); // scripts split at the separator in any locale
         for (String column : columns) {
             table.column(column);
         }

@@ -19,7 +19,6 @@ import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Reference;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.support.CommandException;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -34,9 +33,6 @@ import org.osgi.service.cm.ConfigurationAdmin;
         description = "Makes an authority, and a key and a certificate for each node of the cluster")
 public final class TlsInitCommand implements Action {
     private static final String NODE = "io.ngrid.node";
-
-    @Reference
-    private Session session;
 
     @Reference
     private BundleContext context;
@@ -64,17 +60,20 @@ public final class TlsInitCommand implements Action {
     public @Nullable Object execute() throws CommandException {
         AccessList.check(context, getClass().getAnnotation(Command.class).name(), "admin");
         try {
-            List<String> named = nodes == null ? configured(configurations) : nodes;
-            maker.make(Path.of(directory), named).forEach(line -> NodeCommand.print(line, session.getConsole()));
+            List<String> named = nodes == null ? configured() : nodes;
+            maker.make(Path.of(directory), named).forEach(line -> NodeCommand.print(line, System.out));
         } catch (NGridException | IllegalArgumentException | IllegalStateException | IOException e) {
             throw new CommandException(Printable.message(e.getMessage()), e);
         }
         return null;
     }
 
-    private static List<String> configured(ConfigurationAdmin configurations) throws IOException {
+    private List<String> configured() throws IOException {
         Configuration node = configurations.getConfiguration(NODE, null);
-        Dictionary<String, Object> properties = node.getProperties();
+        // The node receives the properties after the plugins have applied placeholders and overrides.
+        Dictionary<String, Object> properties = node.getProperties() == null
+                ? null
+                : node.getProcessedProperties(context.getServiceReference(ConfigurationAdmin.class));
         Map<String, Object> settings = new TreeMap<>();
         if (properties != null) {
             Collections.list(properties.keys()).forEach(key -> settings.put(key, properties.get(key)));

@@ -5,6 +5,8 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.karaf.itests.KarafTestSupport;
@@ -53,6 +55,16 @@ public class ShellCase extends KarafTestSupport {
         assertTrue(row("ngrid:status", "Node").get(1).matches("node-1 at 127\\.0\\.0\\.1:\\d+"));
         assertEquals(List.of("Writes", "accepted"), row("ngrid:status --no-format", "Writes"));
         assertEquals(List.of("Leader", "node-1"), row("ngrid:status --no-format", "Leader"));
+    }
+
+    @Test
+    public void outputGoesThroughPipes() throws Exception {
+        List<String> maps = shell().succeed("ngrid:map-list | grep Map");
+        assertEquals(maps.toString(), 1, maps.size());
+
+        Path directory = Files.createTempDirectory(Path.of(System.getProperty("karaf.data")), "certificates");
+        List<String> count = shell().succeed("ngrid:tls-init " + directory + " | wc -l");
+        assertTrue(count.toString(), String.join(" ", count).strip().matches("[1-9]\\d*"));
     }
 
     @Test
