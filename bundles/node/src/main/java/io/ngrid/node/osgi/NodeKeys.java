@@ -151,9 +151,8 @@ import org.osgi.service.metatype.annotations.Option;
     @AttributeDefinition(
             name = "tls.key",
             required = false,
-            description =
-                    "File of the certificate's private key: PEM (PKCS8) or PKCS12. Empty: it is in the file of the"
-                            + " certificate.")
+            description = "File of the certificate's private key: PEM or PKCS12. Empty: it is in the file of the"
+                    + " certificate.")
     String tls_key() default "";
 
     @AttributeDefinition(

@@ -143,6 +143,11 @@ final class NodeSettings {
         return file.read(DIRECTORY, PATH);
     }
 
+    /** The data directory that a node with this file uses. */
+    static Path effectiveDirectory(ConfigFile file) {
+        return new NodeSettings(file).directory();
+    }
+
     private Path directory() {
         Path misread = misread();
         Path named;

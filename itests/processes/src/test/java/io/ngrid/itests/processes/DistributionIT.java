@@ -55,6 +55,48 @@ class DistributionIT {
         stop();
     }
 
+    @Test
+    void scriptsAndNodeReadTheSameConfiguration() throws IOException {
+        karaf = karafs.unpacked();
+        Files.writeString(
+                karaf.base().resolve("bin/setenv"),
+                "export DATA=env ID=node-7 IO_NGRID_NODE_NODE_ID='$[env:ID]' KARAF_OPTS=-Dfrom.option=option\n");
+        Files.writeString(karaf.base().resolve("etc/a-secret"), "secret");
+        karaf.edit("custom.system.properties", Map.of("from.system", "system"));
+        karaf.edit("custom.properties", Map.of("from.framework", "framework"));
+        karaf.edit(
+                "io.ngrid.node.cfg",
+                Map.of(
+                        "data.directory",
+                        "${env:DATA} ${env:NGRID_UNSET:-default}/${cluster}/${from.option}/\\\n  ${from.system}/${from.framework}/$[secret:a-secret]"));
+        Path node = karaf.base().resolve("etc/io.ngrid.node.cfg");
+        Files.writeString(node, Files.readString(node).replace("data.directory =", "Data.Directory ="));
+        karaf.edit("io.ngrid.queue-orders.cfg", Map.of("Name", "orders"));
+        karaf.edit("io.ngrid.map-prices.cfg", Map.of("NAME", "prices"));
+        Path data = karaf.base().toRealPath().resolve("env default/ngrid/option/system/framework/secret");
+        Path backup = karafs.directory().resolve("backup");
+
+        script("start");
+        awaitShell("ngrid:queue-offer orders kept", "offered");
+        awaitShell("ngrid:map-list", "prices");
+        assertThat(KarafNodes.shell(karaf, "ngrid:backup " + backup + "; ngrid:tls-init certificates"))
+                .contains("node-7");
+        stop();
+
+        assertThat(script("ngrid-verify")).contains("Reading " + data, "verify: OK");
+        assertThat(script("ngrid-export")).contains("Reading " + data, "kept");
+        Leftovers.delete(data);
+        assertThat(script("ngrid-restore", backup.toString())).contains("node-7");
+        assertThat(data.resolve("identity")).exists();
+
+        Files.writeString(node, "data.directory = ${karaf.base}/x${env:NGRID_UNSET}\n");
+        assertThat(script("ngrid-verify"))
+                .contains("${env:NGRID_UNSET} has no value")
+                .doesNotContain("Reading");
+        assertThat(script("ngrid-restore", backup.toString())).contains("${env:NGRID_UNSET} has no value", "FAILED");
+        assertThat(script("ngrid-export", data.toString())).contains("kept");
+    }
+
     private List<String> advice() throws IOException {
         Path log = karaf.base().resolve("data/log/karaf.log");
         return Files.readAllLines(log).stream()

@@ -96,6 +96,11 @@ class StockKarafsIT {
                 .contains("Hello from the queue");
         assertThat(instances.get(0).base().resolve("etc/org.apache.karaf.command.acl.ngrid.cfg"))
                 .exists();
+        Path base = instances.get(0).base();
+        ProcessBuilder verify =
+                new ProcessBuilder("sh", base.resolve("bin/ngrid-verify").toString());
+        verify.environment().put("KARAF_HOME", System.getProperty("ngrid.stock.karaf"));
+        assertThat(KarafNodes.run(verify)).contains("Reading " + base.resolve("ngrid"));
     }
 
     /** The example as a user's own project: copied out of the tree, and built with nothing of NGrid but the distribution. */

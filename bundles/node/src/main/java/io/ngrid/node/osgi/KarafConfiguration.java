@@ -1,0 +1,93 @@
+package io.ngrid.node.osgi;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Dictionary;
+import java.util.HashMap;
+import java.util.Hashtable;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a configuration file outside Karaf, with the result that Configuration Admin would deliver inside it.
+ *
+ * <p>It runs the parser and the configuration plugins of the installed Karaf, so syntax, variables and overrides have no second
+ * implementation. They are called by reflection because the bundle must not import them; {@code bin/ngrid-env} puts them on the
+ * class path.
+ */
+final class KarafConfiguration {
+    private static final ClassLoader LOADER = ClassLoader.getSystemClassLoader();
+    private static final String PARSER = "org.apache.felix.utils.properties.TypedProperties";
+    private static final String INTERPOLATION = "org.apache.felix.configadmin.plugin.interpolation";
+    private static final String ENV = "env:";
+
+    private final Map<String, String> framework = new HashMap<>();
+
+    /** Loads the framework properties. Like Karaf's launcher, this also sets the system properties of the JVM. */
+    KarafConfiguration(Path etc) throws ReflectiveOperationException {
+        Class<?> loader = LOADER.loadClass("org.apache.karaf.util.config.PropertiesLoader");
+        loader.getMethod("loadSystemProperties", File.class)
+                .invoke(null, etc.resolve("system.properties").toFile());
+        Map<?, ?> configured = (Map<?, ?>) loader.getMethod("loadConfigProperties", File.class)
+                .invoke(null, etc.resolve("config.properties").toFile());
+        System.getProperties().forEach((key, value) -> framework.put(key.toString(), value.toString()));
+        configured.forEach((key, value) -> framework.put(key.toString(), value.toString()));
+    }
+
+    @SuppressWarnings("JdkObsolete") // the plugins take a Dictionary
+    Map<String, Object> read(String pid, Path file) throws IOException, ReflectiveOperationException {
+        Hashtable<String, Object> properties = new Hashtable<>();
+        parse(file).forEach((key, value) -> properties.put(key.toString(), value));
+        properties.put("service.pid", pid);
+        properties.put("felix.fileinstall.filename", file.toUri().toString());
+        override(properties); // first, because an override may contain a placeholder
+        interpolate(pid, properties);
+        return properties;
+    }
+
+    /** Parses the file and resolves variables such as {@code ${env:X}}. */
+    private Map<?, ?> parse(Path file) throws IOException, ReflectiveOperationException {
+        Class<?> parser = LOADER.loadClass(PARSER);
+        Class<?> callback = LOADER.loadClass(PARSER + "$SubstitutionCallback");
+        Object variables = Proxy.newProxyInstance(
+                LOADER, new Class<?>[] {callback}, (proxy, method, arguments) -> variable((String) arguments[2]));
+        Object parsed = parser.getConstructor(callback).newInstance(variables);
+        String encoding = framework.getOrDefault("felix.fileinstall.configEncoding", "ISO-8859-1");
+        try (Reader reader = new InputStreamReader(Files.newInputStream(file), encoding)) {
+            parser.getMethod("load", Reader.class).invoke(parsed, reader);
+        }
+        return (Map<?, ?>) parsed;
+    }
+
+    private @Nullable String variable(String name) {
+        return name.startsWith(ENV) ? System.getenv(name.substring(ENV.length())) : framework.get(name);
+    }
+
+    /** Resolves placeholders such as {@code $[env:X]} and {@code $[secret:X]}. */
+    private void interpolate(String pid, Dictionary<String, Object> properties) throws ReflectiveOperationException {
+        File[] secrets = Arrays.stream(framework
+                        .getOrDefault(INTERPOLATION + ".secretsdir", "")
+                        .split(","))
+                .map(String::strip)
+                .filter(directory -> !directory.isEmpty())
+                .map(File::new)
+                .toArray(File[]::new);
+        Class<?> type = LOADER.loadClass(INTERPOLATION + ".StandaloneInterpolator");
+        Object plugin = type.getConstructor(Map.class, String.class, File[].class)
+                .newInstance(framework, framework.get(INTERPOLATION + ".file.encoding"), secrets);
+        type.getMethod("interpolate", String.class, Dictionary.class).invoke(plugin, pid, properties);
+    }
+
+    /** Applies overrides such as {@code IO_NGRID_NODE_PORT} and {@code -Dio.ngrid.node.port}. */
+    private static void override(Dictionary<String, Object> properties) throws ReflectiveOperationException {
+        Class<?> type = LOADER.loadClass("org.apache.karaf.config.core.impl.KarafConfigurationPlugin");
+        type.getMethod("modifyConfiguration", LOADER.loadClass("org.osgi.framework.ServiceReference"), Dictionary.class)
+                .invoke(type.getConstructor().newInstance(), null, properties);
+    }
+}

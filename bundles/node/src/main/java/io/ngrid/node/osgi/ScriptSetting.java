@@ -1,0 +1,71 @@
+package io.ngrid.node.osgi;
+
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.Printable;
+import io.ngrid.spi.settings.ConfigFile;
+import io.ngrid.spi.settings.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Prints one setting of the container's node for {@code bin/ngrid-env}. Other keys are not validated: the offline tools must work
+ * for a node that cannot start.
+ */
+public final class ScriptSetting {
+    private static final Value<String> TEXT = Value.text("text");
+
+    private ScriptSetting() {}
+
+    /**
+     * Prints the value after a prefix that distinguishes it from log output, or exits with status 2.
+     *
+     * @param arguments the key, then Karaf's JVM options. These are arguments so that they start no agent and open no port here.
+     */
+    public static void main(String[] arguments) {
+        for (String option : arguments) {
+            if (option.matches("-D[^=].*")) {
+                String[] property = option.substring(2).split("=", 2);
+                System.setProperty(property[0], property.length == 2 ? property[1] : "");
+            }
+        }
+        try {
+            System.out.println("ngrid.setting=" + value(arguments[0], Path.of(System.getProperty("karaf.etc"))));
+        } catch (ConfigurationException e) {
+            System.err.println("Cannot determine " + arguments[0] + ": " + Printable.message(e.getMessage()));
+            System.exit(2);
+        }
+    }
+
+    private static String value(String key, Path etc) {
+        Path path = etc.resolve(NodeComponent.PID + ".cfg");
+        boolean missing = Files.notExists(path);
+        ConfigFile file = new ConfigFile(missing ? Map.of("service.pid", NodeComponent.PID) : read(etc, path));
+        return switch (key) {
+            case "data.directory" ->
+                NodeSettings.effectiveDirectory(file).toAbsolutePath().toString();
+            case "node.id" ->
+                missing
+                        ? ""
+                        : file.read(
+                                key,
+                                TEXT,
+                                NGridConfig.builder().build().nodeId().value());
+            default -> file.read(key, TEXT, "");
+        };
+    }
+
+    private static Map<String, Object> read(Path etc, Path file) {
+        try {
+            return new KarafConfiguration(etc).read(NodeComponent.PID, file);
+        } catch (IOException | ReflectiveOperationException | LinkageError | IllegalArgumentException e) {
+            throw new ConfigurationException(
+                    file + " cannot be read (" + Objects.requireNonNullElse(e.getCause(), e)
+                            + "); pass the data directory and the node ID as arguments",
+                    e);
+        }
+    }
+}
