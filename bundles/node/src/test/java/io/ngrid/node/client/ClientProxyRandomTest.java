@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -36,6 +37,11 @@ class ClientProxyRandomTest {
     @Property(tries = 400)
     void H02_H34_everyCallEndsByItsDeadlineWithTheTruth(@ForAll long seed) {
         new Run(seed).play();
+    }
+
+    @Example
+    void aTimedOutPollIsRecoveredAfterALongBacklog() {
+        new Run(-8246497761795818898L).play();
     }
 
     private static final class Run implements ClientProxy.Out, Pending.Owner {
@@ -83,6 +89,9 @@ class ClientProxyRandomTest {
                     connect(true);
                 }
                 carry();
+                while (heal && i >= 1_500 && cluster.requests.size() + cluster.responses.size() > 0) {
+                    carry(); // at the usual rate, a backlog of retries can outlast the run
+                }
                 advance(10 * MILLI);
             }
             assertThat(proxy.pendingCount()).as("[H02] all calls have ended").isZero();
