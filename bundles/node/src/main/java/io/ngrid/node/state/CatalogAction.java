@@ -74,7 +74,7 @@ public sealed interface CatalogAction extends Action {
     }
 
     /**
-     * Creates a queue, also if one of its name was deleted; or changes the settings of one. {@link Result.Done}, or {@link
+     * Creates a queue, even if that name was deleted; or changes the settings of one. {@link Result.Done}, or {@link
      * Result.Failed}: codec and classes change only while it is empty.
      *
      * @param settings its settings
@@ -109,7 +109,7 @@ public sealed interface CatalogAction extends Action {
     }
 
     /**
-     * Creates a map, also if one of its name was deleted; or changes the settings of one. {@link Result.Done}, or {@link
+     * Creates a map, even if that name was deleted; or changes the settings of one. {@link Result.Done}, or {@link
      * Result.Failed}: codecs and classes change only while it is empty.
      *
      * @param settings its settings
@@ -144,7 +144,7 @@ public sealed interface CatalogAction extends Action {
     }
 
     /**
-     * Deletes a queue. Whoever merely names it does not create it again: {@link CreateQueue} fails from then on, {@link
+     * Deletes a queue. Opening it does not create it again: {@link CreateQueue} fails from then on, {@link
      * DefineQueue} does not. {@link Result.Done}, or {@link Result.Failed} if there is none, or it has elements.
      *
      * @param queue name of the queue

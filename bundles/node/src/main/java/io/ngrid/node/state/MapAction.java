@@ -13,7 +13,7 @@ public sealed interface MapAction extends Action {
      * @param key the key
      * @param value the value
      * @param condition when
-     * @param version for {@link Condition#VERSION}: the version that the present value must have
+     * @param version for {@link Condition#VERSION}: the version that the current value must have
      */
     record Put(String map, byte[] key, byte[] value, Condition condition, long version) implements MapAction {
         @Override
@@ -138,7 +138,7 @@ public sealed interface MapAction extends Action {
      *
      * @param map name of the map
      * @param key the key
-     * @param version version that the present value must have, or null for any
+     * @param version version that the current value must have, or null for any
      */
     record Remove(String map, byte[] key, @Nullable Long version) implements MapAction {
         @Override

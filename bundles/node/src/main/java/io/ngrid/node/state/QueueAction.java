@@ -47,7 +47,7 @@ public sealed interface QueueAction extends Action {
     }
 
     /**
-     * Appends elements that nobody gets before a time is over, all or none [Q12]. {@link Result.Flag}: false if they do not fit.
+     * Appends elements that become ready after a delay, all or none [Q12]. {@link Result.Flag}: false if they do not fit.
      *
      * @param queue name of the queue
      * @param bodies the elements, at least one
