@@ -92,7 +92,12 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
         this.callbacks = new CallbackExecutor("ngrid-" + config.nodeId() + "-callback");
         this.listenerThreads = new ListenerThreads("ngrid-" + config.nodeId() + "-listener");
         this.listeners = new NodeListeners(listenerThreads);
-        this.engine = engine.apply(listeners::changed);
+        try {
+            this.engine = engine.apply(listeners::changed);
+        } catch (RuntimeException e) { // in a shortage of threads, each failed start would otherwise leak one
+            callbacks.close();
+            throw e;
+        }
         this.client = new LoopClient(this.engine, System::nanoTime, callbacks);
         this.backups = new Backups(config, this.engine, client, storage);
         this.definitions = new Definitions(client, config.operationTimeout().toNanos());

@@ -165,7 +165,6 @@ final class ReplicatedGroup {
         this.pace = new DiskPace(self.node(), config.electionTimeout().toNanos());
         this.promise =
                 new VoteWriting(store.votes(), lanes, config.electionTimeout().toNanos(), this::promised);
-        this.copies = new OldCopies(self, store, config.durability(), random, host, now);
         Configuration configuration = replication.view().configuration();
         this.agreement = new StateAgreement(
                 self,
@@ -173,8 +172,14 @@ final class ReplicatedGroup {
                 new StateHash(state.appliedIndex(), state.hash()),
                 config.electionTimeout().toNanos(),
                 now);
-        this.time = new Timekeeper(this, timeOptions, now);
-        host.configured(configuration);
+        try {
+            this.copies = new OldCopies(self, store, config.durability(), random, host, now);
+            this.time = new Timekeeper(this, timeOptions, now);
+            host.configured(configuration);
+        } catch (RuntimeException e) {
+            lanes.stop();
+            throw e;
+        }
     }
 
     // ---- what comes in
@@ -366,6 +371,7 @@ final class ReplicatedGroup {
             role.tick(now);
         }
         compareStates();
+        bodies.tick(now);
         String full = space.full();
         if (role != null) {
             role.requests.storageFull(full);
@@ -729,6 +735,12 @@ final class ReplicatedGroup {
         } finally {
             store.close();
         }
+    }
+
+    /** Closes a group that a shortage has interrupted, and frees what a partial snapshot holds [D3]. */
+    void abandon() {
+        receiving.discard();
+        close();
     }
 
     /** What the lanes hand over from now on finds nobody. */

@@ -57,7 +57,12 @@ public final class ListenerThread implements AutoCloseable {
     /** Starts the thread, unless its owner is closed. */
     public void start() {
         if (owner.add(this)) {
-            thread.start();
+            try {
+                thread.start();
+            } catch (OutOfMemoryError e) {
+                close(); // otherwise its source would buffer events for a thread that never runs
+                throw e;
+            }
         } else {
             close();
         }

@@ -1,6 +1,10 @@
 package io.ngrid.node.loop.lanes;
 
 import io.ngrid.spi.storage.ChangeLog;
+import io.ngrid.spi.storage.UnfinishedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -42,15 +46,26 @@ public record GroupLanes(Lane loop, Lane writer, Lane apply, Lane checkpoint, La
 
     public static Factory on(Lane loop, Lanes lanes, Consumer<Throwable> failed) {
         return (log, checkpointTick, flushed) -> {
-            Lane checkpoint = lanes.start("checkpoint", checkpointTick, failed);
+            List<Lane> started = new ArrayList<>();
+            BiFunction<String, Lane.Tick, Lane> starter = (role, tick) -> {
+                try {
+                    Lane lane = lanes.start(role, tick, failed);
+                    started.add(lane);
+                    return lane;
+                } catch (UnfinishedException e) {
+                    started.forEach(Lane::stop);
+                    throw e;
+                }
+            };
+            Lane checkpoint = starter.apply("checkpoint", checkpointTick);
             LogFlusher writer =
                     new LogFlusher(log, ticket -> loop.execute(() -> flushed.flushed(ticket, lanes.nanoTime())));
             return new GroupLanes(
                     loop,
-                    lanes.start("log", writer::run, failed),
-                    lanes.start("apply", now -> Long.MAX_VALUE, failed),
+                    starter.apply("log", writer::run),
+                    starter.apply("apply", now -> Long.MAX_VALUE),
                     checkpoint,
-                    lanes.start("reader", now -> Long.MAX_VALUE, failed),
+                    starter.apply("reader", now -> Long.MAX_VALUE),
                     lanes);
         };
     }

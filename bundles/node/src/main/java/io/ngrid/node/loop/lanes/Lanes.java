@@ -11,6 +11,7 @@ public interface Lanes {
      * @param tick what it does after its tasks
      * @param failed told what a task or tick threw; the lane goes on. What it throws itself it is told later
      * @return the lane
+     * @throws io.ngrid.spi.storage.UnfinishedException if no thread is available [D3]
      */
     Lane start(String role, Lane.Tick tick, Consumer<Throwable> failed);
 

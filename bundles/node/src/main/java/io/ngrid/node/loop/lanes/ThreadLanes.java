@@ -1,6 +1,7 @@
 package io.ngrid.node.loop.lanes;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.transport.Transport;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,7 +28,14 @@ public final class ThreadLanes implements Lanes {
     @Override
     public Lane start(String role, Lane.Tick tick, Consumer<Throwable> failed) {
         ThreadLane lane = new ThreadLane("ngrid-" + node + "-" + role, tick, failed);
-        lane.thread.start();
+        try {
+            lane.thread.start();
+        } catch (OutOfMemoryError e) {
+            throw new UnfinishedException(
+                    "cannot start thread " + lane.thread.getName() + ": " + e.getMessage()
+                            + "; check the thread limit (ulimit -u, pids.max) and free memory",
+                    e);
+        }
         return lane;
     }
 

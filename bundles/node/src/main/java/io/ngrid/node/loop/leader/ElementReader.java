@@ -3,6 +3,7 @@ package io.ngrid.node.loop.leader;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads bodies for answers: at once on the event loop if all are in memory, otherwise on the reader lane. That one reads on behind a
@@ -21,6 +24,8 @@ public final class ElementReader {
     private static final int FEW = 16;
     private static final long AHEAD_BYTES = 64 << 10;
     private static final int AHEAD_QUEUES = 64;
+    private static final long RETRY_NANOS = 100_000_000L;
+    private static final Logger LOG = LoggerFactory.getLogger(ElementReader.class);
 
     private final Bodies bodies;
     private final Lane reader;
@@ -32,6 +37,13 @@ public final class ElementReader {
 
     /** Queues that are being read ahead. Event loop only. */
     private final Set<Long> readingAhead = new HashSet<>();
+
+    /** Reads that failed in a shortage [D3]. {@link Answers} bounds their number. Event loop only. */
+    private final List<Runnable> deferred = new ArrayList<>();
+
+    private String shortage = "";
+    private boolean retrying;
+    private long retriedNanos;
 
     public ElementReader(Bodies bodies, Lane reader, Lane apply, Lane loop) {
         this.bodies = bodies;
@@ -57,7 +69,7 @@ public final class ElementReader {
             Consumer<List<byte[]>> done,
             Consumer<StorageException> failed) {
         if (sequences.stream().allMatch(sequence -> bodies.inMemory(queue, sequence))) {
-            readNow(queue, sequences, maxBytes, done, failed);
+            readNow(queue, sequences, maxBytes, true, done, failed);
             return;
         }
         byte[] known = sequences.size() == 1 ? takeAhead(queue, sequences.get(0)) : null;
@@ -67,12 +79,49 @@ public final class ElementReader {
         }
         boolean readsOn = sequences.size() <= FEW && readingAhead.add(queue);
         reader.execute(() -> {
-            readNow(queue, sequences, maxBytes, found -> loop.execute(() -> done.accept(found)), failed);
+            readNow(queue, sequences, maxBytes, false, done, failed);
             if (readsOn) {
                 Map<Long, byte[]> next = bodies.readAhead(queue, sequences.get(sequences.size() - 1) + 1, AHEAD_BYTES);
                 loop.execute(() -> keepAhead(queue, next));
             }
         });
+    }
+
+    /** Why reads are deferred; empty if none is. Event loop only. */
+    public String shortage() {
+        return shortage;
+    }
+
+    /** Retries the deferred reads. Needs no timer, because heartbeats wake the event loop. */
+    public void tick(long now) {
+        if (deferred.isEmpty()) {
+            retriedNanos = now;
+        } else if (!retrying && now - retriedNanos >= RETRY_NANOS) {
+            retrying = true;
+            retriedNanos = now;
+            List<Runnable> reads = List.copyOf(deferred);
+            deferred.clear();
+            reader.execute(() -> {
+                reads.forEach(Runnable::run);
+                loop.execute(this::retried);
+            });
+        }
+    }
+
+    private void retried() {
+        retrying = false;
+        if (deferred.isEmpty()) {
+            shortage = "";
+            LOG.info("event=reads_resumed");
+        }
+    }
+
+    private void defer(Runnable read, UnfinishedException cause) {
+        if (shortage.isEmpty()) {
+            LOG.warn("event=reads_deferred reason=\"{}\"; retrying", cause.getMessage());
+        }
+        shortage = String.valueOf(cause.getMessage());
+        deferred.add(read);
     }
 
     private byte @Nullable [] takeAhead(long queue, long sequence) {
@@ -92,6 +141,7 @@ public final class ElementReader {
             long queue,
             List<Long> sequences,
             long maxBytes,
+            boolean onLoop,
             Consumer<List<byte[]>> done,
             Consumer<StorageException> failed) {
         List<byte[]> found = new ArrayList<>(sequences.size());
@@ -105,11 +155,18 @@ public final class ElementReader {
                 found.add(body);
                 bytes += body.length;
             }
+        } catch (UnfinishedException e) {
+            loop.execute(() -> defer(() -> readNow(queue, sequences, maxBytes, false, done, failed), e));
+            return;
         } catch (StorageException e) {
             // the apply lane releases bodies in the middle of its turn, at the end of which it tells the event loop why
             apply.execute(() -> loop.execute(() -> failed.accept(e)));
             return;
         }
-        done.accept(found);
+        if (onLoop) {
+            done.accept(found);
+        } else {
+            loop.execute(() -> done.accept(found));
+        }
     }
 }

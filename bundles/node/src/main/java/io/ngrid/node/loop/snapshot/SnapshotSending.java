@@ -11,6 +11,7 @@ import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
@@ -127,9 +128,20 @@ public final class SnapshotSending {
 
     private void pin(Transfer transfer) {
         lanes.checkpoint().execute(() -> {
-            Snapshot snapshot = checkpoints.pin();
-            lanes.loop().execute(() -> pinned(transfer, snapshot));
+            try {
+                Snapshot snapshot = checkpoints.pin();
+                lanes.loop().execute(() -> pinned(transfer, snapshot));
+            } catch (UnfinishedException e) {
+                lanes.loop().execute(() -> unreadable(transfer, null, e));
+            }
         });
+    }
+
+    /** A shortage at this node postpones the transfer [D3]. The follower keeps what it has received. */
+    private void unreadable(Transfer transfer, @Nullable Snapshot snapshot, UnfinishedException cause) {
+        if (transfers.get(transfer.to.node()) == transfer && transfer.snapshot == snapshot) {
+            pause(transfer, String.valueOf(cause.getMessage()), lanes.nanoTime());
+        }
     }
 
     private void pinned(Transfer transfer, @Nullable Snapshot snapshot) {
@@ -211,7 +223,7 @@ public final class SnapshotSending {
 
     private void verified(Snapshot snapshot, @Nullable Throwable failure) {
         close(snapshot);
-        if (failure instanceof StorageException damaged) {
+        if (failure instanceof StorageException damaged && !(failure instanceof UnfinishedException)) {
             throw damaged;
         }
         verifiedIndex = failure == null ? snapshot.index() : verifiedIndex;
@@ -219,6 +231,10 @@ public final class SnapshotSending {
 
     /** The follower could not take it: later, and then the checkpoint of that day. */
     private void pause(Transfer transfer, long now) {
+        pause(transfer, "it could not take it; its log says why", now);
+    }
+
+    private void pause(Transfer transfer, String reason, long now) {
         if (transfer.paused) {
             return;
         }
@@ -226,8 +242,9 @@ public final class SnapshotSending {
         transfer.paused = true;
         transfer.backoff.failed(now);
         LOG.warn(
-                "state=snapshot_failed to={}: it could not take it; its log says why; tried again in {} s",
+                "state=snapshot_failed to={}: {}; tried again in {} s",
                 transfer.to,
+                reason,
                 transfer.backoff.seconds());
     }
 
@@ -371,8 +388,15 @@ public final class SnapshotSending {
         transfer.servedNanos = now;
         long position = transfer.sent;
         lanes.reader().execute(() -> {
-            byte[] bytes = snapshot.read(position, PIECE_BYTES);
-            lanes.loop().execute(() -> read(transfer, snapshot, position, bytes));
+            try {
+                byte[] bytes = snapshot.read(position, PIECE_BYTES);
+                lanes.loop().execute(() -> read(transfer, snapshot, position, bytes));
+            } catch (UnfinishedException e) {
+                lanes.loop().execute(() -> {
+                    transfer.reading = false;
+                    unreadable(transfer, snapshot, e);
+                });
+            }
         });
     }
 

@@ -3,6 +3,7 @@ package io.ngrid.node.loop.snapshot;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
+import io.ngrid.spi.storage.UnfinishedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,7 +46,13 @@ public final class Verification {
             answer.completeExceptionally(new IllegalStateException(what + " already: try later"));
             return;
         }
-        Lane started = lanes.start(role, now -> Long.MAX_VALUE, answer::completeExceptionally);
+        Lane started;
+        try {
+            started = lanes.start(role, now -> Long.MAX_VALUE, answer::completeExceptionally);
+        } catch (UnfinishedException e) {
+            answer.completeExceptionally(e);
+            return;
+        }
         lane = started;
         started.execute(() -> {
             try {

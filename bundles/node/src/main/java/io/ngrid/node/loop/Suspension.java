@@ -1,0 +1,82 @@
+package io.ngrid.node.loop;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.api.Printable;
+import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.spi.storage.UnfinishedException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Schedules the reopening of a group that a shortage interrupted in a step that cannot be retried in place [D3]. The cores may be ahead
+ * of the log then, so the node discards them and recovers from its files, as it does after a crash. Event loop only.
+ */
+final class Suspension {
+    private static final Logger LOG = LoggerFactory.getLogger(Suspension.class);
+    private static final long MIN_PAUSE_NANOS = 250_000_000L;
+    private static final long MAX_PAUSE_NANOS = 4_000_000_000L;
+
+    /** The pauses keep growing if the node fails again within this time: it may be able to reopen, but not to work. */
+    private static final long STABLE_NANOS = 10_000_000_000L;
+
+    private final NodeId node;
+    private @Nullable Runnable retry;
+    private boolean queued;
+    private String reason = "";
+    private long pauseNanos = MIN_PAUSE_NANOS;
+    private long dueNanos;
+
+    Suspension(NodeId node) {
+        this.node = node;
+    }
+
+    /** Schedules a step. If one is scheduled already, only postpones that one. */
+    void begin(UnfinishedException cause, Runnable step, long now) {
+        reason = "waiting for resources: " + Printable.message(cause.getMessage())
+                + ". The node resumes without a restart";
+        if (retry == null) {
+            retry = step;
+            pauseNanos = now - dueNanos > STABLE_NANOS ? MIN_PAUSE_NANOS : pauseNanos;
+            LOG.warn("state=suspended node={} reason=\"{}\"", node, reason);
+        }
+        dueNanos = now + pauseNanos;
+    }
+
+    /**
+     * Queues the step if it is due, and returns when to be called again. The step runs after all failures that the closed group's lanes
+     * have reported, so a failed fsync among them cancels it [D1].
+     */
+    long tick(Lane loop, long now) {
+        if (retry != null && !queued && now - dueNanos >= 0) {
+            queued = loop.execute(this::attempt);
+        }
+        return retry == null || queued ? Long.MAX_VALUE : dueNanos;
+    }
+
+    /** A step that throws stays scheduled. */
+    private void attempt() {
+        queued = false;
+        if (retry != null) {
+            pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
+            retry.run();
+        }
+        if (isActive()) { // otherwise the node was closed or degraded
+            end();
+            LOG.info("state=resumed node={}", node);
+        }
+    }
+
+    void end() {
+        retry = null;
+    }
+
+    boolean isActive() {
+        return retry != null;
+    }
+
+    /** Valid while it is active. */
+    String reason() {
+        return reason;
+    }
+}
