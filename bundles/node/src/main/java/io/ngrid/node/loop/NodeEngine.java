@@ -84,7 +84,6 @@ public final class NodeEngine implements LoopClient.Inbox {
     private final Succession succession;
     private final UpgradeWatch upgrades;
     private final MemberChanges changes;
-    private final QuorumWatch quorum;
     private final OwnIdentity identity;
     private final Refill refill;
     private final LostQuorum lost;
@@ -131,10 +130,6 @@ public final class NodeEngine implements LoopClient.Inbox {
                         e -> LOG.error("a call could not be completed", Printable.trace(e)));
         // At once: a promise whose write has failed must not be acted upon by the next task [E1].
         this.loop = seams.lanes().start("loop", this::tick, this::degrade);
-        this.quorum = new QuorumWatch(
-                config.nodeId(),
-                config.electionTimeout().toNanos(),
-                seams.lanes().nanoTime());
         this.changes = new MemberChanges(config, seams.lanes().nanoTime());
         this.upgrades = new UpgradeWatch(
                 config.nodeId(),
@@ -517,17 +512,10 @@ public final class NodeEngine implements LoopClient.Inbox {
         }
         ReplicatedGroup present = group;
         NodeStatus old = status;
-        String missing = present == null || life.isDegraded() // then it hears nobody on purpose
-                ? ""
-                : quorum.look(
-                        present.replicationView().configuration(),
-                        present.electionView().hears(),
-                        now);
-        String reason = reason();
         NodeStatus next = board.build(
                 now,
                 nodeState(),
-                reason.isEmpty() ? missing : reason,
+                reason(),
                 identity.get(),
                 present,
                 transport == null ? List.of() : transport.peers(),
@@ -607,7 +595,7 @@ public final class NodeEngine implements LoopClient.Inbox {
 
     private void handle(Member from, Message message, long now) {
         if (message instanceof Heartbeat beat) {
-            board.peers.heard(from, beat);
+            board.peers.heard(from, beat, now);
         }
         if (message instanceof FormationNotice notice) {
             if (refill.isAllowedBy(notice, identity.get().storage())) {

@@ -25,6 +25,8 @@ final class PeerBoard {
     /** The last heartbeat of each node that is connected. */
     private final Map<NodeId, Heartbeat> beats = new HashMap<>();
 
+    private final Map<NodeId, Long> beatNanos = new HashMap<>();
+
     void connected(Member peer) {
         met.put(peer.node(), peer);
         beats.remove(peer.node());
@@ -36,9 +38,10 @@ final class PeerBoard {
         }
     }
 
-    void heard(Member from, Heartbeat beat) {
+    void heard(Member from, Heartbeat beat, long now) {
         if (from.equals(met.get(from.node()))) {
             beats.put(from.node(), beat);
+            beatNanos.put(from.node(), now);
         }
     }
 
@@ -46,6 +49,18 @@ final class PeerBoard {
     @Nullable
     Heartbeat beat(@Nullable NodeId node) {
         return node == null ? null : beats.get(node);
+    }
+
+    /** The last heartbeat of each connected peer, unless it is older than the timeout. */
+    Map<Member, Heartbeat> recentBeats(long now, long timeoutNanos) {
+        Map<Member, Heartbeat> recent = new HashMap<>();
+        beatNanos.forEach((node, receivedNanos) -> {
+            Heartbeat beat = beats.get(node);
+            if (beat != null && now - receivedNanos < timeoutNanos) {
+                recent.put(met.get(node), beat);
+            }
+        });
+        return recent;
     }
 
     /** Those of all nodes that are heard. */

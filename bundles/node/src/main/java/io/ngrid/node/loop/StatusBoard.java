@@ -47,6 +47,7 @@ final class StatusBoard {
     private final NGridConfig config;
     final PeerBoard peers = new PeerBoard();
     private final QueueRates rates = new QueueRates();
+    private final QuorumWatch quorumWatch;
     private final long startedNanos;
     private long builtNanos;
     private int port;
@@ -58,6 +59,8 @@ final class StatusBoard {
 
     StatusBoard(NGridConfig config, long nowNanos) {
         this.config = config;
+        this.quorumWatch =
+                new QuorumWatch(config.nodeId(), config.electionTimeout().toNanos(), nowNanos);
         this.startedNanos = nowNanos;
         this.builtNanos = nowNanos;
         this.port = config.port();
@@ -143,6 +146,9 @@ final class StatusBoard {
         ChangeLog.FlushFigures figures = log == null ? new ChangeLog.FlushFigures(0, 0, 0, 0, 0) : log.figures();
         Heartbeat leaders = peers.beat(lastLeader);
         long leadersLast = leaders == null ? 0 : leaders.last().index();
+        String missing = configuration == null || election == null || nodeState == NodeState.DEGRADED
+                ? ""
+                : quorumWatch.look(configuration, election.hears(), now);
         return new NodeStatus(
                 config.nodeId(),
                 PeerBoard.address(config.host(), port),
@@ -150,7 +156,7 @@ final class StatusBoard {
                 identity.cluster() == null ? "" : identity.cluster().toString(),
                 identity.storage().toString(),
                 nodeState,
-                reason,
+                reason.isEmpty() ? missing : reason,
                 lastLeader,
                 group == null ? 0 : group.epoch(),
                 configuration == null

@@ -52,7 +52,8 @@ class LostQuorumTest {
                         0,
                         0,
                         false,
-                        StateHash.NONE));
+                        StateHash.NONE),
+                0);
     }
 
     private LostQuorum.Found look(boolean isSound, long now) {

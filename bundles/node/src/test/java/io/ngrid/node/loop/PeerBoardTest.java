@@ -58,7 +58,8 @@ class PeerBoardTest {
                         0,
                         0,
                         false,
-                        StateHash.NONE));
+                        StateHash.NONE),
+                0);
         return two(BOTH).disk();
     }
 
