@@ -96,8 +96,7 @@ final class StorageMutants {
                     "NodeStorageTest#H24_epochsNeverGoBackAcrossCrashes",
                     "file/SmallFile.java",
                     """
-                            disk.rename(temporary, path);
-                            StorageFailures.forceDirectory(disk, directory);
+                            StorageFailures.rename(disk, directory, temporary, path);
                     """,
                     """
                             disk.rename(temporary, path);
@@ -110,10 +109,10 @@ final class StorageMutants {
                     """
                                 StorageFailures.force(file, temporary);
                             }
-                            disk.rename(temporary, path);
+                            StorageFailures.rename(disk, directory, temporary, path);
                     """,
                     """
-                                disk.rename(temporary, path);
+                                StorageFailures.rename(disk, directory, temporary, path);
                                 StorageFailures.force(file, temporary);
                             }
                     """),
@@ -125,10 +124,10 @@ final class StorageMutants {
                     """
                                 StorageFailures.force(file, temporary);
                             }
-                            disk.rename(temporary, path);
+                            StorageFailures.rename(disk, directory, temporary, path);
                     """,
                     """
-                                disk.rename(temporary, path);
+                                StorageFailures.rename(disk, directory, temporary, path);
                                 StorageFailures.force(file, temporary);
                             }
                     """),
@@ -144,8 +143,8 @@ final class StorageMutants {
                     "the slots of vote and cursor: no fsync of the directory",
                     "file.SlotFileTest#H24_aCrashAtAnyForceOfItsMakingLeavesNoneOrAWholeOne",
                     "file/SlotFile.java",
-                    "        StorageFailures.forceDirectory(disk, directory);\n",
-                    ""),
+                    "StorageFailures.rename(disk, directory, temporary, path);",
+                    "disk.rename(temporary, path);"),
             in(
                     "1",
                     "vote and cursor without an fsync",
@@ -200,11 +199,11 @@ final class StorageMutants {
                     """
                             StorageFailures.force(segment.file, segment.path);
                             String path = Segments.path(directory, Segments.name(segment.header.number(), SUFFIX));
-                            disk.rename(segment.path, path);
+                            StorageFailures.rename(disk, directory, segment.path, path);
                     """,
                     """
                             String path = Segments.path(directory, Segments.name(segment.header.number(), SUFFIX));
-                            disk.rename(segment.path, path);
+                            StorageFailures.rename(disk, directory, segment.path, path);
                             StorageFailures.force(segment.file, path);
                     """),
             in(
@@ -213,8 +212,7 @@ final class StorageMutants {
                     "log.SegmentedLogTest#aLogGoesOnOverManySegmentsAndReopens",
                     "log/LogFiles.java",
                     """
-                            disk.rename(segment.path, path);
-                            StorageFailures.forceDirectory(disk, directory);
+                            StorageFailures.rename(disk, directory, segment.path, path);
                     """,
                     """
                             disk.rename(segment.path, path);
@@ -226,10 +224,10 @@ final class StorageMutants {
                     "segment/QueueSegment.java",
                     """
                             StorageFailures.force(file, unfinished);
-                            disk.rename(unfinished, path);
+                            StorageFailures.rename(disk, directory, unfinished, path);
                     """,
                     """
-                            disk.rename(unfinished, path);
+                            StorageFailures.rename(disk, directory, unfinished, path);
                             StorageFailures.force(file, path);
                     """),
             in(
@@ -238,8 +236,7 @@ final class StorageMutants {
                     "FaultAtEveryOperationTest#H42_aQueueLosesNothingThatItAcknowledged",
                     "segment/QueueSegment.java",
                     """
-                            disk.rename(unfinished, path);
-                            StorageFailures.forceDirectory(disk, directory);
+                            StorageFailures.rename(disk, directory, unfinished, path);
                     """,
                     """
                             disk.rename(unfinished, path);
@@ -256,8 +253,8 @@ final class StorageMutants {
                     "a copy of a sparse segment: no fsync of the directory",
                     "SparseSegmentsTest#H40_aCrashAtAnyForceLeavesTheOldFilesOrTheCopy",
                     "segment/SegmentCopy.java",
-                    "        StorageFailures.forceDirectory(disk, directory);\n",
-                    ""),
+                    "StorageFailures.rename(disk, directory, unfinished, path);",
+                    "disk.rename(unfinished, path);"),
             in(
                     "122",
                     "sparse segments gone before the checkpoint that lists their copy counts",

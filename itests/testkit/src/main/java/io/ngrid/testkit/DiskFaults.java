@@ -1,5 +1,7 @@
 package io.ngrid.testkit;
 
+import io.ngrid.spi.storage.Shortage;
+import io.ngrid.spi.storage.ShortageException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,34 @@ final class DiskFaults {
 
     int waiting;
     long capacity = Long.MAX_VALUE;
+    int descriptors = Integer.MAX_VALUE;
+
+    /** The resource that operations lack once {@link #untilShortage} of them have succeeded. */
+    @Nullable
+    Shortage shortage;
+
+    int untilShortage;
+    int shortageLength;
+    long shortages;
+
+    /** Counts an operation, and returns the resource that it lacks. */
+    @Nullable
+    Shortage nextShortage() {
+        if (shortage == null || shortageLength == 0) {
+            return null;
+        }
+        if (untilShortage > 0) {
+            untilShortage--;
+            return null;
+        }
+        shortageLength--;
+        return shortage;
+    }
+
+    ShortageException refuse(Shortage missing, String path) {
+        shortages++;
+        return new ShortageException(missing, path, null);
+    }
 
     /** @param operation the kind, or null for any */
     void plan(@Nullable Operation operation, Predicate<String> path, int nth) {
@@ -65,6 +95,8 @@ final class DiskFaults {
 
     void clear() {
         planned.clear();
+        shortage = null;
+        descriptors = Integer.MAX_VALUE;
     }
 
     static IOException failure(String operation, String path) {

@@ -2,11 +2,14 @@ package io.ngrid.testkit;
 
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.spi.storage.Shortage;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.testkit.DiskFaults.Operation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
@@ -55,6 +58,8 @@ public final class MemoryDisk implements Disk {
     private final DiskFaults faults = new DiskFaults();
     private @Nullable ForceHook hook;
     private Counters counters = new Counters(0, 0, 0, 0, 0, 0);
+    private final List<OpenFile> openFiles = new ArrayList<>();
+    private int openDirectories;
     private boolean locked;
     private boolean dead;
 
@@ -176,7 +181,7 @@ public final class MemoryDisk implements Disk {
         }
     }
 
-    /** Takes back the faults planned and not yet made, the hook, held fsyncs and the capacity. */
+    /** Takes back the faults planned and not yet made, the hook, held fsyncs, shortages and limits. */
     public void clearFaults() {
         synchronized (lock) {
             faults.clear();
@@ -241,6 +246,65 @@ public final class MemoryDisk implements Disk {
     public void capacity(long bytes) {
         synchronized (lock) {
             faults.capacity = bytes;
+        }
+    }
+
+    /**
+     * Limits file descriptors, like {@code ulimit -n}. Opening a file, listing a directory and its fsync each need a free one.
+     *
+     * @param limit the limit, which may be below {@link #openDescriptors}; {@link Integer#MAX_VALUE} for none
+     */
+    public void descriptors(int limit) {
+        synchronized (lock) {
+            faults.descriptors = limit;
+        }
+    }
+
+    /**
+     * Counts the open files and directories.
+     *
+     * @return their number
+     */
+    public int openDescriptors() {
+        synchronized (lock) {
+            return openFiles.size() + openDirectories;
+        }
+    }
+
+    /**
+     * The space that counts against the capacity.
+     *
+     * @return the bytes
+     */
+    public long usedBytes() {
+        synchronized (lock) {
+            return used();
+        }
+    }
+
+    /**
+     * Fails consecutive operations of any kind with a shortage, except for fsyncs and closing. A part of a write may be written.
+     *
+     * @param shortage the missing resource
+     * @param nth the first operation to fail, 1 for the next
+     * @param count how many operations fail
+     */
+    public void planShortage(Shortage shortage, int nth, int count) {
+        synchronized (lock) {
+            faults.shortage = shortage;
+            faults.untilShortage = nth - 1;
+            faults.shortageLength = count;
+        }
+    }
+
+    /**
+     * Counts the operations that have failed with a shortage.
+     *
+     * @return their number
+     */
+    public long shortages() {
+        synchronized (lock) {
+            return faults.shortages;
         }
     }
 
@@ -311,6 +375,7 @@ public final class MemoryDisk implements Disk {
         synchronized (lock) {
             check(path);
             mayFail("open", path);
+            needDescriptor(path);
             Inode file = names.file(path);
             if (file == null) {
                 if (!create) {
@@ -318,7 +383,9 @@ public final class MemoryDisk implements Disk {
                 }
                 file = names.create(path);
             }
-            return new OpenFile(file);
+            OpenFile opened = new OpenFile(file);
+            openFiles.add(opened);
+            return opened;
         }
     }
 
@@ -336,6 +403,9 @@ public final class MemoryDisk implements Disk {
         synchronized (lock) {
             check(directory);
             mayFail("list", directory);
+            if (names.isDirectory(directory)) {
+                needDescriptor(directory);
+            }
             return names.list(directory);
         }
     }
@@ -370,6 +440,38 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public void forceDirectory(String directory) throws IOException {
+        try (OpenDirectory open = openDirectory(directory)) {
+            open.force();
+        }
+    }
+
+    @Override
+    public OpenDirectory openDirectory(String directory) throws IOException {
+        synchronized (lock) {
+            check(directory);
+            mayLack(directory);
+            needDescriptor(directory);
+            if (!names.isDirectory(directory)) {
+                throw new NoSuchFileException(directory);
+            }
+            openDirectories++;
+        }
+        return new OpenDirectory() {
+            @Override
+            public void force() throws IOException {
+                forceEntries(directory);
+            }
+
+            @Override
+            public void close() {
+                synchronized (lock) {
+                    openDirectories--;
+                }
+            }
+        };
+    }
+
+    private void forceEntries(String directory) throws IOException {
         beforeForce(directory);
         synchronized (lock) {
             check(directory);
@@ -431,7 +533,21 @@ public final class MemoryDisk implements Disk {
         }
     }
 
+    private void needDescriptor(String path) throws ShortageException {
+        if (openDescriptors() >= faults.descriptors) {
+            throw faults.refuse(Shortage.PROCESS_FILES, path);
+        }
+    }
+
+    private void mayLack(String path) throws ShortageException {
+        Shortage missing = faults.nextShortage();
+        if (missing != null) {
+            throw faults.refuse(missing, path);
+        }
+    }
+
     private void mayFail(String operation, String path) throws IOException {
+        mayLack(path);
         if (faults.strikes(Operation.OTHER, path)) {
             throw DiskFaults.failure(operation, path);
         }
@@ -510,6 +626,7 @@ public final class MemoryDisk implements Disk {
         public int read(ByteBuffer target, long position) throws IOException {
             synchronized (lock) {
                 checkOpen();
+                mayLack(file.path);
                 if (faults.strikes(Operation.READ, file.path)) {
                     throw DiskFaults.failure("read", file.path);
                 }
@@ -545,9 +662,14 @@ public final class MemoryDisk implements Disk {
                     file.write(position, bytes, random.nextInt(count + 1));
                     throw DiskFaults.failure("write", file.path);
                 }
+                Shortage missing = faults.nextShortage();
+                if (missing != null) {
+                    file.write(position, bytes, random.nextInt(count + 1));
+                    throw faults.refuse(missing, file.path);
+                }
                 long growth = Math.max(0, position + count - file.seen().length());
                 if (faults.capacity != Long.MAX_VALUE && growth > 0 && used() + growth > faults.capacity) {
-                    throw new IOException(file.path + ": No space left on device");
+                    throw faults.refuse(Shortage.SPACE, file.path);
                 }
                 file.write(position, bytes, count);
             }
@@ -594,6 +716,7 @@ public final class MemoryDisk implements Disk {
         public void close() {
             synchronized (lock) {
                 closed = true;
+                openFiles.remove(this);
             }
         }
 

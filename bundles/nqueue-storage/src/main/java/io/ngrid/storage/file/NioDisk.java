@@ -3,7 +3,9 @@ package io.ngrid.storage.file;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.spi.storage.ShortageException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
@@ -54,6 +56,7 @@ public final class NioDisk implements Disk {
     private final Path root;
     private final boolean posix;
     private final boolean readOnly;
+    private final Shortages shortages;
     private final Set<NioFile> openFiles = ConcurrentHashMap.newKeySet();
     private final MappedSpace mappedSpace = new MappedSpace();
     private @Nullable FileChannel lockChannel;
@@ -71,7 +74,9 @@ public final class NioDisk implements Disk {
     NioDisk(Path root, boolean posix) throws IOException {
         this(root, posix, false);
         try {
-            createRoot();
+            createDurably(this.root);
+        } catch (ShortageException e) {
+            throw e;
         } catch (IOException e) {
             throw new IOException(
                     "data directory " + this.root + " cannot be made (" + reason(e)
@@ -91,6 +96,7 @@ public final class NioDisk implements Disk {
         this.root = root.toAbsolutePath().normalize();
         this.posix = posix;
         this.readOnly = readOnly;
+        this.shortages = new Shortages(this.root);
     }
 
     private static boolean isPosix(Path root) {
@@ -104,15 +110,22 @@ public final class NioDisk implements Disk {
 
     @Override
     public DiskFile open(String path, boolean create) throws IOException {
+        Path file = resolve(path);
+        try {
+            return openFile(file, create);
+        } catch (IOException e) {
+            throw shortages.ofOpen(e, file);
+        }
+    }
+
+    private DiskFile openFile(Path file, boolean create) throws IOException {
         if (readOnly && !create) {
-            Path file = resolve(path);
             return new NioFile(file, false, FileChannel.open(file, StandardOpenOption.READ));
         }
         checkWritable();
         Set<StandardOpenOption> options = create
                 ? Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE)
                 : Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
-        Path file = resolve(path);
         NioFile opened =
                 new NioFile(file, true, FileChannel.open(file, options, create ? rights("rw-------") : rights(null)));
         openFiles.add(opened);
@@ -121,17 +134,41 @@ public final class NioDisk implements Disk {
 
     @Override
     public boolean exists(String path) throws IOException {
-        return Files.exists(resolve(path));
+        return attributes(resolve(path)) != null;
+    }
+
+    /** Returns null only if the path is missing. {@link Files#exists} also reports a failed stat as a missing file. */
+    private @Nullable BasicFileAttributes attributes(Path path, LinkOption... options) throws IOException {
+        try {
+            return Files.readAttributes(path, BasicFileAttributes.class, options);
+        } catch (NoSuchFileException e) {
+            return null;
+        } catch (IOException e) {
+            Path parent = path.getParent();
+            if (parent != null && !isDirectory(parent)) {
+                return null; // ENOTDIR has no exception type
+            }
+            throw shortages.classify(e, path);
+        }
+    }
+
+    private boolean isDirectory(Path path) throws IOException {
+        BasicFileAttributes found = attributes(path);
+        return found != null && found.isDirectory();
     }
 
     @Override
     public List<String> list(String directory) throws IOException {
         Path path = resolve(directory);
-        if (!Files.isDirectory(path)) {
+        if (!isDirectory(path)) {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(path)) {
             return entries.map(p -> p.getFileName().toString()).sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw shortages.classify(Objects.requireNonNull(e.getCause()), path);
+        } catch (IOException e) {
+            throw shortages.ofOpen(e, path);
         }
     }
 
@@ -146,7 +183,11 @@ public final class NioDisk implements Disk {
 
     private void createDirectories(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) { // early updates of JDK 17 reject a symbolic link to a directory
-            Files.createDirectories(directory, rights("rwx------"));
+            try {
+                Files.createDirectories(directory, rights("rwx------"));
+            } catch (IOException e) {
+                throw shortages.ofOpen(e, directory);
+            }
         }
     }
 
@@ -167,7 +208,7 @@ public final class NioDisk implements Disk {
         } catch (IOException e) {
             moved.forEach(NioFile::setName);
             replaced.forEach(NioFile::setName);
-            throw e;
+            throw shortages.ofWrite(e, target);
         }
         moved.forEach((file, name) -> file.setName(target.resolve(source.relativize(name))));
     }
@@ -182,7 +223,7 @@ public final class NioDisk implements Disk {
             mappedSpace.unlink(target, () -> Files.deleteIfExists(target));
         } catch (IOException e) {
             deleted.forEach(NioFile::setName);
-            throw e;
+            throw shortages.classify(e, target);
         }
     }
 
@@ -203,13 +244,18 @@ public final class NioDisk implements Disk {
 
     @Override
     public boolean isLink(String path) throws IOException {
-        return Files.isSymbolicLink(resolve(path));
+        BasicFileAttributes found = attributes(resolve(path), LinkOption.NOFOLLOW_LINKS);
+        return found != null && found.isSymbolicLink();
     }
 
     @Override
     public void deleteInvalidNames(String directory) throws IOException {
         checkWritable();
-        deleteEntries(resolve(directory), name -> !isValid(name));
+        try {
+            deleteEntries(resolve(directory), name -> !isValid(name));
+        } catch (IOException e) {
+            throw shortages.ofOpen(e, resolve(directory));
+        }
     }
 
     /** Works on paths, because a name in another encoding does not survive conversion to a string. */
@@ -231,33 +277,61 @@ public final class NioDisk implements Disk {
 
     @Override
     public void forceDirectory(String directory) throws IOException {
-        if (!posix) {
-            return; // a directory cannot be opened there, and its journal keeps the order of its entries
+        try (OpenDirectory open = openDirectory(directory)) {
+            open.force();
         }
-        Path path = resolve(directory);
-        mappedSpace.freeAfter(
-                path, () -> force(path), key -> openFiles.stream().anyMatch(file -> key.equals(file.key)));
     }
 
-    /** An interrupt does not close this kind of channel; the constructor runs on the caller's thread. */
-    private static void force(Path directory) throws IOException {
-        try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+    @Override
+    public OpenDirectory openDirectory(String directory) throws IOException {
+        if (!posix) {
+            return () -> {}; // a directory cannot be opened there, and its journal keeps the order of its entries
+        }
+        return new NioDirectory(resolve(directory));
+    }
+
+    private final class NioDirectory implements OpenDirectory {
+        private final Path path;
+
+        /** An interrupt does not close this kind of channel; the disk's constructor runs on the caller's thread. */
+        private final AsynchronousFileChannel channel;
+
+        NioDirectory(Path path) throws IOException {
+            this.path = path;
+            try {
+                channel = AsynchronousFileChannel.open(path, StandardOpenOption.READ);
+            } catch (IOException e) {
+                throw shortages.ofOpen(e, path);
+            }
+        }
+
+        @Override
+        public void force() throws IOException {
+            mappedSpace.freeAfter(
+                    path, () -> channel.force(true), key -> openFiles.stream().anyMatch(file -> key.equals(file.key)));
+        }
+
+        @Override
+        public void close() {
+            try {
+                channel.close();
+            } catch (IOException e) {
+                // The descriptor is released anyway, and nothing was written through it.
+            }
         }
     }
 
     /** With every directory above it that was not there yet, durably: else a power cut could take all that is in it. */
-    private void createRoot() throws IOException {
-        Path there = root;
-        while (there != null && !Files.exists(there)) {
-            there = there.getParent();
+    private void createDurably(Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (!posix || parent == null || Files.exists(directory)) {
+            createDirectories(directory);
+            return;
         }
-        createDirectories(root);
-        for (Path made = root; posix && made != null && !made.equals(there); made = made.getParent()) {
-            Path parent = made.getParent();
-            if (parent != null) {
-                force(parent);
-            }
+        createDurably(parent);
+        try (OpenDirectory open = new NioDirectory(parent)) {
+            createDirectories(directory);
+            open.force();
         }
     }
 
@@ -271,6 +345,8 @@ public final class NioDisk implements Disk {
         try {
             done = lockFile(resolve(path));
             lockedFile = done ? file : null;
+        } catch (IOException e) {
+            throw shortages.ofOpen(e, file);
         } finally {
             if (!done) {
                 LOCKED.remove(file);
@@ -302,12 +378,20 @@ public final class NioDisk implements Disk {
 
     @Override
     public long usableBytes() throws IOException {
-        return Files.getFileStore(root).getUsableSpace();
+        return checkSpace(root.toFile().getUsableSpace());
     }
 
     @Override
     public long totalBytes() throws IOException {
-        return Files.getFileStore(root).getTotalSpace();
+        return checkSpace(root.toFile().getTotalSpace());
+    }
+
+    /** Unlike a {@code FileStore}, a {@code File} needs no descriptor to report space, but it returns 0 for an error. */
+    private long checkSpace(long bytes) throws IOException {
+        if (bytes == 0 && !isDirectory(root)) {
+            throw missing(root);
+        }
+        return bytes;
     }
 
     @Override
@@ -425,14 +509,23 @@ public final class NioDisk implements Disk {
 
         @Override
         public long size() throws IOException {
-            return channel.size();
+            try {
+                return channel.size();
+            } catch (IOException e) {
+                throw shortages.classify(e, path);
+            }
         }
 
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
             int done = 0;
             while (target.hasRemaining()) {
-                int n = channel.read(target, position + done);
+                int n;
+                try {
+                    n = channel.read(target, position + done);
+                } catch (IOException e) {
+                    throw shortages.classify(e, path);
+                }
                 if (n < 0) {
                     break;
                 }
@@ -457,7 +550,13 @@ public final class NioDisk implements Disk {
                     source.get(bytes);
                 }
                 if (!writeMapped(bytes, from, n, end)) {
-                    writer().write(bytes, from, n, end);
+                    CallersWriter out = writer();
+                    try {
+                        out.write(bytes, from, n, end);
+                    } catch (IOException e) {
+                        sizeChanged = true; // a part may have been written
+                        throw shortages.ofWrite(e, path);
+                    }
                 }
                 end += n;
             }
@@ -482,7 +581,11 @@ public final class NioDisk implements Disk {
                 if (!channel.isOpen() || !isAt(path)) { // a writer would make a file that gets no fsync
                     throw new IOException(path + " is closed, or another program has moved or deleted it");
                 }
-                out = CallersWriter.open(path, posix);
+                try {
+                    out = CallersWriter.open(path, posix);
+                } catch (IOException e) {
+                    throw shortages.ofOpen(e, path);
+                }
                 writer = out;
             }
             return out;
@@ -533,7 +636,11 @@ public final class NioDisk implements Disk {
         public void truncate(long size) throws IOException {
             if (size < channel.size()) {
                 window = null; // behind the end there is nothing to write to
-                channel.truncate(size);
+                try {
+                    channel.truncate(size);
+                } catch (IOException e) {
+                    throw shortages.ofWrite(e, path);
+                }
                 knownSize = size;
                 sizeChanged = true;
             }

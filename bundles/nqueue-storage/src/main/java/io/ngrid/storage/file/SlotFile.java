@@ -48,8 +48,7 @@ public final class SlotFile implements AutoCloseable {
             file.write(new ByteBuffer[] {slot.duplicate()}, slotBytes);
             StorageFailures.force(file, temporary);
         }
-        disk.rename(temporary, path);
-        StorageFailures.forceDirectory(disk, directory);
+        StorageFailures.rename(disk, directory, temporary, path);
     }
 
     public static SlotFile open(Disk disk, String path, long magic, int slotBytes) throws IOException {

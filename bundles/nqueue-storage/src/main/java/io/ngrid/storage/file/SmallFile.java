@@ -29,8 +29,7 @@ public final class SmallFile {
             file.write(new ByteBuffer[] {bytes.flip()}, 0);
             StorageFailures.force(file, temporary);
         }
-        disk.rename(temporary, path);
-        StorageFailures.forceDirectory(disk, directory);
+        StorageFailures.rename(disk, directory, temporary, path);
     }
 
     /** Which of several layouts a file has. */

@@ -4,6 +4,8 @@ import io.ngrid.api.Printable;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.spi.storage.Shortage;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.UnfinishedException;
 import java.io.IOException;
@@ -16,7 +18,11 @@ import java.util.concurrent.Callable;
 public final class StorageFailures {
     private StorageFailures() {}
 
+    /** Returns an {@link UnfinishedException} for a shortage, and a fatal exception for any other error. */
     public static StorageException of(Disk disk, String doing, IOException e) {
+        if (Shortage.of(e) != null) {
+            return unfinished(disk, doing, e);
+        }
         return new StorageException("cannot " + doing + " in " + disk.root() + ": " + e.getMessage(), e);
     }
 
@@ -33,12 +39,46 @@ public final class StorageFailures {
         }
     }
 
-    public static void forceDirectory(Disk disk, String directory) {
+    /** The refusal of a file that has stopped. Reopening the group ends it if the cause was a shortage. */
+    public static StorageException stopped(String what, Throwable earlier) {
+        return Shortage.of(earlier) == null
+                ? new StorageException(what + " has stopped after an earlier failure", earlier)
+                : new UnfinishedException(what + " must be reopened: " + earlier.getMessage(), earlier);
+    }
+
+    /** Keeps a shortage from being treated as a missing or damaged file. */
+    public static void rethrowShortage(Disk disk, String doing, Exception e) {
+        if (e instanceof ShortageException shortage) {
+            throw unfinished(disk, doing, shortage);
+        }
+    }
+
+    /** Throws a {@link ShortageException} if the directory could not be opened, so that no fsync was attempted. */
+    public static void forceDirectory(Disk disk, String directory) throws ShortageException {
         try {
             disk.forceDirectory(directory);
+        } catch (ShortageException e) {
+            throw e;
         } catch (IOException e) {
-            throw of(disk, "fsync directory " + directory, e);
+            throw failedFsync(disk, directory, e);
         }
+    }
+
+    /** Renames a file within a directory, durably. After an {@code IOException} the file has its old name. */
+    public static void rename(Disk disk, String directory, String from, String to) throws IOException {
+        try (Disk.OpenDirectory open = disk.openDirectory(directory)) {
+            disk.rename(from, to);
+            try {
+                open.force();
+            } catch (IOException e) {
+                throw failedFsync(disk, directory, e);
+            }
+        }
+    }
+
+    private static StorageException failedFsync(Disk disk, String directory, IOException e) {
+        return new StorageException(
+                "cannot fsync directory " + directory + " in " + disk.root() + ": " + e.getMessage(), e);
     }
 
     /** Decodes what a file holds. A right checksum does not prove that NGrid wrote it. */

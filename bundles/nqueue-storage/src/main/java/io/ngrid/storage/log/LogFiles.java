@@ -159,8 +159,7 @@ public final class LogFiles {
             return;
         }
         String kept = Segments.path(directory, LEFT + segment.header.number() + UNFINISHED);
-        disk.rename(segment.path, kept);
-        StorageFailures.forceDirectory(disk, directory);
+        StorageFailures.rename(disk, directory, segment.path, kept);
         left = Stream.concat(left.stream(), Stream.of(new LogSegment(kept, segment.file, segment.header)))
                 .toList();
     }
@@ -263,8 +262,7 @@ public final class LogFiles {
         segment.file.write(new ByteBuffer[] {segment.header.encode()}, 0);
         StorageFailures.force(segment.file, segment.path);
         String path = Segments.path(directory, Segments.name(segment.header.number(), SUFFIX));
-        disk.rename(segment.path, path);
-        StorageFailures.forceDirectory(disk, directory);
+        StorageFailures.rename(disk, directory, segment.path, path);
         spare = new LogSegment(path, segment.file, segment.header);
         unfinished = null;
     }

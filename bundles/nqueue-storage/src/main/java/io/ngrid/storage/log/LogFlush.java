@@ -3,6 +3,7 @@ package io.ngrid.storage.log;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.ChangeLog.FlushFigures;
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.storage.file.NoSpaceException;
 import io.ngrid.storage.log.TailCache.Slot;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +50,7 @@ final class LogFlush {
     private long retryNanos;
     private boolean toldStalled;
     private volatile boolean stalled;
+    private volatile @Nullable Shortage shortage;
     private volatile long endPosition;
     private volatile FlushFigures figures = new FlushFigures(0, 0, 0, 0, 0);
 
@@ -91,6 +94,12 @@ final class LogFlush {
     /** Whether entries wait for space. Any thread. */
     boolean isStalled() {
         return stalled;
+    }
+
+    /** Why entries wait, if they do. Any thread. */
+    @Nullable
+    Shortage shortage() {
+        return stalled ? shortage : null;
     }
 
     /** Whether entries wait for space, and it is too early to try again. */
@@ -204,7 +213,7 @@ final class LogFlush {
             writer.append(entry);
             return true;
         } catch (NoSpaceException e) {
-            if (reserve.getAsBoolean()) {
+            if (e.needsSpace() && reserve.getAsBoolean()) {
                 return append(entry, nowNanos);
             }
             stall(e, nowNanos);
@@ -237,11 +246,13 @@ final class LogFlush {
     private void stall(NoSpaceException e, long nowNanos) {
         if (!toldStalled) {
             LOG.warn(
-                    "event=no_space directory={} reason=\"{}\": nothing more is acknowledged until there is some",
+                    "event={} directory={} reason=\"{}\": nothing more is acknowledged until the shortage ends",
+                    e.needsSpace() ? "no_space" : "log_stalled",
                     root,
                     Printable.message(e.getMessage()));
         }
         toldStalled = true;
+        shortage = Shortage.of(e);
         stalled = true;
         retryNanos = nowNanos + NO_SPACE_PAUSE_NANOS;
     }

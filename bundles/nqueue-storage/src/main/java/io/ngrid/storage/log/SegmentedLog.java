@@ -6,6 +6,7 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.storage.file.NoSpaceException;
 import io.ngrid.storage.file.StorageFailures;
@@ -98,7 +99,7 @@ public final class SegmentedLog implements ChangeLog {
         try {
             return new LogWriter(files, durability, found);
         } catch (NoSpaceException e) {
-            if (!reserve.getAsBoolean()) {
+            if (!e.needsSpace() || !reserve.getAsBoolean()) {
                 throw e;
             }
             return new LogWriter(files, durability, found);
@@ -230,6 +231,11 @@ public final class SegmentedLog implements ChangeLog {
         return flush.isStalled();
     }
 
+    /** Why the log is stalled; null if it is not, or if the cause is another error. Any thread. */
+    public @Nullable Shortage shortage() {
+        return flush.shortage();
+    }
+
     /**
      * Makes what is flushed up to an index durable, whatever the durability: a checkpoint must not be ahead of its log. Any
      * thread.
@@ -359,7 +365,7 @@ public final class SegmentedLog implements ChangeLog {
     private void refuseFailed() {
         Throwable earlier = failure;
         if (earlier != null) {
-            throw new StorageException("the log has stopped after an earlier failure", earlier);
+            throw StorageFailures.stopped("the log", earlier);
         }
     }
 

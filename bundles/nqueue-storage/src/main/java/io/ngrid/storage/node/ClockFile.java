@@ -27,6 +27,7 @@ final class ClockFile {
                     () -> new SavedClock(
                             in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.get() != 0));
         } catch (IOException | CorruptionException e) {
+            StorageFailures.rethrowShortage(disk, "read " + PATH, e);
             return SavedClock.NONE; // safe: deadlines can only become later, and the next write repairs the file
         }
     }

@@ -31,6 +31,7 @@ final class HistoriesFile {
         try {
             return disk.exists(path) ? decode(disk, path) : List.of();
         } catch (IOException | CorruptionException e) {
+            StorageFailures.rethrowShortage(disk, "read " + path, e);
             return List.of(); // and the next write replaces it
         }
     }

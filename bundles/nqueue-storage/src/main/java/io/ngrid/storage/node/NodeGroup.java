@@ -16,6 +16,8 @@ import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.IncomingSnapshot;
 import io.ngrid.spi.storage.SavedClock;
+import io.ngrid.spi.storage.Shortage;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.storage.StorageReport;
@@ -223,10 +225,15 @@ public final class NodeGroup implements Group {
         try {
             long left = disk.usableBytes() - checkpoints.diskBytes() - bodies.memoryBytes();
             log.save(left + log.diskBytes() < ROOMY * segmentBytes);
+            Shortage shortage = log.shortage();
+            if (shortage != null && !shortage.isDiskFull()) {
+                throw new ShortageException(shortage, LOG, null);
+            }
+            disk.list(DIRECTORY); // needs a descriptor, so it detects a shortage before the log stalls
             return new Space(
                     left, 2 * segmentBytes, reserve.lacks(reserveBytes()), reserve.isGiven() || log.isStalled());
         } catch (IOException e) {
-            throw StorageFailures.unfinished(disk, "ask for the space", e);
+            throw StorageFailures.unfinished(disk, "use the storage", e);
         }
     }
 

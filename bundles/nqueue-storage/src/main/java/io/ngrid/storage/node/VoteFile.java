@@ -96,7 +96,7 @@ public final class VoteFile implements VoteStore, AutoCloseable {
     @Override
     public synchronized void writeCopy() {
         if (failure != null) {
-            throw new StorageException("the vote file has stopped after an earlier failure", failure);
+            throw StorageFailures.stopped("the vote file", failure);
         }
         if (lacksCopy) {
             try {

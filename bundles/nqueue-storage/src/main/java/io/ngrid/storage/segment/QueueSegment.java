@@ -64,8 +64,7 @@ public final class QueueSegment {
         DiskFile file = disk.open(unfinished, true);
         file.write(new ByteBuffer[] {header.encode()}, 0);
         StorageFailures.force(file, unfinished);
-        disk.rename(unfinished, path);
-        StorageFailures.forceDirectory(disk, directory);
+        StorageFailures.rename(disk, directory, unfinished, path);
         return new QueueSegment(path, 0, file, header);
     }
 

@@ -53,12 +53,11 @@ public final class SegmentCopy {
             copy.length = out.offset();
             copy.sealed = true;
             StorageFailures.force(file, unfinished);
-            disk.rename(unfinished, path);
+            StorageFailures.rename(disk, directory, unfinished, path);
         } catch (IOException | RuntimeException | Error e) { // no space [D3], rot [D2]: the old ones stay
             discard(disk, file, unfinished, e);
             throw e;
         }
-        StorageFailures.forceDirectory(disk, directory);
         return copy;
     }
 

@@ -49,13 +49,17 @@ public final class SparseSegments {
         QueueSegment first = run.get(0);
         QueueSegment copy = SegmentCopy.write(disk, directory, run, first.copy, isLive);
         segments.replace(run, copy);
-        for (QueueSegment segment : run) {
-            segment.file.close();
-            if (segment != first) {
-                disk.delete(segment.path);
+        try {
+            for (QueueSegment segment : run) {
+                segment.file.close();
+                if (segment != first) {
+                    disk.delete(segment.path);
+                }
             }
+            StorageFailures.forceDirectory(disk, directory);
+        } catch (IOException e) { // recovery must finish this while the copy still identifies the leftovers
+            throw StorageFailures.of(disk, "delete the segments that " + copy.path + " replaces", e);
         }
-        StorageFailures.forceDirectory(disk, directory);
         return copy;
     }
 

@@ -9,6 +9,8 @@ import java.util.List;
  *
  * <p>What is written is durable only after {@link DiskFile#force}, and a file, a rename or a deletion only after
  * {@link #forceDirectory} of its directory. Called only by private threads that nobody interrupts [D4].
+ *
+ * <p>Any operation may throw a {@link ShortageException}, except for closing and for the fsync itself.
  */
 public interface Disk extends AutoCloseable {
     /**
@@ -49,7 +51,7 @@ public interface Disk extends AutoCloseable {
     void createDirectory(String directory) throws IOException;
 
     /**
-     * Gives a file another name in one step, replacing a file of that name. An open file stays open, for writes too.
+     * Renames a file or directory atomically, replacing a file or an empty directory. Open files stay open, for writes too.
      *
      * @param from the file
      * @param to its new path
@@ -92,6 +94,30 @@ public interface Disk extends AutoCloseable {
      * @throws IOException if that fails
      */
     void forceDirectory(String directory) throws IOException;
+
+    /**
+     * Opens a directory before a change, so that no shortage can occur between the change and its fsync.
+     *
+     * @param directory the directory, empty for the root
+     * @return the open directory
+     * @throws IOException if it cannot be opened
+     */
+    default OpenDirectory openDirectory(String directory) throws IOException {
+        return () -> forceDirectory(directory);
+    }
+
+    /** A directory that is open for fsync. */
+    interface OpenDirectory extends AutoCloseable {
+        /**
+         * Makes the entries durable.
+         *
+         * @throws IOException if the fsync failed; it must not be retried [D1]
+         */
+        void force() throws IOException;
+
+        @Override
+        default void close() {}
+    }
 
     /**
      * Locks the tree for this process until {@link #close}.

@@ -89,7 +89,7 @@ public interface Group extends AutoCloseable {
      * How much space there is. Where it is little, the log takes less from then on. Checkpoint thread only.
      *
      * @return the space
-     * @throws UnfinishedException if that cannot be found out now
+     * @throws UnfinishedException if that cannot be determined now, or if descriptors or memory have run out
      */
     Space space();
 
