@@ -52,6 +52,7 @@ public final class MapWatch {
     // Guarded by this, including the fields of the subscriptions.
     private final List<Subscription> all = new ArrayList<>();
     private GridState latest = GridState.EMPTY;
+    private boolean replaying;
     private boolean closed;
 
     public MapWatch(NodeId node) {
@@ -65,6 +66,18 @@ public final class MapWatch {
      * @param changes what it did to maps
      */
     public synchronized void applied(GridState state, List<MapChange> changes) {
+        if (replaying) {
+            long published = latest.appliedIndex();
+            if (state.appliedIndex() > published) {
+                replaying = false;
+                applied(
+                        state,
+                        changes.stream()
+                                .filter(change -> change.index() > published)
+                                .toList());
+            }
+            return;
+        }
         publish(state);
         if (changes.isEmpty() || all.isEmpty()) {
             return;
@@ -93,8 +106,14 @@ public final class MapWatch {
      * @param state the state
      */
     public synchronized void jumped(GridState state) {
+        replaying = false;
         publish(state);
         all.forEach(Subscription::fallBehind);
+    }
+
+    /** The node applies its log again from an earlier checkpoint: listeners must not receive those changes twice. */
+    public synchronized void skipReplay() {
+        replaying = true;
     }
 
     private void publish(GridState state) {

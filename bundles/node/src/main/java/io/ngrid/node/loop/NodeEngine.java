@@ -86,6 +86,7 @@ public final class NodeEngine implements LoopClient.Inbox {
     private final MemberChanges changes;
     private final OwnIdentity identity;
     private final Refill refill;
+    private final Suspension suspension;
     private final LostQuorum lost;
     private final NodeOperations operations;
     private final CountDownLatch answered = new CountDownLatch(1);
@@ -117,6 +118,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         this.identity = new OwnIdentity(seams.knownLevel());
         this.bodies = new ForeignBodies(config.nodeId());
         this.refill = new Refill(seams.lanes().nanoTime());
+        this.suspension = new Suspension(config.nodeId());
         this.lost = new LostQuorum(
                 board.peers, config.electionTimeout().toNanos(), seams.lanes().nanoTime());
         this.succession =
@@ -129,7 +131,12 @@ public final class NodeEngine implements LoopClient.Inbox {
                         now -> Long.MAX_VALUE,
                         e -> LOG.error("a call could not be completed", Printable.trace(e)));
         // At once: a promise whose write has failed must not be acted upon by the next task [E1].
-        this.loop = seams.lanes().start("loop", this::tick, this::degrade);
+        try {
+            this.loop = seams.lanes().start("loop", this::tick, this::handleFailure);
+        } catch (UnfinishedException e) {
+            callback.stop();
+            throw e;
+        }
         this.changes = new MemberChanges(config, seams.lanes().nanoTime());
         this.upgrades = new UpgradeWatch(
                 config.nodeId(),
@@ -239,12 +246,12 @@ public final class NodeEngine implements LoopClient.Inbox {
                         config.nodeId(),
                         opened.identity().cluster());
                 opened.dropCluster();
-                identity.opened(opened.identity());
+                forgetCluster(opened);
             } else {
                 join(start, now);
             }
         } catch (CorruptionException e) {
-            if (!MemberStart.namesOthers(config)) { // nobody to refill from [D2]
+            if (!life.isOpen() && !MemberStart.namesOthers(config)) { // nobody to refill from [D2]
                 throw new ConfigurationException(NodeLifecycle.reason(e, config), e);
             }
             degrade(e);
@@ -254,27 +261,50 @@ public final class NodeEngine implements LoopClient.Inbox {
     private void join(MemberStart start, long now) {
         GroupLanes.Factory lanes = GroupLanes.on(loop, seams.lanes(), this::failed);
         Member self = here.self();
-        ReplicatedGroup joined = new ReplicatedGroup(
-                self,
-                start.group(),
-                seams.election().create(start.election(self, config), seams.random(), now),
-                seams.replication()
-                        .create(start.replication(self, config), start.group().log(), now),
-                start.state(),
-                lanes,
-                config,
-                new GroupHost(),
-                Objects.requireNonNull(link),
-                seams.random()::nextLong,
-                start.time(config, seams.wallClock()),
-                now);
+        ReplicatedGroup joined;
+        try {
+            joined = new ReplicatedGroup(
+                    self,
+                    start.group(),
+                    seams.election().create(start.election(self, config), seams.random(), now),
+                    seams.replication()
+                            .create(
+                                    start.replication(self, config),
+                                    start.group().log(),
+                                    now),
+                    start.state(),
+                    lanes,
+                    config,
+                    new GroupHost(),
+                    Objects.requireNonNull(link),
+                    seams.random()::nextLong,
+                    start.time(config, seams.wallClock()),
+                    now);
+        } catch (UnfinishedException e) {
+            start.group().close();
+            throw e;
+        }
         group = joined;
-        applied = start.state();
-        watch.jumped(start.state());
-        identity.applied(start.state());
-        level = start.applied().level(); // before anything is applied, that of the entry which formed the cluster
+        // Before anything is applied, the level is that of the entry which formed the cluster.
+        if (advance(start.state(), start.applied().level())) {
+            watch.jumped(start.state());
+        } else {
+            watch.skipReplay();
+        }
         joined.begin();
         connections.members().forEach(member -> joined.connected(member, now));
+    }
+
+    /** A reopened group replays its log from the checkpoint, but local reads must not go back in time. */
+    private boolean advance(GridState state, int stateLevel) {
+        GridState before = applied;
+        if (before != null && state.appliedIndex() < before.appliedIndex()) {
+            return false;
+        }
+        applied = state;
+        level = stateLevel;
+        identity.applied(state);
+        return true;
     }
 
     /** As if the node had been started with the snapshot in its directory. */
@@ -305,9 +335,9 @@ public final class NodeEngine implements LoopClient.Inbox {
                 configuration.cluster(),
                 configuration.voters(),
                 configuration.quorums().replication());
+        life.adopted();
         opened.raise(configuration.level());
         join(MemberStart.fresh(opened.form(entry, configuration.cluster()), configuration), here.now());
-        life.adopted();
     }
 
     /**
@@ -367,6 +397,7 @@ public final class NodeEngine implements LoopClient.Inbox {
     }
 
     private void release() {
+        suspension.end();
         operations.end();
         Transport openTransport = transport;
         ReplicatedGroup openGroup = group;
@@ -401,7 +432,7 @@ public final class NodeEngine implements LoopClient.Inbox {
 
     private long tick(long now) {
         try {
-            return turns(now);
+            return Math.min(turns(now), suspension.tick(loop, now));
         } finally {
             if (link != null) {
                 link.endCalls();
@@ -479,7 +510,45 @@ public final class NodeEngine implements LoopClient.Inbox {
     }
 
     private void failed(Throwable e) {
-        loop.execute(() -> degrade(e));
+        loop.execute(() -> handleFailure(e));
+    }
+
+    private void handleFailure(Throwable e) {
+        if (e instanceof UnfinishedException shortage && life.isOpen()) {
+            suspend(shortage, this::reopen);
+        } else {
+            degrade(e);
+        }
+    }
+
+    /** Closes the group until a step succeeds [D3]. */
+    private void suspend(UnfinishedException cause, Runnable step) {
+        suspension.begin(cause, step, here.now());
+        forming.end();
+        ReplicatedGroup interrupted = group;
+        group = null;
+        if (interrupted != null) {
+            try {
+                interrupted.abandon();
+            } catch (RuntimeException e) {
+                handleFailure(e);
+            }
+            Objects.requireNonNull(transport).reconnect();
+        }
+    }
+
+    private void reopen() {
+        Storage opened = Objects.requireNonNull(storage);
+        if (opened.identity().cluster() != null) {
+            openMember(opened, here.now());
+        } else {
+            forgetCluster(opened);
+        }
+        if (life.isOpen()) {
+            forming.begin(seams, formedBy());
+        }
+        // The new cores have missed the first messages of each connection.
+        Objects.requireNonNull(transport).reconnect();
     }
 
     private void degrade(Throwable e) {
@@ -491,6 +560,7 @@ public final class NodeEngine implements LoopClient.Inbox {
 
     /** Stops voting, acknowledging and leading, but stays up to say why [D1], [R6]. */
     private void degrade(String reason, @Nullable Throwable cause) {
+        suspension.end();
         if (life.degrade(reason)) {
             LOG.error(
                     "state=degraded node={} reason={}",
@@ -528,11 +598,11 @@ public final class NodeEngine implements LoopClient.Inbox {
     }
 
     private NodeState nodeState() {
-        return life.state(config.nodeId(), forming, group);
+        return suspension.isActive() ? NodeState.STARTING : life.state(config.nodeId(), forming, group);
     }
 
     private String reason() {
-        return life.reason(config.nodeId(), forming, group);
+        return suspension.isActive() ? suspension.reason() : life.reason(config.nodeId(), forming, group);
     }
 
     // ---- what comes from peers
@@ -659,14 +729,27 @@ public final class NodeEngine implements LoopClient.Inbox {
     }
 
     private void drop(Storage opened) {
+        suspension.end();
+        try {
+            dropNow(opened);
+        } catch (UnfinishedException e) {
+            suspend(e, () -> dropNow(opened));
+        }
+    }
+
+    private void forgetCluster(Storage opened) {
+        identity.opened(opened.identity());
+        applied = null;
+        level = GridClient.UNKNOWN;
+    }
+
+    private void dropNow(Storage opened) {
         if (group != null) {
             group.close();
             group = null;
         }
         opened.dropCluster();
-        identity.opened(opened.identity());
-        applied = null;
-        level = GridClient.UNKNOWN;
+        forgetCluster(opened);
         forming.begin(seams, null);
         if (transport != null) {
             transport.reconnect();
@@ -759,9 +842,7 @@ public final class NodeEngine implements LoopClient.Inbox {
 
         @Override
         public void applied(GridState state) {
-            applied = state;
-            level = state.level();
-            identity.applied(state);
+            advance(state, state.level());
         }
     }
 

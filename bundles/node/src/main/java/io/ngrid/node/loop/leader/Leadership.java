@@ -162,6 +162,7 @@ public final class Leadership {
     private String whyNoWrites = "";
     private String suspended = "";
     private String storageFull = "";
+    private String stalled = "";
     private long answerableIndex;
     private long lastReadAsked;
 
@@ -317,6 +318,9 @@ public final class Leadership {
         }
         if (!storageFull.isEmpty() && action.footprint(state).disk()) {
             return new Obstacle(Refused.STORAGE_FULL, storageFull);
+        }
+        if (!stalled.isEmpty()) {
+            return new Obstacle(Refused.OVERLOADED, stalled);
         }
         // A settled operation is not executed again, and its caller needs the stored result.
         String full = settled ? null : memory.refusal(state, action);
@@ -599,6 +603,11 @@ public final class Leadership {
     /** While a reason is given, nothing is taken on that takes space on the disk [D3]. */
     public void storageFull(String why) {
         storageFull = why;
+    }
+
+    /** While a reason is given, a shortage keeps writes from completing. They are refused, and proxies retry them [D3]. */
+    public void stalled(String why) {
+        stalled = why;
     }
 
     /** While a reason is given, nobody is answered out of the state: it may be wrong [R6]. */
