@@ -23,6 +23,7 @@ import io.ngrid.transport.wire.Refused;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -440,7 +441,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
                     new HandshakeCheck.Verdict(
                             Refusal.Kind.MAGIC,
                             "%s got something that is no handshake: %s".formatted(ours.node(), cause.getMessage())));
-        } else if (cause instanceof java.io.IOException) {
+        } else if (cause instanceof java.io.IOException || cause.getCause() instanceof RejectedExecutionException) {
             close(String.valueOf(cause.getMessage()));
         } else {
             Object other = theirs == null ? channel.remoteAddress() : theirs.node();

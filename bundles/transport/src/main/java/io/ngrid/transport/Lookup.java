@@ -5,6 +5,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,18 +18,22 @@ final class Lookup {
 
     private final Workers workers;
 
-    Lookup(String node) {
-        workers = new Workers(node, "lookup", THREADS);
+    Lookup(String node, ThreadFactory threads) {
+        workers = new Workers(node, "lookup", THREADS, threads);
     }
 
-    /** Looks a host up. After {@link #close} nothing completes any more. */
+    /** Looks a host up. Fails with {@link RejectedExecutionException} if no thread is available. */
     CompletableFuture<InetSocketAddress> find(String host, int port) {
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
         CompletableFuture<InetSocketAddress> found = new CompletableFuture<>();
         if (literal != null) {
             complete(found, host, literal, port);
         } else {
-            workers.execute(() -> complete(found, host, null, port));
+            try {
+                workers.execute(() -> complete(found, host, null, port));
+            } catch (RejectedExecutionException e) {
+                found.completeExceptionally(e);
+            }
         }
         return found;
     }

@@ -3,10 +3,13 @@ package io.ngrid.transport;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -30,11 +33,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +51,13 @@ final class NettyTransport implements Transport {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
     private static final int CLOSE_SECONDS = 10;
     private static final int TLS_THREADS = 2;
+    private static final String FILE_LIMIT = "the limit of open files (ulimit -n)";
 
     private final TransportOptions options;
     private final TransportListener listener;
     private final ChannelFactory<NioSocketChannel> sockets;
+    private final ThreadFactory threads;
+    private final ShortageLog shortages;
     private final Timing timing;
     private @Nullable Running running; // guarded by this
     private boolean closed; // guarded by this
@@ -58,18 +66,25 @@ final class NettyTransport implements Transport {
     private volatile @Nullable Security security;
 
     NettyTransport(TransportOptions options, TransportListener listener) {
-        this(options, listener, NioSocketChannel::new);
+        this(options, listener, NioSocketChannel::new, Thread::new);
     }
 
     /**
      * A transport that is not started.
      *
      * @param sockets makes the sockets from which this node calls
+     * @param threads creates the threads for name lookups and TLS
      */
-    NettyTransport(TransportOptions options, TransportListener listener, ChannelFactory<NioSocketChannel> sockets) {
+    NettyTransport(
+            TransportOptions options,
+            TransportListener listener,
+            ChannelFactory<NioSocketChannel> sockets,
+            ThreadFactory threads) {
         this.options = options;
         this.listener = new GuardedListener(listener);
         this.sockets = sockets;
+        this.threads = threads;
+        this.shortages = new ShortageLog(options.node().value());
         this.timing = Timing.of(options.electionTimeoutNanos());
     }
 
@@ -104,10 +119,10 @@ final class NettyTransport implements Transport {
             throw new IllegalStateException("the transport of " + options.node() + " was started or closed before");
         }
         InetSocketAddress address = new InetSocketAddress(listenAddress(), options.port());
-        Workers workers = new Workers(options.node().value(), "tls", TLS_THREADS);
+        Workers workers = new Workers(options.node().value(), "tls", TLS_THREADS, threads);
         NodeTls tls =
                 options.tls().isOn() ? NodeTls.open(options.node(), options.host(), options.tls(), workers) : null;
-        Lookup lookup = new Lookup(options.node().value());
+        Lookup lookup = new Lookup(options.node().value(), threads);
         ChannelFuture bound = await(server(loop).bind(address));
         Running started = new Running(
                 loop,
@@ -168,7 +183,13 @@ final class NettyTransport implements Transport {
         };
         started.loop()
                 .scheduleWithFixedDelay(
-                        () -> started.workers().execute(look),
+                        () -> {
+                            try {
+                                started.workers().execute(look);
+                            } catch (RejectedExecutionException e) { // would cancel all later checks
+                                LOG.debug("the check of the TLS files is skipped", e);
+                            }
+                        },
                         timing.certificateNanos(),
                         timing.certificateNanos(),
                         TimeUnit.NANOSECONDS);
@@ -206,7 +227,20 @@ final class NettyTransport implements Transport {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.AUTO_READ, true)
+                .handler(new AcceptFailures())
                 .childHandler(new Opening(null, null));
+    }
+
+    /** Pauses accepting after a failure, as Netty does, but without a stack trace in the log for each attempt. */
+    private final class AcceptFailures extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            shortages.warn("accept a connection", cause, FILE_LIMIT);
+            ChannelConfig server = context.channel().config();
+            server.setAutoRead(false);
+            var unused = context.executor()
+                    .schedule(() -> server.setAutoRead(true), timing.tickNanos(), TimeUnit.NANOSECONDS);
+        }
     }
 
     private void dial(Running run, Dialer dialer) {
@@ -216,13 +250,26 @@ final class NettyTransport implements Transport {
                     if (failure == null) {
                         connect(run, address, new Opening(dialer, null), dialer::ended);
                     } else {
-                        complain(
-                                dialer.address(),
-                                "the host name %s is not known here; correct peers, or make the name known"
-                                        .formatted(dialer.host()));
+                        if (failure instanceof UnknownHostException && hasDescriptors()) {
+                            complain(
+                                    dialer.address(),
+                                    "the host name %s is not known here; correct peers, or make the name known"
+                                            .formatted(dialer.host()));
+                        }
                         dialer.ended();
                     }
                 }));
+    }
+
+    /** Without a file descriptor, the resolver reports every name as unknown. */
+    private boolean hasDescriptors() {
+        try {
+            SocketChannel.open().close();
+            return true;
+        } catch (IOException e) {
+            shortages.warn("look up a host name", e, FILE_LIMIT);
+            return false;
+        }
     }
 
     /** Debian and Ubuntu give a machine's own name the address 127.0.1.1. */
@@ -274,7 +321,7 @@ final class NettyTransport implements Transport {
         try {
             socket = sockets.newChannel();
         } catch (ChannelException e) { // no descriptor left; from a Bootstrap that would come on another thread
-            LOG.debug("cannot make a socket to connect to {}: {}", address, e.getMessage());
+            shortages.warn("open a socket", e, FILE_LIMIT);
             failed.run();
             return;
         }

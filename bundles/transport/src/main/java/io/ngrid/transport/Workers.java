@@ -4,6 +4,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -13,27 +15,41 @@ final class Workers implements Executor {
 
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final ThreadPoolExecutor executor;
+    private final ShortageLog shortages;
 
-    Workers(String node, String role, int most) {
+    Workers(String node, String role, int most, ThreadFactory factory) {
+        shortages = new ShortageLog(node);
         executor = new ThreadPoolExecutor(
                 most, most, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "ngrid-" + node + "-" + role);
+                    Thread thread = factory.newThread(() -> {
+                        // Not earlier: a thread that fails to start would stay in the set forever.
+                        threads.add(Thread.currentThread());
+                        task.run();
+                    });
+                    thread.setName("ngrid-" + node + "-" + role);
                     thread.setDaemon(true);
                     threads.removeIf(earlier -> earlier.getState() == Thread.State.TERMINATED);
-                    threads.add(thread);
                     return thread;
                 });
         executor.allowCoreThreadTimeOut(true);
     }
 
+    /** Throws {@link RejectedExecutionException} if no thread is available; the task does not run then. */
     @Override
     public void execute(Runnable task) {
-        executor.execute(task);
+        try {
+            executor.execute(task);
+        } catch (OutOfMemoryError e) {
+            executor.remove(task);
+            shortages.warn("start a thread", e, "the thread limit (ulimit -u, pids.max) and free memory");
+            throw new RejectedExecutionException("cannot start a thread: " + e.getMessage(), e);
+        }
     }
 
     /** Ends the threads; one that hangs ends when it goes on, at the latest when the JVM does. */
     void close() {
         executor.shutdownNow();
+        Threads.uninterruptibly(10, () -> executor.awaitTermination(100, TimeUnit.MILLISECONDS));
         threads.forEach(thread -> Threads.ended(thread, 1)); // the executor's own wait ends a moment before they do
     }
 }

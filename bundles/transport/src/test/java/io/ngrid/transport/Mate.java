@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
 /** A transport under test, and all that its listener heard. */
@@ -65,7 +66,8 @@ final class Mate implements AutoCloseable, TransportListener {
                         builder.tls,
                         builder.insecure),
                 this,
-                builder.sockets);
+                builder.sockets,
+                builder.threads);
     }
 
     static Builder named(String id) {
@@ -84,6 +86,7 @@ final class Mate implements AutoCloseable, TransportListener {
         private boolean insecure;
         private LocalIdentity identity;
         private ChannelFactory<NioSocketChannel> sockets = NioSocketChannel::new;
+        private ThreadFactory threads = Thread::new;
         private final List<PeerAddress> peers = new ArrayList<>();
 
         private Builder(String id) {
@@ -127,6 +130,11 @@ final class Mate implements AutoCloseable, TransportListener {
 
         Builder sockets(ChannelFactory<NioSocketChannel> value) {
             sockets = value;
+            return this;
+        }
+
+        Builder threads(ThreadFactory value) {
+            threads = value;
             return this;
         }
 

@@ -19,7 +19,11 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -258,6 +262,43 @@ class TlsTest {
         assertThat(a.isConnectedTo(left)).isFalse();
         assertThat(a.isConnectedTo(b)).isTrue();
         assertThat(endsOf(b, a)).isEqualTo(before);
+    }
+
+    /** [D3] */
+    @Test
+    void lookupsHandshakesAndReloadsResumeAfterAShortageOfThreads(@TempDir Path files) throws Exception {
+        AtomicBoolean exhausted = new AtomicBoolean(true);
+        Set<String> failed = ConcurrentHashMap.newKeySet();
+        ThreadFactory threads = task -> new Thread(task) {
+            @Override
+            public synchronized void start() {
+                if (exhausted.get()) {
+                    failed.add(getName());
+                    throw new OutOfMemoryError("unable to create native thread");
+                }
+                super.start();
+            }
+        };
+        Tls expired = Certificates.copy(Certificates.HOME.resolve("expired"), files.resolve("renewed"));
+        Mate called = start(Mate.named("node-1").tls(own("node-1")).threads(threads));
+        Mate caller = start(Mate.named("node-2").tls(own("node-2")).peer(called.port()));
+        Mate renewed =
+                start(Mate.named("node-3").tls(expired).threads(threads).electionTimeout(Duration.ofMillis(200)));
+        Mate plain = start(Mate.named("node-4"));
+        Mate byName =
+                start(Mate.named("node-5").peer("localhost:" + plain.port()).threads(threads));
+        await().atMost(SOON)
+                .until(() ->
+                        failed.containsAll(List.of("ngrid-node-1-tls", "ngrid-node-3-tls", "ngrid-node-5-lookup")));
+
+        exhausted.set(false);
+
+        awaitConnected(called, caller);
+        awaitConnected(plain, byName);
+        assertThat(List.of(called, caller, byName))
+                .allSatisfy(mate -> assertThat(mate.refused).isEmpty());
+        Certificates.replace(Certificates.HOME.resolve("node-1"), files.resolve("renewed"));
+        awaitConnected(renewed, start(Mate.named("node-6").tls(own("node-2")).peer(renewed.port())));
     }
 
     private static long endsOf(Mate other, Mate mate) {
