@@ -460,6 +460,13 @@ final class Mesh {
         forEachOpen(open -> open.update(update));
     }
 
+    void disconnect(Member peer) {
+        Connection open = connection(peer.node());
+        if (open != null && open.member().equals(peer)) {
+            open.close("disconnect");
+        }
+    }
+
     void reconnect() {
         refusals.forget();
         List.copyOf(pending).forEach(connection -> connection.close("reconnect"));

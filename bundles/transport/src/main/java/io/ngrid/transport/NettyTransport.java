@@ -21,6 +21,7 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import io.ngrid.api.NodeId;
+import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.transport.Refusal;
@@ -419,6 +420,11 @@ final class NettyTransport implements Transport {
     @Override
     public void reconnect() {
         onLoop(Mesh::reconnect);
+    }
+
+    @Override
+    public void disconnect(Member peer) {
+        onLoop(running -> running.disconnect(peer));
     }
 
     @Override

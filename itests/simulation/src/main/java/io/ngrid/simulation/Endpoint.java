@@ -175,6 +175,16 @@ final class Endpoint implements Transport {
         });
     }
 
+    @Override
+    public void disconnect(Member peer) {
+        network.time.at(lanes.present(), () -> {
+            Connection.End end = ends.get(peer.node());
+            if (end != null && end.peer.member().equals(peer)) {
+                end.connection().close(end, "disconnect");
+            }
+        });
+    }
+
     private void closeAll(List<Connection.End> open) {
         refusals.clear();
         open.forEach(end -> end.connection().close(end, "reconnect"));

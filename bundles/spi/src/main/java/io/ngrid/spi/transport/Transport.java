@@ -1,6 +1,7 @@
 package io.ngrid.spi.transport;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
 import java.io.IOException;
 import java.util.List;
@@ -79,6 +80,15 @@ public interface Transport extends AutoCloseable {
      * addresses and refusals are told anew, too.
      */
     void reconnect();
+
+    /**
+     * Closes the connection to a member, if there is one, so that it has to pass a new handshake. The default closes all connections.
+     *
+     * @param peer the member
+     */
+    default void disconnect(Member peer) {
+        reconnect();
+    }
 
     /** Closes all connections and the port, and waits until the transport's threads have ended. */
     @Override
