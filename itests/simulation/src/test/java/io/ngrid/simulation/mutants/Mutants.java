@@ -256,12 +256,12 @@ public final class Mutants {
                     STORAGE + "checkpoint/BodyStore.java",
                     "instant == null ? 0 : instant.bounds().getOrDefault(queue, 0L);",
                     "0;"),
-            Mutant.of("24", "the log released before CURRENT is durable", STORAGE + "file/SmallFile.java", """
-                            disk.rename(temporary, path);
-                            StorageFailures.forceDirectory(disk, directory);
-                    """, """
-                            disk.rename(temporary, path);
-                    """),
+            Mutant.of(
+                    "24",
+                    "the log released before CURRENT is durable",
+                    STORAGE + "file/SmallFile.java",
+                    "StorageFailures.rename(disk, directory, temporary, path);",
+                    "disk.rename(temporary, path);"),
             Mutant.of(
                             "29",
                             "'empty' by read accepted for a poll that was sent again",
