@@ -1,6 +1,7 @@
 package io.ngrid.testkit;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Bytes of a file, in pages; a page of zeros takes no memory, so preallocated files are cheap. */
@@ -10,13 +11,17 @@ final class Content {
     private byte[] @Nullable [] pages;
     private long length;
 
+    /** Pages that have been written. The others are holes, which take no space on the disk. */
+    private final BitSet allocated;
+
     Content() {
-        this(new byte[4][], 0);
+        this(new byte[4][], 0, new BitSet());
     }
 
-    private Content(byte[] @Nullable [] pages, long length) {
+    private Content(byte[] @Nullable [] pages, long length, BitSet allocated) {
         this.pages = pages;
         this.length = length;
+        this.allocated = allocated;
     }
 
     Content copy() {
@@ -25,11 +30,42 @@ final class Content {
             byte[] page = pages[i];
             copies[i] = page == null ? null : page.clone();
         }
-        return new Content(copies, length);
+        return new Content(copies, length, (BitSet) allocated.clone());
     }
 
     long length() {
         return length;
+    }
+
+    /** The space that it takes on a disk that allocates whole pages, or else only the used part of the last one. */
+    long space(boolean wholePages) {
+        return space(allocated, length, wholePages);
+    }
+
+    private static long space(BitSet allocated, long length, boolean wholePages) {
+        long unused = wholePages ? 0 : Math.max(0, (long) allocated.length() * PAGE - length);
+        return (long) allocated.cardinality() * PAGE - unused;
+    }
+
+    /** How many bytes of a write fit if the content may take {@code free} more bytes of space. */
+    int fitting(long position, int count, long free, boolean wholePages) {
+        long limit = space(wholePages) + free;
+        int fits = 0;
+        int most = count;
+        for (int n = count; fits < most; n = (fits + most + 1) >>> 1) {
+            BitSet after = (BitSet) allocated.clone();
+            after.set((int) (position / PAGE), pagesFor(position + n));
+            if (space(after, Math.max(length, position + n), wholePages) <= limit) {
+                fits = n;
+            } else {
+                most = n - 1;
+            }
+        }
+        return fits;
+    }
+
+    private static int pagesFor(long bytes) {
+        return (int) ((bytes + PAGE - 1) / PAGE);
     }
 
     int read(byte[] target, int offset, int count, long position) {
@@ -56,6 +92,7 @@ final class Content {
             int number = (int) ((position + done) / PAGE);
             int inPage = (int) ((position + done) % PAGE);
             int n = Math.min(count - done, PAGE - inPage);
+            allocated.set(number);
             byte[] page = pages[number];
             if (page == null && !isZero(source, offset + done, n)) {
                 page = new byte[PAGE];
@@ -70,7 +107,7 @@ final class Content {
 
     /** Makes it at least so long; what is new is zeros. */
     void grow(long newLength) {
-        int needed = (int) ((newLength + PAGE - 1) / PAGE);
+        int needed = pagesFor(newLength);
         if (needed > pages.length) {
             pages = Arrays.copyOf(pages, Math.max(needed, pages.length * 2));
         }
@@ -90,6 +127,7 @@ final class Content {
         for (int i = first + 1; i < pages.length; i++) {
             pages[i] = null;
         }
+        allocated.clear(pagesFor(newLength), pagesFor(length));
         length = newLength;
     }
 

@@ -37,6 +37,7 @@ final class DiskFaults {
 
     int waiting;
     long capacity = Long.MAX_VALUE;
+    boolean wholePages;
     int descriptors = Integer.MAX_VALUE;
 
     /** The resource that operations lack once {@link #untilShortage} of them have succeeded. */

@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** A file: what programs see, what is on the platter, and the changes between the two. */
-final class Inode {
+final class Inode implements Namespace.Node {
     private static final int SECTOR = 512;
 
     /** A change that had no fsync: a write of some bytes, or, without bytes, a cut at the position. */
@@ -15,7 +15,7 @@ final class Inode {
     /** Its name, for faults and messages. */
     String path;
 
-    private final Content seen;
+    private Content seen;
     private Content durable;
     private List<Change> pending = new ArrayList<>();
 
@@ -34,6 +34,9 @@ final class Inode {
     }
 
     void write(long position, byte[] bytes, int count) {
+        if (count == 0) {
+            return; // an empty write does not extend the file
+        }
         byte[] kept = count == bytes.length ? bytes : java.util.Arrays.copyOf(bytes, count);
         seen.write(kept, 0, count, position);
         pending.add(new Change(position, kept));
@@ -66,15 +69,17 @@ final class Inode {
         durable.write(bytes, 0, bytes.length, position);
     }
 
-    /** The same file after a crash. If nothing is lost, what had no fsync still has none. */
-    Inode crashed(Loss loss, RandomGenerator random) {
-        if (loss == Loss.NONE) {
-            Inode same = new Inode(path, seen.copy(), durable.copy());
-            same.pending.addAll(pending);
-            return same;
-        }
-        Content left = afterCrash(loss, random);
-        return new Inode(path, left.copy(), left);
+    Inode copy() {
+        Inode copy = new Inode(path, seen.copy(), durable.copy());
+        copy.pending.addAll(pending);
+        return copy;
+    }
+
+    /** Leaves what a power cut leaves. */
+    void crash(Loss loss, RandomGenerator random) {
+        durable = afterCrash(loss, random);
+        seen = durable.copy();
+        pending = new ArrayList<>();
     }
 
     private Content afterCrash(Loss loss, RandomGenerator random) {

@@ -8,10 +8,11 @@ import io.ngrid.testkit.DiskFaults.Operation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +59,8 @@ public final class MemoryDisk implements Disk {
     private final DiskFaults faults = new DiskFaults();
     private @Nullable ForceHook hook;
     private Counters counters = new Counters(0, 0, 0, 0, 0, 0);
-    private final List<OpenFile> openFiles = new ArrayList<>();
-    private int openDirectories;
+    private final Set<OpenFile> openFiles = new HashSet<>();
+    private final Set<OpenDirectory> openDirectories = new HashSet<>();
     private boolean locked;
     private boolean dead;
 
@@ -239,13 +240,21 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Bounds the disk: a write that would make the files longer than this together fails.
+     * Bounds the disk. A write that does not fit writes the part that does, and fails. A deleted file takes space until it is
+     * closed.
      *
      * @param bytes the bound
      */
     public void capacity(long bytes) {
         synchronized (lock) {
             faults.capacity = bytes;
+        }
+    }
+
+    /** Counts space in blocks of 4 KiB, like a real file system, instead of in bytes. */
+    public void allocateBlocks() {
+        synchronized (lock) {
+            faults.wholePages = true;
         }
     }
 
@@ -267,7 +276,7 @@ public final class MemoryDisk implements Disk {
      */
     public int openDescriptors() {
         synchronized (lock) {
-            return openFiles.size() + openDirectories;
+            return openFiles.size() + openDirectories.size();
         }
     }
 
@@ -355,7 +364,9 @@ public final class MemoryDisk implements Disk {
      */
     public List<String> files() {
         synchronized (lock) {
-            return names.files();
+            List<String> paths = new ArrayList<>();
+            names.forEachFile((path, file) -> paths.add(path));
+            return paths.stream().sorted().toList();
         }
     }
 
@@ -376,14 +387,7 @@ public final class MemoryDisk implements Disk {
             check(path);
             mayFail("open", path);
             needDescriptor(path);
-            Inode file = names.file(path);
-            if (file == null) {
-                if (!create) {
-                    throw new NoSuchFileException(path);
-                }
-                file = names.create(path);
-            }
-            OpenFile opened = new OpenFile(file);
+            OpenFile opened = new OpenFile(names.open(path, create));
             openFiles.add(opened);
             return opened;
         }
@@ -394,7 +398,7 @@ public final class MemoryDisk implements Disk {
         synchronized (lock) {
             check(path);
             mayFail("exists", path);
-            return names.exists(path);
+            return names.find(path) != null;
         }
     }
 
@@ -403,7 +407,7 @@ public final class MemoryDisk implements Disk {
         synchronized (lock) {
             check(directory);
             mayFail("list", directory);
-            if (names.isDirectory(directory)) {
+            if (names.find(directory) instanceof Namespace.Directory) {
                 needDescriptor(directory);
             }
             return names.list(directory);
@@ -451,49 +455,48 @@ public final class MemoryDisk implements Disk {
             check(directory);
             mayLack(directory);
             needDescriptor(directory);
-            if (!names.isDirectory(directory)) {
-                throw new NoSuchFileException(directory);
-            }
-            openDirectories++;
-        }
-        return new OpenDirectory() {
-            @Override
-            public void force() throws IOException {
-                forceEntries(directory);
-            }
-
-            @Override
-            public void close() {
-                synchronized (lock) {
-                    openDirectories--;
+            Namespace.Directory entries = names.directory(directory);
+            OpenDirectory opened = new OpenDirectory() {
+                @Override
+                public void force() throws IOException {
+                    forceEntries(directory, entries);
                 }
-            }
-        };
+
+                @Override
+                public void close() {
+                    synchronized (lock) {
+                        openDirectories.remove(this);
+                    }
+                }
+            };
+            openDirectories.add(opened);
+            return opened;
+        }
     }
 
-    private void forceEntries(String directory) throws IOException {
+    private void forceEntries(String directory, Namespace.Directory entries) throws IOException {
         beforeForce(directory);
         synchronized (lock) {
             check(directory);
-            if (!names.isDirectory(directory)) {
-                throw new NoSuchFileException(directory);
-            }
             Counters c = counters;
             counters = new Counters(c.reads, c.writes, c.forces, c.directoryForces + 1, c.bytesRead, c.bytesWritten);
             if (faults.strikes(Operation.FORCE, directory)) {
                 throw DiskFaults.failure("force", directory);
             }
-            names.force(directory);
+            names.force(entries);
         }
     }
 
     @Override
     public boolean lock(String path) throws IOException {
-        open(path, true).close();
         synchronized (lock) {
-            boolean free = !locked;
+            check(path);
+            if (locked) {
+                return false;
+            }
+            open(path, true).close();
             locked = true;
-            return free;
+            return true;
         }
     }
 
@@ -554,20 +557,18 @@ public final class MemoryDisk implements Disk {
     }
 
     private Inode existing(String path) {
-        try {
-            Inode file = names.file(path);
-            if (file == null) {
-                throw new IllegalArgumentException("no file " + path);
-            }
+        if (names.find(path) instanceof Inode file) {
             return file;
-        } catch (IOException e) {
-            throw new IllegalArgumentException(e);
         }
+        throw new IllegalArgumentException("no file " + path);
     }
 
     private long used() {
-        return names.files().stream()
-                .mapToLong(p -> existing(p).seen().length())
+        Set<Inode> files = new HashSet<>();
+        names.forEachFile((path, file) -> files.add(file));
+        openFiles.forEach(open -> files.add(open.file));
+        return files.stream()
+                .mapToLong(file -> file.seen().space(faults.wholePages))
                 .sum();
     }
 
@@ -658,20 +659,23 @@ public final class MemoryDisk implements Disk {
                 Counters c = counters;
                 counters = new Counters(
                         c.reads, c.writes + 1, c.forces, c.directoryForces, c.bytesRead, c.bytesWritten + count);
+                int fits = faults.capacity == Long.MAX_VALUE
+                        ? count
+                        : file.seen()
+                                .fitting(position, count, Math.max(0, faults.capacity - used()), faults.wholePages);
                 if (faults.strikes(Operation.WRITE, file.path)) {
-                    file.write(position, bytes, random.nextInt(count + 1));
+                    file.write(position, bytes, Math.min(fits, random.nextInt(count + 1)));
                     throw DiskFaults.failure("write", file.path);
                 }
                 Shortage missing = faults.nextShortage();
                 if (missing != null) {
-                    file.write(position, bytes, random.nextInt(count + 1));
+                    file.write(position, bytes, Math.min(fits, random.nextInt(count + 1)));
                     throw faults.refuse(missing, file.path);
                 }
-                long growth = Math.max(0, position + count - file.seen().length());
-                if (faults.capacity != Long.MAX_VALUE && growth > 0 && used() + growth > faults.capacity) {
+                file.write(position, bytes, fits);
+                if (fits < count) {
                     throw faults.refuse(Shortage.SPACE, file.path);
                 }
-                file.write(position, bytes, count);
             }
         }
 

@@ -2,212 +2,272 @@ package io.ngrid.testkit;
 
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Directory entries: what programs see, what is on the platter, and the changes between the two. */
+/** The directory tree: its visible entries, its durable entries, and the changes between the two. Errors are those of Linux. */
 final class Namespace {
-    /** A file's inode, or none for a directory. */
-    record Node(@Nullable Inode file) {}
+    /** A file or a directory. Its identity does not depend on its name. */
+    sealed interface Node permits Inode, Directory {}
 
-    /** An entry made (node), removed (no node), or moved (from). */
+    static final class Directory implements Node {
+        private final TreeMap<String, Node> seen = new TreeMap<>();
+        private final TreeMap<String, Node> durable = new TreeMap<>();
+    }
+
+    private record Entry(Directory directory, String name) {
+        @Nullable
+        Node node() {
+            return directory.seen.get(name);
+        }
+    }
+
+    /** An entry created (node), removed (no node), or moved (from). */
     private record Change(
-            String directory,
-            String path,
-            @Nullable Node node,
-            @Nullable String from) {}
+            Entry entry, @Nullable Node node, @Nullable Entry from) {}
 
-    private final TreeMap<String, Node> seen;
-    private final TreeMap<String, Node> durable;
+    private final Directory root;
     private final List<Change> pending = new ArrayList<>();
 
     Namespace() {
-        this(new TreeMap<>(), new TreeMap<>());
+        this(new Directory());
     }
 
-    private Namespace(TreeMap<String, Node> seen, TreeMap<String, Node> durable) {
-        this.seen = seen;
-        this.durable = durable;
+    private Namespace(Directory root) {
+        this.root = root;
     }
 
-    static String parent(String path) {
-        int slash = path.lastIndexOf('/');
-        return slash < 0 ? "" : path.substring(0, slash);
-    }
-
+    /** Returns null if the path is missing or leads through a file. */
     @Nullable
-    Inode file(String path) throws IOException {
-        Node node = seen.get(path);
-        if (node != null && node.file == null) {
-            throw new IOException(path + ": is a directory");
+    Node find(String path) {
+        if (path.isEmpty()) {
+            return root;
         }
-        return node == null ? null : node.file;
+        return find(parent(path)) instanceof Directory parent ? parent.seen.get(name(path)) : null;
     }
 
-    boolean exists(String path) {
-        return path.isEmpty() || seen.containsKey(path);
-    }
-
-    boolean isDirectory(String path) {
-        Node node = seen.get(path);
-        return path.isEmpty() || (node != null && node.file == null);
-    }
-
-    List<String> list(String directory) {
-        List<String> names = new ArrayList<>();
-        String prefix = directory.isEmpty() ? "" : directory + "/";
-        for (String path : seen.tailMap(prefix, false).keySet()) {
-            if (!path.startsWith(prefix)) {
-                break;
-            }
-            if (path.indexOf('/', prefix.length()) < 0) {
-                names.add(path.substring(prefix.length()));
-            }
+    Directory directory(String path) throws IOException {
+        Node node = path.isEmpty() ? root : entry(path).node();
+        if (node instanceof Directory directory) {
+            return directory;
         }
-        return names;
+        throw node == null ? new NoSuchFileException(path) : error(path, "Not a directory");
     }
 
-    List<String> files() {
-        return seen.entrySet().stream()
-                .filter(e -> e.getValue().file != null)
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    Inode create(String path) throws IOException {
-        if (!isDirectory(parent(path))) {
-            throw new NoSuchFileException(path, null, "no directory " + parent(path));
+    Inode open(String path, boolean create) throws IOException {
+        Entry entry = entry(path);
+        Node node = path.isEmpty() ? root : entry.node();
+        if (node instanceof Inode file) {
+            return file;
+        }
+        if (node != null) {
+            throw error(path, "Is a directory");
+        }
+        if (!create) {
+            throw new NoSuchFileException(path);
         }
         Inode file = new Inode(path);
-        change(new Change(parent(path), path, new Node(file), null));
+        change(new Change(entry, file, null));
         return file;
     }
 
+    List<String> list(String path) {
+        return find(path) instanceof Directory directory ? new ArrayList<>(directory.seen.keySet()) : List.of();
+    }
+
+    void forEachFile(BiConsumer<String, Inode> action) {
+        forEachFile("", root, action);
+    }
+
+    private static void forEachFile(String path, Node node, BiConsumer<String, Inode> action) {
+        if (node instanceof Directory directory) {
+            directory.seen.forEach((name, child) -> forEachFile(child(path, name), child, action));
+        } else {
+            action.accept(path, (Inode) node);
+        }
+    }
+
     void createDirectory(String path) throws IOException {
-        if (path.isEmpty() || isDirectory(path)) {
-            return;
+        Node node = find(path);
+        if (node instanceof Inode) {
+            throw error(path, "File exists");
         }
-        if (exists(path)) {
-            throw new IOException(path + ": is a file");
+        if (node == null) {
+            createDirectory(parent(path));
+            change(new Change(entry(path), new Directory(), null));
         }
-        createDirectory(parent(path));
-        change(new Change(parent(path), path, new Node(null), null));
     }
 
     void rename(String from, String to) throws IOException {
-        Inode file = file(from);
-        if (file == null) {
+        Entry source = entry(from);
+        Entry target = entry(to);
+        Node node = source.node();
+        Node replaced = target.node();
+        if (node == null) {
             throw new NoSuchFileException(from);
         }
-        if (!isDirectory(parent(to)) || isDirectory(to)) {
-            throw new IOException("cannot rename " + from + " to " + to);
+        if (from.equals(to)) {
+            return;
         }
-        if (!parent(from).equals(parent(to))) {
-            throw new IOException("rename across directories is not modelled: " + from + " to " + to);
+        if (to.isEmpty() || to.startsWith(from + "/")) {
+            throw error(to, "Invalid argument");
         }
-        file.path = to;
-        change(new Change(parent(to), to, new Node(file), from));
+        if (replaced != null && replaced.getClass() != node.getClass()) {
+            throw error(to, node instanceof Directory ? "Not a directory" : "Is a directory");
+        }
+        if (replaced instanceof Directory directory && !directory.seen.isEmpty()) {
+            throw error(to, "Directory not empty");
+        }
+        change(new Change(target, node, source));
+        forEachFile(to, node, (path, file) -> file.path = path);
     }
 
     void delete(String path) throws IOException {
-        if (isDirectory(path) && !list(path).isEmpty()) {
+        Node node = find(path);
+        if (node instanceof Directory directory && !directory.seen.isEmpty()) {
             throw new DirectoryNotEmptyException(path);
         }
-        if (exists(path)) {
-            change(new Change(parent(path), path, null, null));
+        try {
+            Entry entry = entry(path);
+            if (entry.node() != null) {
+                change(new Change(entry, null, null));
+            }
+        } catch (NoSuchFileException e) {
+            // Its directory is missing, so there is nothing to delete.
         }
     }
 
-    void force(String directory) {
-        pending.removeIf(change -> {
-            boolean here = change.directory.equals(directory);
-            if (here) {
-                apply(change, durable);
+    /** A move between directories is atomic, so it takes along the earlier changes of the other directory. */
+    void force(Directory directory) {
+        Set<Directory> affected = new HashSet<>(Set.of(directory));
+        Deque<Change> forced = new ArrayDeque<>();
+        for (int i = pending.size() - 1; i >= 0; i--) {
+            Change change = pending.get(i);
+            Directory source = (change.from == null ? change.entry : change.from).directory;
+            if (affected.contains(change.entry.directory) || affected.contains(source)) {
+                affected.add(change.entry.directory);
+                affected.add(source);
+                forced.addFirst(pending.remove(i));
             }
-            return here;
-        });
+        }
+        forced.forEach(Namespace::makeDurable);
     }
 
     /** The same names after a crash. If nothing is lost, what had no fsync still has none. */
     Namespace crashed(Loss loss, RandomGenerator random) {
-        Map<Inode, Inode> files = new IdentityHashMap<>(); // a file may have two names after a crash
-        TreeMap<String, Node> left = new TreeMap<>(durable);
-        if (loss == Loss.NONE) {
-            Namespace same = new Namespace(new TreeMap<>(seen), left);
-            same.replaceFiles(same.seen, files, loss, random);
-            same.replaceFiles(same.durable, files, loss, random);
-            for (Change change : pending) {
-                Node node = change.node;
-                same.pending.add(new Change(
-                        change.directory,
-                        change.path,
-                        node == null ? null : same.replaced(change.path, node, files, loss, random),
-                        change.from));
+        Namespace copy = new Copy().of(this);
+        if (loss != Loss.NONE) {
+            for (Change change : copy.pending) {
+                if (loss == Loss.RANDOM && random.nextBoolean()) {
+                    makeDurable(change);
+                }
             }
-            return same;
+            copy.pending.clear();
+            revert("", copy.root, new HashSet<>(), loss, random);
         }
-        for (Change change : pending) {
-            if (loss == Loss.RANDOM && random.nextBoolean()) {
-                apply(change, left);
+        return copy;
+    }
+
+    /** Makes the durable entries visible. A file may keep two names; a directory keeps its first. */
+    private static void revert(String path, Directory directory, Set<Node> visited, Loss loss, RandomGenerator random) {
+        directory.seen.clear();
+        directory.durable.forEach((name, node) -> {
+            boolean first = visited.add(node);
+            if (first && node instanceof Inode file) {
+                file.path = child(path, name);
+                file.crash(loss, random);
+            } else if (first) {
+                revert(child(path, name), (Directory) node, visited, loss, random);
             }
-        }
-        left.keySet().removeIf(path -> !reachable(path, left));
-        Namespace after = new Namespace(new TreeMap<>(), left);
-        after.replaceFiles(left, files, loss, random);
-        after.seen.putAll(left);
-        return after;
-    }
-
-    private void replaceFiles(
-            TreeMap<String, Node> entries, Map<Inode, Inode> files, Loss loss, RandomGenerator random) {
-        entries.replaceAll((path, node) -> replaced(path, node, files, loss, random));
-    }
-
-    private Node replaced(String path, Node node, Map<Inode, Inode> files, Loss loss, RandomGenerator random) {
-        Inode file = node.file;
-        return file == null ? node : new Node(files.computeIfAbsent(file, f -> named(path, f.crashed(loss, random))));
-    }
-
-    private static Inode named(String path, Inode file) {
-        file.path = path;
-        return file;
-    }
-
-    private static boolean reachable(String path, TreeMap<String, Node> entries) {
-        for (String up = parent(path); !up.isEmpty(); up = parent(up)) {
-            Node node = entries.get(up);
-            if (node == null || node.file != null) {
-                return false;
+            if (first || node instanceof Inode) {
+                directory.seen.put(name, node);
             }
+        });
+        directory.durable.keySet().retainAll(directory.seen.keySet());
+    }
+
+    /** A deep copy that preserves which entries share a node. */
+    private static final class Copy {
+        private final Map<Node, Node> copies = new HashMap<>();
+
+        Namespace of(Namespace original) {
+            Namespace copy = new Namespace((Directory) of(original.root));
+            for (Change change : original.pending) {
+                copy.pending.add(new Change(
+                        of(change.entry),
+                        change.node == null ? null : of(change.node),
+                        change.from == null ? null : of(change.from)));
+            }
+            return copy;
         }
-        return true;
+
+        private Entry of(Entry entry) {
+            return new Entry((Directory) of(entry.directory), entry.name);
+        }
+
+        private Node of(Node node) {
+            Node known = copies.get(node);
+            if (known != null) {
+                return known;
+            }
+            Node copy = node instanceof Inode file ? file.copy() : new Directory();
+            copies.put(node, copy);
+            if (node instanceof Directory from && copy instanceof Directory to) {
+                from.seen.forEach((name, child) -> to.seen.put(name, of(child)));
+                from.durable.forEach((name, child) -> to.durable.put(name, of(child)));
+            }
+            return copy;
+        }
     }
 
     private void change(Change change) {
-        apply(change, seen);
+        if (change.from != null) {
+            change.from.directory.seen.remove(change.from.name);
+        }
+        change.entry.directory.seen.compute(change.entry.name, (name, old) -> change.node);
         pending.add(change);
     }
 
-    private static void apply(Change change, TreeMap<String, Node> entries) {
-        Node node = change.node;
+    /** A directory stays until the deletions in it are durable, so code that omits their fsync is found. */
+    private static void makeDurable(Change change) {
         if (change.from != null) {
-            entries.remove(change.from);
+            change.from.directory.durable.remove(change.from.name);
         }
-        if (node != null) {
-            entries.put(change.path, node);
-        } else if (!hasChildren(change.path, entries)) {
-            entries.remove(change.path);
-        }
+        change.entry.directory.durable.compute(change.entry.name, (name, old) -> {
+            boolean stays = change.node == null && old instanceof Directory directory && !directory.durable.isEmpty();
+            return stays ? old : change.node;
+        });
     }
 
-    private static boolean hasChildren(String path, TreeMap<String, Node> entries) {
-        String next = entries.higherKey(path + "/");
-        return next != null && next.startsWith(path + "/");
+    private Entry entry(String path) throws IOException {
+        return new Entry(directory(parent(path)), name(path));
+    }
+
+    private static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+    }
+
+    private static String name(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    private static String child(String directory, String name) {
+        return directory.isEmpty() ? name : directory + "/" + name;
+    }
+
+    private static IOException error(String path, String reason) {
+        return new FileSystemException(path, null, reason);
     }
 }

@@ -156,6 +156,42 @@ class MemoryDiskTest {
     }
 
     @Test
+    void aWriteToAFullDiskLeavesThePartThatFits() throws IOException {
+        DiskFile file = durable("a", "1234");
+        disk.capacity(6);
+        assertThatThrownBy(() -> write(file, 2, "abcdef")).hasMessageContaining("No space left");
+        assertThat(text(disk, "a")).isEqualTo("12abcd");
+    }
+
+    @Test
+    void aDeletedFileTakesSpaceUntilItIsClosed() throws IOException {
+        DiskFile file = durable("a", "1234");
+        disk.delete("a");
+        assertThat(disk.usedBytes()).isEqualTo(4);
+        file.close();
+        assertThat(disk.usedBytes()).isZero();
+    }
+
+    @Test
+    void aMovedDirectoryHasExactlyOneOfItsNamesAfterACrash() throws IOException {
+        Set<String> seen = new HashSet<>();
+        for (int seed = 0; seed < 20; seed++) {
+            MemoryDisk one = new MemoryDisk(seed * 1_000_003L);
+            one.createDirectory("x");
+            one.createDirectory("y");
+            one.open("x/a", true).close();
+            one.forceDirectory("x");
+            one.forceDirectory("");
+            one.rename("x", "y/z");
+            MemoryDisk killed = one.copy();
+            seen.add(one.crash().files().toString());
+            killed.forceDirectory("y");
+            assertThat(killed.crash().files()).containsExactly("y/z/a");
+        }
+        assertThat(seen).containsExactlyInAnyOrder("[x/a]", "[y/z/a]");
+    }
+
+    @Test
     void heldForcesWaitUntilReleased() throws Exception {
         DiskFile file = durable("a", "x");
         write(file, 0, "y");
