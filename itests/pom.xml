@@ -20,6 +20,7 @@
     <module>simulation</module>
     <module>model</module>
     <module>fuzz</module>
+    <module>power</module>
     <module>benchmarks</module>
     <module>architecture</module>
     <module>felix</module>

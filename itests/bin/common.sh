@@ -2,6 +2,7 @@
 set -eu
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 bin=${JAVA_HOME:+$JAVA_HOME/bin/} # where java and javac are
+launcher= # a command that runs the JVM; a script may set it
 
 # build MODULE PHASE: runs Maven up to that phase if a source is newer than the last build, and sets classpath.
 # NGRID_CLASSES: a directory of classes that take the place of others.
@@ -21,5 +22,5 @@ start() {
   local level=${NGRID_LOG:-$1}
   shift
   # shellcheck disable=SC2086 # several options
-  exec "${bin}java" ${NGRID_JVM:-} -Dorg.slf4j.simpleLogger.defaultLogLevel="$level" -cp "$classpath" "$@"
+  exec $launcher "${bin}java" ${NGRID_JVM:-} -Dorg.slf4j.simpleLogger.defaultLogLevel="$level" -cp "$classpath" "$@"
 }

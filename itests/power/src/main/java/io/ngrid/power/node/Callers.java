@@ -1,0 +1,83 @@
+package io.ngrid.power.node;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridNode;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The load on one queue and one map. Each caller makes one call at a time, and reports it before and after. */
+final class Callers {
+    /** The elements that stay in the queue, so that checkpoints and snapshots have several segments of bodies. */
+    private static final int BACKLOG = 64;
+
+    private static final int POLL_BATCH = 32;
+    private static final int KEYS = 20;
+    private static final int MAX_BODY_CHARS = 32 << 10;
+
+    private final DistributedQueue<String> queue;
+    private final DistributedMap<String, String> map;
+
+    Callers(NGridNode node) {
+        queue = node.queue("elements", Codecs.string());
+        map = node.map("entries", Codecs.string(), Codecs.string());
+    }
+
+    /** Offers elements until the process ends. The name must be unique in the run. */
+    void produce(String name) {
+        for (long sequence = 1; ; sequence++) {
+            String id = name + ":" + sequence;
+            Output.say("offering " + id);
+            if (!queue.offer(body(id))) {
+                throw new IllegalStateException("the unbounded queue refused " + id);
+            }
+            Output.say("offered " + id);
+        }
+    }
+
+    /** Puts and polls until the process ends. A cluster has one such caller, so its results have a total order. */
+    void consume(String name) {
+        for (long sequence = 1; ; sequence++) {
+            String key = "k" + sequence % KEYS;
+            String value = name + ":" + sequence;
+            Output.say("putting " + key + " " + value);
+            map.put(key, value);
+            Output.say("put " + key + " " + value);
+            if (queue.size() > BACKLOG) {
+                Output.say("polling " + POLL_BATCH);
+                Output.say("polled " + ids(queue.pollBatch(POLL_BATCH)));
+            }
+        }
+    }
+
+    /** The IDs of the queue's elements, head first. */
+    String elements() {
+        return ids(List.copyOf(queue));
+    }
+
+    /** The map's entries, as {@code key=value}. */
+    String entries() {
+        return map.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + entry.getValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String ids(List<String> bodies) {
+        return bodies.stream().map(Callers::id).collect(Collectors.joining(" "));
+    }
+
+    private static String id(String body) {
+        String id = body.substring(0, Math.max(0, body.indexOf(' ')));
+        if (!body.equals(body(id))) {
+            throw new IllegalStateException("the body of element '" + id + "' has changed");
+        }
+        return id;
+    }
+
+    /** Lengths vary, so that records end anywhere in a page. */
+    private static String body(String id) {
+        int chars = Math.floorMod(id.hashCode() * 7_919, MAX_BODY_CHARS);
+        return (id + " ").repeat(1 + chars / (id.length() + 1));
+    }
+}
