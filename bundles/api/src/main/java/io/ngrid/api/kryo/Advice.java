@@ -6,8 +6,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What to do about an object of a class that is not registered. */
+/** What to do about an object that the codec cannot store. */
 final class Advice {
+    static final String WITHOUT_UNSAFE = "its serializer uses sun.misc.Unsafe, which this JVM denies; for Kryo's own"
+            + " serializers, start the JVM with -Dkryo.unsafe=false";
+
     /** Classes of the JDK, by the beginning of their names, and what to use instead. */
     private static final Map<String, String> INSTEAD = new LinkedHashMap<>();
 
@@ -44,11 +47,22 @@ final class Advice {
                             ? "copy it into a collection of java.util"
                             : "declare it as a class of its own");
         }
-        if (PlainForm.isJdk(type) && !type.isEnum() && !(Modifier.isAbstract(type.getModifiers()))) {
+        if (PlainForm.isJdk(type) && !type.isEnum() && !Modifier.isAbstract(type.getModifiers())) {
             return "class " + name + " of the JDK is not stored; use " + instead(name);
         }
         String hidden = InstanceMaker.stateOfTheJdk(type);
         return hidden != null ? hidden : register(name(type));
+    }
+
+    static boolean isUnsafeDenied(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        StackTraceElement[] stack = root.getStackTrace();
+        return root instanceof UnsupportedOperationException
+                && stack.length > 0
+                && stack[0].getClassName().equals("sun.misc.Unsafe");
     }
 
     static String register(String name) {

@@ -237,6 +237,9 @@ public final class KryoCodec<T> implements Codec<T> {
         if (e instanceof StackOverflowError || e.getCause() instanceof StackOverflowError) {
             return "it holds a cycle, or is nested too deeply";
         }
+        if (Advice.isUnsafeDenied(e)) {
+            return Advice.WITHOUT_UNSAFE;
+        }
         String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         if (message.startsWith("Buffer overflow")) {
             return "it takes more than " + MAX_BYTES + " bytes, or holds a cycle";

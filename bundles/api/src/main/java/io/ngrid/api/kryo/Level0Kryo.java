@@ -25,11 +25,11 @@ final class Level0Kryo {
         kryo.setClassLoader(loader);
         kryo.setRegistrationRequired(true);
         kryo.setInstantiatorStrategy(new DefaultInstantiatorStrategy(new StdInstantiatorStrategy()));
-        kryo.setDefaultSerializer(new SerializerFactory.BaseSerializerFactory<FieldsWithNull<?>>() {
+        kryo.setDefaultSerializer(new SerializerFactory.BaseSerializerFactory<Level0Fields>() {
             @Override
             @SuppressWarnings("rawtypes") // as declared there
-            public FieldsWithNull<?> newSerializer(Kryo owner, Class type) {
-                return new FieldsWithNull<>(owner, type);
+            public Level0Fields newSerializer(Kryo owner, Class type) {
+                return new Level0Fields(owner, type);
             }
         });
         kryo.addDefaultSerializer(Enum.class, EnumNameSerializer.class);
@@ -44,8 +44,9 @@ final class Level0Kryo {
         try {
             kryo.register(new Registration(type, BoundedSerializers.of(kryo.getDefaultSerializer(type)), number));
         } catch (RuntimeException | LinkageError e) {
+            String reason = Advice.isUnsafeDenied(e) ? Advice.WITHOUT_UNSAFE : e.getMessage();
             throw new ConfigurationException(
-                    "classes names " + type.getName() + ", which the kryo codec cannot handle: " + e.getMessage(), e);
+                    "classes names " + type.getName() + ", which the kryo codec cannot handle: " + reason, e);
         }
     }
 

@@ -5,7 +5,6 @@ import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.KryoSerializable;
 import com.esotericsoftware.kryo.Registration;
 import com.esotericsoftware.kryo.Serializer;
-import com.esotericsoftware.kryo.serializers.FieldSerializer;
 import com.esotericsoftware.kryo.util.DefaultInstantiatorStrategy;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -31,6 +30,7 @@ final class Level1Kryo extends Kryo {
     private final boolean keys;
     private final List<Fields> told = new ArrayList<>();
     private @Nullable List<Object> withHooks;
+    private boolean noFieldSerializer;
 
     /**
      * Makes one; it serves one thread at a time.
@@ -78,8 +78,17 @@ final class Level1Kryo extends Kryo {
         if (type.isInterface() || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
             return null;
         }
+        noFieldSerializer = true;
         Serializer<?> serializer = getDefaultSerializer(type);
-        return serializer instanceof FieldSerializer ? null : new Proved(serializer);
+        noFieldSerializer = false;
+        return serializer == null ? null : new Proved(serializer);
+    }
+
+    /** Kryo falls back to its FieldSerializer, which needs sun.misc.Unsafe. Only a consumer's serializer may ask for one. */
+    @Override
+    @SuppressWarnings("rawtypes") // as declared there
+    protected @Nullable Serializer newDefaultSerializer(Class type) {
+        return noFieldSerializer ? null : super.newDefaultSerializer(type);
     }
 
     /** Sets the list that receives the written objects that have {@link SerializationHooks}; null for none. */

@@ -21,11 +21,14 @@ abstract class ObjectMaker {
     abstract Object finish(Object begun);
 
     static KryoException misfit(StoredField field, @Nullable Object value, Throwable cause) {
+        return wrongClass(field, value == null ? "null" : value.getClass().getName(), cause);
+    }
+
+    static KryoException wrongClass(StoredField field, String stored, @Nullable Throwable cause) {
         return new KryoException(
                 "field " + field.name() + " of "
                         + field.field().getDeclaringClass().getName() + " is a "
-                        + field.type().getName() + " and cannot take the stored "
-                        + (value == null ? "null" : value.getClass().getName()),
+                        + field.type().getName() + " and cannot take the stored " + stored,
                 cause);
     }
 }
