@@ -35,10 +35,12 @@ public final class CheckpointFile {
     public final long epoch;
     public final long time;
     private final Disk disk;
+    private final long end;
     private long blocks;
 
-    private CheckpointFile(Disk disk, String path, long index, long epoch, long time) {
+    private CheckpointFile(Disk disk, String path, long index, long epoch, long time, long end) {
         this.disk = disk;
+        this.end = end;
         this.path = path;
         this.index = index;
         this.epoch = epoch;
@@ -77,9 +79,9 @@ public final class CheckpointFile {
         }
         try (DiskFile file = disk.open(path, false)) {
             ByteBuffer header = read(file, path, 0, HEADER, MAGIC);
-            CheckpointFile checkpoint =
-                    new CheckpointFile(disk, path, header.getLong(), header.getLong(), header.getLong());
             long end = file.size() - FOOTER;
+            CheckpointFile checkpoint =
+                    new CheckpointFile(disk, path, header.getLong(), header.getLong(), header.getLong(), end);
             ByteBuffer footer = read(file, path, end, FOOTER, FOOTER_MAGIC);
             long blocks = footer.getLong();
             if (footer.getLong() != file.size()
@@ -118,10 +120,8 @@ public final class CheckpointFile {
         }
     }
 
-    public long size() throws IOException {
-        try (DiskFile file = disk.open(path, false)) {
-            return file.size();
-        }
+    public long size() {
+        return end + FOOTER;
     }
 
     /** Queue segments that the state needs, by queue. */
@@ -134,13 +134,17 @@ public final class CheckpointFile {
     /** The state; its file closes itself at the end. */
     public DataInputStream state() throws IOException {
         DataInputStream in = input();
-        readQueues(in);
-        return in;
+        try {
+            readQueues(in);
+            return in;
+        } catch (IOException | RuntimeException e) {
+            in.close();
+            throw e;
+        }
     }
 
     private DataInputStream input() throws IOException {
-        DiskFile file = disk.open(path, false);
-        return new DataInputStream(new BlockInput(path, file, HEADER, file.size() - FOOTER, index));
+        return new DataInputStream(new BlockInput(path, disk.open(path, false), HEADER, end, index));
     }
 
     private static void writeQueues(DataOutputStream out, Map<Long, List<QueueStore.Listed>> queues)

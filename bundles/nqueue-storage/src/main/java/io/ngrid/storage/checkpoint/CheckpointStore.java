@@ -6,12 +6,15 @@ import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.ReopenException;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.SegmentedLog;
 import io.ngrid.storage.segment.QueueStore.Listed;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +44,8 @@ public final class CheckpointStore implements Checkpoints {
     private final List<String> leftovers = new ArrayList<>();
     private @Nullable CheckpointFile current;
     private @Nullable Written written;
+    private @Nullable DataInputStream loading;
+    private @Nullable ReceivedSnapshot receiving;
     private @Nullable StorageException failure;
     private volatile long bytes;
 
@@ -125,7 +130,9 @@ public final class CheckpointStore implements Checkpoints {
             return null;
         }
         try {
-            return new Loaded(file.index, file.epoch, file.time, file.state());
+            DataInputStream state = file.state();
+            loading = state;
+            return new Loaded(file.index, file.epoch, file.time, state);
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + file.path, e);
         }
@@ -151,6 +158,9 @@ public final class CheckpointStore implements Checkpoints {
             return size + bodies.diskBytes() - before;
         } catch (IOException e) { // [D3]: nothing is released; the next attempt begins anew
             throw StorageFailures.unfinished(disk, "write checkpoint " + at.index(), e);
+        } catch (UnfinishedException e) { // half-written bodies could not be taken back
+            failure = e;
+            throw new ReopenException(e);
         } catch (StorageException e) {
             failure = e; // [D1]
             throw e;
@@ -259,7 +269,10 @@ public final class CheckpointStore implements Checkpoints {
         checkFailure();
         try {
             unfinished = false;
-            return ReceivedSnapshot.begin(disk, group, generation + 1, snapshotIndex, epoch, length, source);
+            ReceivedSnapshot begun =
+                    ReceivedSnapshot.begin(disk, group, generation + 1, snapshotIndex, epoch, length, source);
+            receiving = begun;
+            return begun;
         } catch (IOException e) {
             throw StorageFailures.unfinished(disk, "begin to receive snapshot " + snapshotIndex, e);
         }
@@ -286,9 +299,19 @@ public final class CheckpointStore implements Checkpoints {
         failure = cause;
     }
 
+    /** Closes what an interrupted load or transfer has left open. */
+    public void closeFiles() throws IOException {
+        if (loading != null) {
+            loading.close();
+        }
+        if (receiving != null) {
+            receiving.closeFile();
+        }
+    }
+
     private void checkFailure() {
         if (failure != null) {
-            throw new StorageException("checkpoints have stopped after an earlier failure", failure);
+            throw StorageFailures.stopped("checkpointing", failure);
         }
     }
 

@@ -246,13 +246,17 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     @Override
     public void discard() {
         try {
-            if (open != null) {
-                open.close();
-                open = null;
-            }
+            closeFile();
             Segments.deleteTree(disk, directory());
         } catch (IOException e) { // the next attempt, or the next start, deletes it
             LOG.warn("event=cleanup_failed directory={} reason=\"{}\"", directory(), Printable.message(e.getMessage()));
+        }
+    }
+
+    void closeFile() throws IOException {
+        if (open != null) {
+            open.close();
+            open = null;
         }
     }
 

@@ -93,10 +93,18 @@ public final class LogChain {
 
     private void openFile(Disk disk, String path, long number) throws IOException {
         DiskFile file = disk.open(path, false);
+        try {
+            addFile(path, file, number);
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    private void addFile(String path, DiskFile file, long number) throws IOException {
         SegmentHeader header = SegmentHeader.read(file);
         if (files.isEmpty()) {
             if (header == null || header.number() != number) {
-                file.close();
                 throw new CorruptionException(path, 0, "its header is not valid");
             }
             add(path, file, header, true);

@@ -3,6 +3,7 @@ package io.ngrid.storage.log;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.storage.file.NoSpaceException;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
@@ -11,7 +12,9 @@ import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +47,10 @@ public final class LogFiles {
     private final String directory;
     private final long seed;
     private final long segmentBytes;
+
+    /** Every open segment, so that {@link #close} also finds those that a failed step has left behind. */
+    private final Set<DiskFile> open = new HashSet<>();
+
     private volatile boolean saving;
     private volatile @Nullable LogSegment spare;
     private @Nullable LogSegment unfinished;
@@ -52,12 +59,23 @@ public final class LogFiles {
     private long forced;
     private int skip;
 
-    LogFiles(Disk disk, String directory, long seed, long segmentBytes, @Nullable LogSegment spare) {
+    /** @param inUse the open segments of the log; {@link #close} closes them too */
+    LogFiles(
+            Disk disk,
+            String directory,
+            long seed,
+            long segmentBytes,
+            List<LogSegment> inUse,
+            @Nullable LogSegment spare) {
         this.disk = disk;
         this.directory = directory;
         this.seed = seed;
         this.segmentBytes = segmentBytes;
         this.spare = spare;
+        inUse.forEach(segment -> open.add(segment.file));
+        if (spare != null) {
+            open.add(spare.file);
+        }
     }
 
     /** Makes some progress with the segment to follow another one. No space is no failure [D3]: it is tried again. */
@@ -166,7 +184,7 @@ public final class LogFiles {
 
     /** Deletes a segment, durably. */
     void delete(LogSegment segment) throws IOException {
-        segment.file.close();
+        close(segment);
         disk.delete(segment.path);
         StorageFailures.forceDirectory(disk, directory);
     }
@@ -190,15 +208,15 @@ public final class LogFiles {
     }
 
     void close() throws IOException {
-        if (unfinished != null) {
-            unfinished.file.close();
+        for (DiskFile file : open) {
+            file.close();
         }
-        if (spare != null) {
-            spare.file.close();
-        }
-        for (LogSegment segment : left) {
-            segment.file.close();
-        }
+        open.clear();
+    }
+
+    private void close(LogSegment segment) throws IOException {
+        open.remove(segment.file);
+        segment.file.close();
     }
 
     /**
@@ -207,17 +225,24 @@ public final class LogFiles {
      */
     static void createFirst(Disk disk, String directory, long seed, long segmentBytes, LogPosition behind)
             throws IOException {
-        LogFiles files = new LogFiles(disk, directory, seed, segmentBytes, null);
+        LogFiles files = new LogFiles(disk, directory, seed, segmentBytes, List.of(), null);
+        try {
+            files.writeFirst(behind);
+        } finally {
+            files.close();
+        }
+    }
+
+    private void writeFirst(LogPosition behind) throws IOException {
         long size = (Math.min(segmentBytes, MIN_STEP) + PAGE - 1) / PAGE * PAGE;
-        LogSegment first = files.begin(new SegmentHeader(0, seed, 1, 0, size));
+        LogSegment first = begin(new SegmentHeader(0, seed, 1, 0, size));
         Segments.fillWithZeros(first.file, SegmentHeader.BYTES, size);
         RecordWriter writer =
                 new RecordWriter(ByteBuffer.allocate(Records.HEADER), seed, first.file, 0, LogSegment.FIRST_RECORD, 0);
         writer.add(Records.START, behind.epoch(), behind.index(), 0, 0, new byte[0]);
         writer.drain();
-        files.filled = size;
-        files.finish(first);
-        files.close();
+        filled = size;
+        finish(first);
     }
 
     private LogSegment begin(LogSegment current, long size) throws IOException {
@@ -240,6 +265,7 @@ public final class LogFiles {
         String path = Segments.path(directory, Segments.name(header.number(), UNFINISHED));
         disk.delete(path);
         LogSegment begun = new LogSegment(path, disk.open(path, true), header);
+        open.add(begun.file);
         unfinished = begun;
         filled = SegmentHeader.BYTES;
         forced = 0;
@@ -272,7 +298,7 @@ public final class LogFiles {
         unfinished = null;
         if (begun != null) {
             try {
-                begun.file.close();
+                close(begun);
                 disk.delete(begun.path);
             } catch (IOException e) {
                 LOG.warn("event=cleanup_failed file={} reason=\"{}\"", begun.path, Printable.message(e.getMessage()));

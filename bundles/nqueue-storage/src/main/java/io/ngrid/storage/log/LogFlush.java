@@ -226,11 +226,19 @@ final class LogFlush {
             writer.seal();
             sealed = true;
         } catch (NoSpaceException e) {
-            stall(e, nowNanos);
+            if (e.needsSpace() && reserve.getAsBoolean()) { // a leader may refuse writes while its log is stalled
+                seal(nowNanos);
+            } else {
+                stall(e, nowNanos);
+            }
         }
     }
 
-    /** When the log is closed. Without the seal it is as whole as after a crash. */
+    /**
+     * When the log is closed. Without the seal it is as whole as after a crash.
+     *
+     * @throws StorageException if an fsync fails: the node must not reopen the log then [D1]
+     */
     void sealEnd() {
         if (sealed) {
             return;
@@ -238,7 +246,7 @@ final class LogFlush {
         try {
             writer.sealEnd();
             sealed = true;
-        } catch (IOException | StorageException e) {
+        } catch (IOException e) {
             LOG.warn("event=seal_failed directory={} reason=\"{}\"", root, Printable.message(e.getMessage()));
         }
     }

@@ -89,9 +89,14 @@ public final class SegmentedLog implements ChangeLog {
         LogRecovery recovery = LogRecovery.run(disk, directory);
         LogChain found = recovery.chain;
         long seed = found.segments.get(0).header.seed();
-        LogFiles files = new LogFiles(disk, directory, seed, segmentBytes, recovery.spare);
-        LogWriter writer = begin(files, durability, found, reserve);
-        return new SegmentedLog(disk, files, writer, found, cacheBytes, checkpoint, reserve);
+        LogFiles files = new LogFiles(disk, directory, seed, segmentBytes, found.segments, recovery.spare);
+        try {
+            LogWriter writer = begin(files, durability, found, reserve);
+            return new SegmentedLog(disk, files, writer, found, cacheBytes, checkpoint, reserve);
+        } catch (IOException | RuntimeException e) {
+            files.close();
+            throw e;
+        }
     }
 
     private static LogWriter begin(LogFiles files, Durability durability, LogChain found, BooleanSupplier reserve)
@@ -349,17 +354,17 @@ public final class SegmentedLog implements ChangeLog {
 
     /** Closes the files, when no thread uses the log any more; what is written has its proof then, so that rot is found. */
     public void close() throws IOException {
-        if (failure == null) { // nothing is written to a log that has failed [D1]
-            flush.sealEnd();
+        try {
+            if (failure == null) { // nothing is written to a log that has failed [D1]
+                flush.sealEnd();
+            }
+        } finally {
+            closeFiles();
         }
-        closeFiles();
     }
 
     public void closeFiles() throws IOException {
         files.close();
-        for (LogSegment segment : writer.segments()) {
-            segment.file.close();
-        }
     }
 
     private void refuseFailed() {

@@ -89,9 +89,12 @@ public final class NodeGroup implements Group {
                 options.tailCacheBytes(),
                 () -> 0,
                 () -> false);
-        log.append(1, List.of(entry));
-        log.flush(0);
-        log.closeFiles(); // it is opened next, and sealed then
+        try {
+            log.append(1, List.of(entry));
+            log.flush(0);
+        } finally {
+            log.closeFiles(); // it is opened next, and sealed then
+        }
     }
 
     static NodeGroup open(Disk disk, StorageOptions options, long seed) throws IOException {
@@ -226,7 +229,7 @@ public final class NodeGroup implements Group {
             long left = disk.usableBytes() - checkpoints.diskBytes() - bodies.memoryBytes();
             log.save(left + log.diskBytes() < ROOMY * segmentBytes);
             Shortage shortage = log.shortage();
-            if (shortage != null && !shortage.isDiskFull()) {
+            if (shortage != null && shortage != Shortage.SPACE) { // the number of free bytes explains only that one
                 throw new ShortageException(shortage, LOG, null);
             }
             disk.list(DIRECTORY); // needs a descriptor, so it detects a shortage before the log stalls
@@ -239,7 +242,16 @@ public final class NodeGroup implements Group {
 
     @Override
     public boolean reserve() {
-        return reserve.build(reserveBytes());
+        try {
+            return reserve.build(reserveBytes());
+        } catch (IOException e) {
+            throw StorageFailures.unfinished(disk, "make the reserve", e);
+        }
+    }
+
+    /** Frees the space of the reserve; false if there is none. */
+    boolean giveReserve() {
+        return reserve.give();
     }
 
     private long reserveBytes() {
@@ -297,10 +309,11 @@ public final class NodeGroup implements Group {
         }
         closed = true;
         try {
-            log.close();
             votes.close();
             bodies.closeFiles();
+            checkpoints.closeFiles();
             reserve.close();
+            log.close(); // last, because its fsync may fail
         } catch (IOException e) {
             throw new StorageException("cannot close files in " + disk.root(), e);
         }

@@ -8,10 +8,12 @@ import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Identity;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.storage.StorageReport;
+import io.ngrid.storage.file.NoSpaceException;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
@@ -89,20 +91,28 @@ public final class NodeStorage implements Storage {
         Identity next = found == null || free
                 ? new Identity(options.node(), newStorageId(random), null, 1)
                 : new Identity(found.node(), found.storage(), found.cluster(), found.start() + 1, found.level());
-        try {
-            IdentityFile.write(disk, next);
-        } catch (IOException e) {
-            if (!new Reserve(disk, NodeGroup.DIRECTORY).give()) {
-                throw e;
-            }
-            try {
-                IdentityFile.write(disk, next); // on the space that was held back [D3]
-            } catch (IOException again) {
-                again.addSuppressed(e);
-                throw again;
-            }
-        }
+        write(disk, next, null);
         return next;
+    }
+
+    private static void write(Disk disk, Identity identity, @Nullable NodeGroup group) throws IOException {
+        try {
+            IdentityFile.write(disk, identity);
+        } catch (IOException e) {
+            freeReserve(disk, group, e);
+            IdentityFile.write(disk, identity);
+        }
+    }
+
+    /** Frees the reserve so that a step can be retried [D3]. Rethrows its failure if that cannot help. */
+    private static void freeReserve(Disk disk, @Nullable NodeGroup group, IOException failure) throws IOException {
+        boolean freed = new NoSpaceException(failure).needsSpace()
+                && (group == null || group.isClosed()
+                        ? new Reserve(disk, NodeGroup.DIRECTORY).give()
+                        : group.giveReserve());
+        if (!freed) {
+            throw failure;
+        }
     }
 
     /** Of a new directory only: one that is in use may hold what has to be got out of it. */
@@ -148,11 +158,21 @@ public final class NodeStorage implements Storage {
             throw new IllegalStateException("the group is open already");
         }
         try {
-            NodeGroup opened = NodeGroup.open(disk, options, random.nextLong());
+            NodeGroup opened = recover(random.nextLong());
             group = opened;
             return opened;
         } catch (IOException e) {
             throw StorageFailures.of(disk, "open " + NodeGroup.DIRECTORY, e);
+        }
+    }
+
+    /** Recovery rewrites parts of files, which takes space on a copy-on-write file system. */
+    private NodeGroup recover(long seed) throws IOException {
+        try {
+            return NodeGroup.open(disk, options, seed);
+        } catch (ShortageException e) {
+            freeReserve(disk, null, e);
+            return NodeGroup.open(disk, options, seed);
         }
     }
 
@@ -196,17 +216,20 @@ public final class NodeStorage implements Storage {
     @Override
     public void close() {
         try {
-            if (group != null) {
-                group.close();
+            try {
+                if (group != null) {
+                    group.close();
+                }
+            } finally {
+                disk.close();
             }
-            disk.close();
         } catch (IOException e) {
             throw new StorageException("cannot close " + disk.root(), e);
         }
     }
 
     private void replace(Identity next) throws IOException {
-        IdentityFile.write(disk, next);
+        write(disk, next, group);
         identity = next;
     }
 

@@ -3,6 +3,7 @@ package io.ngrid.storage.node;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.storage.file.NoSpaceException;
 import io.ngrid.storage.file.Segments;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,9 @@ final class Reserve {
      * next call.
      *
      * @return whether it is held, as large as it can be now
+     * @throws IOException if the step failed and no reserve is held
      */
-    synchronized boolean build(long bytes) {
+    synchronized boolean build(long bytes) throws IOException {
         if (held && filled >= bytes) {
             return true;
         }
@@ -91,10 +93,13 @@ final class Reserve {
                     disk.root(),
                     path,
                     Printable.message(e.getMessage()));
-            if (!held) {
+            if (held) {
+                return true;
+            }
+            if (new NoSpaceException(e).needsSpace()) {
                 delete();
             }
-            return held;
+            throw e;
         }
     }
 

@@ -504,7 +504,11 @@ public class SegmentedLogTest {
             model.append(40, 50);
             model.flush();
             disk.failOperation(operation);
-            model.log.close();
+            try {
+                model.log.close();
+            } catch (StorageException e) {
+                assertThat(e).hasMessageStartingWith("fsync failed"); // a failed write only leaves the log unsealed
+            }
             disk.clearFaults();
             disk = disk.crash(Loss.NONE);
             model.open(disk, durability);

@@ -14,7 +14,7 @@ class ReserveTest {
 
     private final MemoryDisk disk = new MemoryDisk(1);
 
-    private Reserve build(Reserve reserve, long bytes) {
+    private Reserve build(Reserve reserve, long bytes) throws IOException {
         for (int step = 0; !reserve.build(bytes); step++) {
             assertThat(step).isLessThan(100);
         }

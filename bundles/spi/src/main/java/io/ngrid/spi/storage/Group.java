@@ -97,6 +97,7 @@ public interface Group extends AutoCloseable {
      * Makes a step towards the reserve: blocks that are given to the log when it finds no space [D3]. Checkpoint thread only.
      *
      * @return whether all of it is held now
+     * @throws UnfinishedException if the step failed and no reserve is held
      */
     boolean reserve();
 

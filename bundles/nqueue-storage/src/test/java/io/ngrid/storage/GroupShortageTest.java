@@ -1,0 +1,74 @@
+package io.ngrid.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.api.Durability;
+import io.ngrid.spi.storage.Shortage;
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
+import io.ngrid.testkit.MemoryDisk;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A group that a shortage has interrupted can be closed and reopened in the same process [D3]. */
+@Timeout(300)
+class GroupShortageTest {
+    private static final String RESERVE = "group-0/reserve";
+
+    private final MemoryDisk disk = new MemoryDisk(1);
+
+    /** Otherwise the node would reopen the log, and trust a second fsync [D1]. */
+    @Test
+    void closingReportsAFailedFsync() {
+        GroupModel model = new GroupModel(disk, new Random(7), Durability.OS);
+        model.offer(1);
+        disk.failForce(path -> path.endsWith(".log"), 1);
+
+        assertThatThrownBy(model.group::close)
+                .isExactlyInstanceOf(StorageException.class)
+                .hasMessageContaining("fsync failed");
+        assertThat(disk.openDescriptors()).isZero();
+    }
+
+    private GroupModel withReserve() {
+        GroupModel model = new GroupModel(disk, new Random(7));
+        assertThat(model.group.reserve()).isTrue();
+        return model;
+    }
+
+    @Test
+    void theReserveMakesRoomForTheIdentity() {
+        GroupModel model = withReserve();
+        disk.capacity(disk.usedBytes());
+
+        model.storage.raise(2);
+
+        assertThat(model.storage.identity().level()).isEqualTo(2);
+    }
+
+    @Test
+    void theReserveMakesRoomForRecovery() {
+        GroupModel model = withReserve();
+        model.group.close();
+        disk.planShortage(Shortage.SPACE, 1, 1);
+
+        model.storage.openGroup();
+
+        assertThat(disk.files()).doesNotContain(RESERVE);
+    }
+
+    @Test
+    void aShortageOfDescriptorsDoesNotCostTheReserve() {
+        GroupModel model = withReserve();
+        model.group.close();
+        model.group = model.storage.openGroup();
+        disk.descriptors(0);
+
+        assertThatThrownBy(model.group::reserve).isInstanceOf(UnfinishedException.class);
+        assertThatThrownBy(() -> model.storage.raise(2)).isInstanceOf(UnfinishedException.class);
+
+        assertThat(disk.files()).contains(RESERVE);
+    }
+}
