@@ -111,9 +111,17 @@ public final class MapWatch {
         all.forEach(Subscription::fallBehind);
     }
 
-    /** The node applies its log again from an earlier checkpoint: listeners must not receive those changes twice. */
-    public synchronized void skipReplay() {
-        replaying = true;
+    /**
+     * The node has reopened its files. If it replays its log from an earlier state, listeners do not receive those changes twice.
+     *
+     * @param state the state of its checkpoint
+     */
+    public synchronized void reopened(GridState state) {
+        if (state.appliedIndex() > latest.appliedIndex()) {
+            jumped(state);
+        } else {
+            replaying = true;
+        }
     }
 
     private void publish(GridState state) {

@@ -17,7 +17,9 @@ import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.Storage;
+import io.ngrid.spi.storage.UnfinishedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -76,6 +78,8 @@ record MemberStart(
         }
         try {
             return StateCodec.read(checkpoint.state());
+        } catch (ShortageException e) {
+            throw new UnfinishedException("cannot read checkpoint " + checkpoint.index() + ": " + e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {
             throw new CorruptionException("checkpoint " + checkpoint.index(), 0, "its state cannot be read: " + e);
         }

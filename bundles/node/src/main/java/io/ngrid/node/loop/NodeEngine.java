@@ -285,26 +285,25 @@ public final class NodeEngine implements LoopClient.Inbox {
             throw e;
         }
         group = joined;
-        // Before anything is applied, the level is that of the entry which formed the cluster.
-        if (advance(start.state(), start.applied().level())) {
+        if (applied == null) {
             watch.jumped(start.state());
         } else {
-            watch.skipReplay();
+            watch.reopened(start.state());
         }
+        // Before anything is applied, the level is that of the entry which formed the cluster.
+        advance(start.state(), start.applied().level());
         joined.begin();
         connections.members().forEach(member -> joined.connected(member, now));
     }
 
     /** A reopened group replays its log from the checkpoint, but local reads must not go back in time. */
-    private boolean advance(GridState state, int stateLevel) {
+    private void advance(GridState state, int stateLevel) {
         GridState before = applied;
-        if (before != null && state.appliedIndex() < before.appliedIndex()) {
-            return false;
+        if (before == null || state.appliedIndex() >= before.appliedIndex()) {
+            applied = state;
+            level = stateLevel;
+            identity.applied(state);
         }
-        applied = state;
-        level = stateLevel;
-        identity.applied(state);
-        return true;
     }
 
     /** As if the node had been started with the snapshot in its directory. */

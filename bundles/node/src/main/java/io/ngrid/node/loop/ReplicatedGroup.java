@@ -21,6 +21,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
+import io.ngrid.spi.Quorums;
 import io.ngrid.spi.StateHash;
 import io.ngrid.spi.StorageHistory;
 import io.ngrid.spi.election.Election;
@@ -375,9 +376,10 @@ final class ReplicatedGroup {
         String full = space.full();
         if (role != null) {
             role.requests.storageFull(full);
+            role.requests.stalled(isStalled() ? "the leader cannot write its log; " + storageNote() : "");
         }
-        ElectionEvent.DiskChanged disk =
-                new ElectionEvent.DiskChanged(!full.isEmpty() || pace.isSlow() || hangs, hangs);
+        boolean unfit = !full.isEmpty() || !shortage().isEmpty() || pace.isSlow() || hangs;
+        ElectionEvent.DiskChanged disk = new ElectionEvent.DiskChanged(unfit, hangs);
         if (!disk.equals(toldDisk)) {
             toldDisk = disk;
             elect(disk);
@@ -392,6 +394,21 @@ final class ReplicatedGroup {
         checkpointing.tick(applying.state(), releaseIndex, !full.isEmpty(), now);
         long next = Math.min(election.nextTickNanos(), replicationTickNanos());
         return role == null ? next : Math.min(next, role.nextNanos());
+    }
+
+    /** Whether no write can complete, because every quorum includes this node and its log waits for a shortage to end [D3]. */
+    private boolean isStalled() {
+        if (!log.isStalled()) {
+            return false;
+        }
+        Quorums quorums = replication.view().configuration().quorums();
+        return Math.max(quorums.commit(), quorums.replication()) == quorums.voters();
+    }
+
+    /** The shortage that hinders this node, apart from a full disk; empty if there is none [D3]. */
+    private String shortage() {
+        String found = space.shortage().isEmpty() ? bodies.shortage() : space.shortage();
+        return found.isEmpty() ? checkpointing.shortage() : found;
     }
 
     /** While a promise is being written, for long: others need not wait for this node, but shall not take it for lost. */
@@ -820,8 +837,12 @@ final class ReplicatedGroup {
     String storageNote() {
         String transfers = receiving.note().isEmpty() && role != null ? role.snapshots.note() : receiving.note();
         List<NodeId> awaited = awaited();
+        String shortage = shortage();
         if (!space.full().isEmpty()) {
-            return space.full();
+            return shortage.isEmpty() ? space.full() : space.full() + "; " + shortage;
+        }
+        if (!shortage.isEmpty()) {
+            return "shortage: " + shortage;
         }
         if (!pace.note().isEmpty()) {
             return pace.note();

@@ -162,6 +162,19 @@ class MapListenerTest {
     }
 
     @Test
+    void aReplayAfterReopeningIsNotHeard() throws InterruptedException {
+        grid.raise();
+        map.addListener(listener);
+        map.put("a", "1");
+        GridState checkpoint = grid.state();
+        map.put("a", "2");
+        awaitHeard("a=1", "a=2");
+        grid.watch.reopened(checkpoint);
+        map.put("b", "1");
+        awaitHeard("b=1");
+    }
+
+    @Test
     void aPositionResumesOnlyInItsOwnCluster() throws InterruptedException {
         grid.raise();
         map.put("a", "1");

@@ -5,6 +5,8 @@ import io.ngrid.node.loop.lanes.RetryPause;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.StateCodec;
 import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.ReopenException;
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.UnfinishedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +56,7 @@ public final class Checkpointing {
     private boolean publishFailed;
     private long publishNotBeforeNanos;
     private volatile long lastBytes;
+    private volatile String shortage = "";
 
     public Checkpointing(Group store, LongConsumer published) {
         this.store = store;
@@ -76,6 +79,16 @@ public final class Checkpointing {
     private boolean isWanted(long index, long appliedIndex) {
         wanted.removeIf(one -> one.reached.isDone() || one.index <= index && one.reached.complete(null));
         return wanted.stream().anyMatch(one -> one.index <= appliedIndex);
+    }
+
+    /** The shortage that failed the last attempt, unless it was free space, which {@link SpaceWatch} reports. Any thread. */
+    public String shortage() {
+        return shortage;
+    }
+
+    private void note(UnfinishedException failure) {
+        Shortage cause = Shortage.of(failure);
+        shortage = cause == null || cause == Shortage.SPACE ? "" : String.valueOf(failure.getMessage());
     }
 
     public void bind(Applier stateOwner, GroupLanes groupLanes) {
@@ -147,7 +160,10 @@ public final class Checkpointing {
             lastBytes = store.checkpoints()
                     .write(frozen.bodies(), out -> StateCodec.write(frozen.state(), out), frozen.state()::liveBodies);
             written = frozen;
+        } catch (ReopenException e) {
+            throw e; // suspends the node
         } catch (UnfinishedException e) {
+            note(e);
             Objects.requireNonNull(lanes).loop().execute(() -> ended(frozen, e));
         }
     }
@@ -172,6 +188,7 @@ public final class Checkpointing {
         try {
             store.checkpoints().publish();
         } catch (UnfinishedException e) {
+            note(e);
             publishFailed = true;
             publishNotBeforeNanos = nowNanos + PUBLISH_PAUSE_NANOS;
             LOG.warn("event=checkpoint_failed reason=\"{}\"; tried again", e.getMessage());
@@ -179,6 +196,7 @@ public final class Checkpointing {
         }
         written = null;
         publishFailed = false;
+        shortage = "";
         Objects.requireNonNull(lanes).loop().execute(() -> ended(frozen, null));
         return Long.MAX_VALUE;
     }

@@ -2,6 +2,7 @@ package io.ngrid.node.loop.apply;
 
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Group.Space;
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.UnfinishedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +18,8 @@ public final class SpaceWatch {
 
     private final Group store;
     private volatile String full = "";
+    private volatile String shortage = "";
+    private String reserveFailure = "";
     private boolean begun;
     private long nextNanos;
 
@@ -29,6 +32,11 @@ public final class SpaceWatch {
         return full;
     }
 
+    /** Why the storage cannot open or write files, apart from a full disk; empty if it can. Any thread. */
+    public String shortage() {
+        return shortage;
+    }
+
     /** Returns when to be called again. */
     public long tick(long now) {
         if (begun && now - nextNanos < 0) {
@@ -38,15 +46,51 @@ public final class SpaceWatch {
         nextNanos = now + EVERY_NANOS;
         try {
             Space space = store.space();
+            reportShortage("");
             judge(space);
             long plenty = space.isCritical() ? space.enoughBytes() + space.reserveLacks() : 4 * space.lowBytes();
-            if (space.leftBytes() >= plenty && store.checkpoints().index() > 0 && !store.reserve()) {
+            if (space.leftBytes() >= plenty && store.checkpoints().index() > 0 && buildReserve()) {
                 nextNanos = now + STEP_NANOS;
             }
         } catch (UnfinishedException e) {
-            LOG.debug("the space is not known", e);
+            Shortage cause = Shortage.of(e);
+            if (cause == null) {
+                LOG.debug("the space is not known", e);
+            } else if (cause.isDiskFull()) {
+                reportFull("storage full: " + e.getMessage());
+            } else {
+                reportShortage(String.valueOf(e.getMessage()));
+            }
         }
         return nextNanos;
+    }
+
+    /** Makes one step, and returns whether the next one should follow at once. */
+    private boolean buildReserve() {
+        try {
+            boolean held = store.reserve();
+            reserveFailure = held ? "" : reserveFailure;
+            return !held;
+        } catch (UnfinishedException e) {
+            reserveFailure = "; " + e.getMessage();
+            return false;
+        }
+    }
+
+    private void reportShortage(String why) {
+        if (why.isEmpty() && !shortage.isEmpty()) {
+            LOG.info("state=shortage_ended");
+        } else if (!why.isEmpty() && shortage.isEmpty()) {
+            LOG.warn("state=shortage reason=\"{}\"", why);
+        }
+        shortage = why;
+    }
+
+    private void reportFull(String why) {
+        if (why.isEmpty() != full.isEmpty()) {
+            LOG.warn("state={} {}", why.isEmpty() ? "storage_not_full" : "storage_full", why);
+        }
+        full = why;
     }
 
     /** A disk that was full is so until there is a quarter more than is needed, and the reserve is held again. */
@@ -61,12 +105,10 @@ public final class SpaceWatch {
         if (low) {
             why = "storage full: " + Math.max(0, space.leftBytes() >> 20) + " MiB will be left on the disk after the"
                     + " next checkpoint, " + mibUp(wanted) + " MiB are needed to take more"
-                    + (space.isCritical() ? "; the reserve is in use" : "") + ". Take elements, or make room";
+                    + (space.isCritical() ? "; the reserve is in use" + reserveFailure : "")
+                    + ". Take elements, or make room";
         }
-        if (low != wasFull) {
-            LOG.warn("state={} {}", low ? "storage_full" : "storage_not_full", why);
-        }
-        full = why;
+        reportFull(why);
     }
 
     /** Rounded up, as what is left is rounded down: so that the one never seems to suffice for the other. */
