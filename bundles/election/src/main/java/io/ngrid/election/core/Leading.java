@@ -34,13 +34,19 @@ final class Leading {
         rounds.lead();
     }
 
-    /** [E5], [L1] An echo counts if its sender was still in this epoch, and had got the round in it. */
+    /**
+     * [E5], [L1] An echo counts if its sender was still in this epoch, and had got the round in it. Echoes of learners are recorded too,
+     * or the leader would step down for lack of them as soon as it promotes the learners [M2].
+     */
     void heard(Member from, Heartbeat heartbeat) {
-        if (state.role() != Role.LEADER || !state.configuration().isVoter(from)) {
+        if (state.role() != Role.LEADER) {
             return;
         }
         long epoch = state.ballot.epoch();
-        if (heartbeat.epoch() == epoch && heartbeat.echoEpoch() == epoch && rounds.echo(from, heartbeat.echoRound())) {
+        boolean isCurrent = heartbeat.epoch() == epoch && heartbeat.echoEpoch() == epoch;
+        if (isCurrent
+                && rounds.echo(from, heartbeat.echoRound())
+                && state.configuration().isVoter(from)) {
             state.emit(new ElectionEffect.Echoed(from, heartbeat.echoRound()));
         }
         if (!heartbeat.fit()) {

@@ -145,11 +145,16 @@ public final class Mutants {
                     "reads confirmed by heartbeats that do not echo the round",
                     ELECTION + "Leading.java",
                     """
-                            if (heartbeat.epoch() == epoch && heartbeat.echoEpoch() == epoch && rounds.echo(from, heartbeat.echoRound())) {
+                            boolean isCurrent = heartbeat.epoch() == epoch && heartbeat.echoEpoch() == epoch;
+                            if (isCurrent
+                                    && rounds.echo(from, heartbeat.echoRound())
+                                    && state.configuration().isVoter(from)) {
                                 state.emit(new ElectionEffect.Echoed(from, heartbeat.echoRound()));
                     """,
                     """
-                            if (heartbeat.epoch() == epoch && rounds.echo(from, rounds.current())) {
+                            if (heartbeat.epoch() == epoch
+                                    && rounds.echo(from, rounds.current())
+                                    && state.configuration().isVoter(from)) {
                                 state.emit(new ElectionEffect.Echoed(from, rounds.current()));
                     """),
             Mutant.of(
