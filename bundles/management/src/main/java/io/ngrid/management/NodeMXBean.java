@@ -126,11 +126,11 @@ public interface NodeMXBean {
     int getCommitQuorum();
 
     /**
-     * Voters that this node hears, itself included.
+     * Voters that this node reaches and that are not degraded, itself included.
      *
      * @return its value
      */
-    @Description(value = "Voters that this node hears, itself included.", unit = "nodes")
+    @Description(value = "Voters that this node reaches and that are not degraded, itself included.", unit = "nodes")
     int getVotersHeard();
 
     /**
@@ -142,6 +142,14 @@ public interface NodeMXBean {
             value = "How many of the voters that are heard may still fail before writes are refused.",
             unit = "nodes")
     int getFailuresTolerated();
+
+    /**
+     * A membership that needs an operator's decision.
+     *
+     * @return the problem and the commands that resolve it, or an empty string
+     */
+    @Description("A membership that needs a decision, with the commands that resolve it; empty if there is none.")
+    String getMembershipWarning();
 
     /**
      * Peers with an open connection.

@@ -41,6 +41,9 @@ final class Tables {
                 table,
                 "Heard",
                 quorums.heard() + " of " + status.voters().size() + " voters, " + quorums.mayFail() + " more may fail");
+        if (!quorums.warning().isEmpty()) {
+            row(table, "Warning", quorums.warning());
+        }
         row(table, "Writes", quorums.writesAllowed() ? "accepted" : "refused");
         row(table, "Log", status.log().firstIndex() + " to " + status.log().lastIndex());
         row(

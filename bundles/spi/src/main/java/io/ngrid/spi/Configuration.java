@@ -223,6 +223,25 @@ public record Configuration(
     }
 
     /**
+     * The removed nodes, without one whose removal is in progress and can still be reverted.
+     *
+     * @return the nodes
+     */
+    public List<Member> finallyRemoved() {
+        return removed.stream().filter(member -> !isVoter(member)).toList();
+    }
+
+    /**
+     * Whether a node with this ID was removed, with any storage.
+     *
+     * @param node the node ID
+     * @return true if it is among the remembered removals
+     */
+    public boolean hasRemoved(NodeId node) {
+        return removed.stream().anyMatch(member -> member.node().equals(node));
+    }
+
+    /**
      * The voter of a node ID.
      *
      * @param node the node ID

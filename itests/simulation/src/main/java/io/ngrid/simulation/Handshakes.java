@@ -21,7 +21,11 @@ final class Handshakes {
         }
         Member member = new Member(there.node(), theirs.storage());
         if (mine.removed().contains(member)) { // [M5]
-            return refusal(Refusal.Kind.REMOVED, there, theirs, there.node() + " was removed");
+            return refusal(
+                    Refusal.Kind.REMOVED,
+                    there,
+                    theirs,
+                    Refusal.removed(there.node().value()));
         }
         if (Math.max(mine.level(), theirs.level()) < FeatureLevel.MEMBERS) {
             for (Member voter : mine.voters()) {
@@ -40,6 +44,11 @@ final class Handshakes {
 
     private static Refusal refusal(Refusal.Kind kind, Endpoint there, LocalIdentity theirs, String message) {
         return new Refusal(
-                kind, there.node() + ":" + there.port(), there.node(), theirs.cluster(), theirs.voterIds(), message);
+                kind,
+                there.shown().info().host() + ":" + there.port(),
+                there.node(),
+                theirs.cluster(),
+                theirs.voterIds(),
+                message);
     }
 }

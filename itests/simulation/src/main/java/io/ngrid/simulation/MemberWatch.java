@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberWatch {
     private final Watch watch;
     private @Nullable Configuration latest;
+    private long index;
     private int changes;
 
     MemberWatch(Watch watch) {
@@ -23,6 +24,7 @@ final class MemberWatch {
         Configuration next = Configuration.decode(entry.payload());
         Configuration before = latest;
         latest = next;
+        index = entry.index();
         if (before == null || areSame(before.present(), next.present()) && !next.isJoint()) {
             return;
         }
@@ -49,6 +51,11 @@ final class MemberWatch {
     @Nullable
     Configuration latest() {
         return latest;
+    }
+
+    /** The index of the last configuration that was committed. */
+    long index() {
+        return index;
     }
 
     /** Changes that have committed. */

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Some real nodes in one thread, all of their fate from one seed, every step of theirs watched. */
@@ -208,6 +209,11 @@ final class SimulatedCluster {
 
     List<SimulatedNode> nodes() {
         return nodes;
+    }
+
+    /** The nodes and the stranger. */
+    List<SimulatedNode> allNodes() {
+        return Stream.concat(nodes.stream(), Stream.ofNullable(stranger)).toList();
     }
 
     SimulatedNode node(int number) {

@@ -222,6 +222,8 @@ public final class Simulation {
         Checker.check(recorder.kept())
                 .forEach(finding -> cluster.watch().fail(finding.kind().name(), finding.toString()));
         cluster.watch().check();
+        new StatusCheck(cluster, plan.electionTimeout().toNanos())
+                .checkWhileNodesFail(time.random().split());
     }
 
     private void waitingWritesNothing() {

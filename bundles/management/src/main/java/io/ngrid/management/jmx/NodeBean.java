@@ -162,6 +162,11 @@ final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationE
     }
 
     @Override
+    public String getMembershipWarning() {
+        return status().quorums().warning();
+    }
+
+    @Override
     public int getPeersConnected() {
         return (int)
                 status().peers().stream().filter(NodeStatus.PeerView::connected).count();

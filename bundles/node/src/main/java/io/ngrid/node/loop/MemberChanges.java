@@ -9,6 +9,7 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.VoterSet;
 import io.ngrid.spi.replication.ReplicationView;
+import io.ngrid.spi.transport.Refusal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MemberChanges {
     private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
-    private static final int MOST_VOTERS = 7;
+    static final int MAX_VOTERS = 7;
 
     /** A learner that lacks no more than this has caught up. */
     private static final long CLOSE_BYTES = 1 << 20;
@@ -40,10 +41,14 @@ final class MemberChanges {
 
     private final NodeId self;
     private final Membership policy;
+    private final InitialVoters initial;
     private final long startedNanos;
 
     /** When each storage was last connected. */
     private final Map<Member, Long> seen = new HashMap<>();
+
+    /** Learners that this node has made initial voters. A script may still ask for their promotion, and expects success. */
+    private List<Member> promoted = List.of();
 
     private @Nullable Asked asked;
 
@@ -52,7 +57,8 @@ final class MemberChanges {
 
     private long checkedNanos;
 
-    MemberChanges(NGridConfig config, long nowNanos) {
+    MemberChanges(NGridConfig config, InitialVoters initial, long nowNanos) {
+        this.initial = initial;
         this.self = config.nodeId();
         this.policy = config.membership();
         this.startedNanos = nowNanos;
@@ -71,6 +77,9 @@ final class MemberChanges {
         }
         checkedNanos = now;
         Configuration present = group.replicationView().configuration();
+        if (promoteInitialVoters(group, present)) {
+            return;
+        }
         List<Member> learners = connections.members().stream()
                 .filter(member -> !present.isVoter(member) && !present.removed().contains(member))
                 .sorted(Comparator.comparing(Member::node))
@@ -81,7 +90,7 @@ final class MemberChanges {
                     ? policy.replace() == Replace.AUTO
                             && silentNanos(lost, now) >= policy.replaceAfter().toNanos()
                     : policy.promote().contains(learner.node())
-                            && present.voters().size() < MOST_VOTERS;
+                            && present.voters().size() < MAX_VOTERS;
             VoterSet next = with(present, learner);
             if (isWanted && lacks(group, learner).isEmpty() && canWork(next, connections)) {
                 LOG.info(
@@ -93,6 +102,27 @@ final class MemberChanges {
                 return;
             }
         }
+    }
+
+    private boolean promoteInitialVoters(ReplicatedGroup group, Configuration present) {
+        VoterSet voters = initial.choose(present);
+        if (voters == null) {
+            return false;
+        }
+        List<Member> learners = voters.members().stream()
+                .filter(member -> !present.isVoter(member))
+                .toList();
+        if (!learners.stream().allMatch(learner -> lacks(group, learner).isEmpty())) {
+            return false;
+        }
+        LOG.info(
+                "state=promoting node={} voters={} replication.quorum={}",
+                self,
+                names(voters),
+                voters.quorums().replication());
+        promoted = learners;
+        group.configure(present.changedTo(voters, null));
+        return true;
     }
 
     private long silentNanos(Member voter, long now) {
@@ -142,17 +172,29 @@ final class MemberChanges {
     /** Makes a learner a voter, also in the place of a lost storage. */
     void promote(
             NodeId node, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> answer) {
-        Configuration present = ready(group);
         Member learner = connections.member(node);
+        Configuration latest = group.replicationView().configuration();
+        if (asked == null
+                && learner != null
+                && promoted.contains(learner)
+                && latest.voters().contains(learner)) {
+            hasBegun = true;
+            asked = new Asked(latest.settled(), node + " is a voter now", now + PATIENCE_NANOS, answer);
+            return;
+        }
+        Configuration present = ready(group);
         if (present.voter(node) != null && (learner == null || present.isVoter(learner))) {
             throw new IllegalStateException(node + " is a voter already");
+        }
+        if (learner == null ? present.hasRemoved(node) : present.removed().contains(learner)) {
+            throw new IllegalStateException(Refusal.removed(node.value()));
         }
         if (learner == null) {
             throw new IllegalStateException(
                     node + " is not connected: start it with the address of a member in its peers");
         }
-        if (present.voter(node) == null && present.voters().size() >= MOST_VOTERS) {
-            throw new IllegalStateException("the cluster has " + MOST_VOTERS + " voters, the most that there may be");
+        if (present.voter(node) == null && present.voters().size() >= MAX_VOTERS) {
+            throw new IllegalStateException("the cluster has " + MAX_VOTERS + " voters, the most that there may be");
         }
         String lacks = lacks(group, learner);
         if (!lacks.isEmpty()) {
@@ -167,6 +209,10 @@ final class MemberChanges {
         Configuration present = ready(group);
         Member voter = present.voter(node);
         Member member = voter != null ? voter : connections.member(node);
+        if (member == null && present.hasRemoved(node)) { // a retry after a lost answer
+            answer.complete(node + " is removed");
+            return;
+        }
         if (member == null) {
             throw new IllegalStateException(
                     node + " is neither a voter nor connected; voters: " + names(present.present()));

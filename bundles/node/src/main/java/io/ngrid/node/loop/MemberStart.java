@@ -132,7 +132,7 @@ record MemberStart(
         }
         if (!renamed && takesOthersIn) {
             LOG.warn(
-                    "node={} is a cluster of one and holds {}: its peers join it as learners, and ngrid:node-promote makes them voters",
+                    "node={} is a cluster of one and holds {}: its peers join it, and become voters if all of them are fresh; see ngrid:status",
                     config.nodeId(),
                     contents(whole));
             return false;
@@ -155,8 +155,7 @@ record MemberStart(
 
     /** Whether a list of peers names another address than the node's own. */
     static boolean namesOthers(NGridConfig config) {
-        return config.peers().stream()
-                .anyMatch(peer -> peer.port() != config.port() || !peer.host().equals(config.host()));
+        return !ConfiguredPeers.otherThanOwn(config).isEmpty();
     }
 
     /** In a one-node cluster all of the log is committed. */

@@ -18,6 +18,7 @@ import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.snapshot.Verification;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapChange;
+import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
@@ -28,6 +29,7 @@ import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.IncomingSnapshot;
 import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageOptions;
@@ -79,6 +81,9 @@ public final class NodeEngine implements LoopClient.Inbox {
     private final Here here = new Here();
     private final Connections connections = new Connections();
     private final NodeLifecycle life = new NodeLifecycle();
+    private final ConfiguredPeers configuredPeers;
+    private final InitialVoters initialVoters;
+    private final RemovedPeers removedPeers;
     private final Forming forming;
     private final StatusBoard board;
     private final Succession succession;
@@ -114,7 +119,12 @@ public final class NodeEngine implements LoopClient.Inbox {
         this.config = config;
         this.seams = seams;
         this.listener = listener;
-        this.board = new StatusBoard(config, seams.lanes().nanoTime());
+        this.configuredPeers = new ConfiguredPeers(config);
+        this.initialVoters = new InitialVoters(config, configuredPeers);
+        this.board = new StatusBoard(
+                config,
+                new MembershipWarning(config, configuredPeers, connections),
+                seams.lanes().nanoTime());
         this.identity = new OwnIdentity(seams.knownLevel());
         this.bodies = new ForeignBodies(config.nodeId());
         this.refill = new Refill(seams.lanes().nanoTime());
@@ -123,6 +133,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                 board.peers, config.electionTimeout().toNanos(), seams.lanes().nanoTime());
         this.succession =
                 new Succession(config.nodeId(), config.electionTimeout().toNanos());
+        this.removedPeers = new RemovedPeers(here, config.electionTimeout().toNanos());
         this.forming = new Forming(config, here, this::adopt);
         this.watch = new MapWatch(config.nodeId());
         this.callback = seams.lanes()
@@ -137,7 +148,7 @@ public final class NodeEngine implements LoopClient.Inbox {
             callback.stop();
             throw e;
         }
-        this.changes = new MemberChanges(config, seams.lanes().nanoTime());
+        this.changes = new MemberChanges(config, initialVoters, seams.lanes().nanoTime());
         this.upgrades = new UpgradeWatch(
                 config.nodeId(),
                 seams.knownLevel(),
@@ -336,7 +347,18 @@ public final class NodeEngine implements LoopClient.Inbox {
                 configuration.quorums().replication());
         life.adopted();
         opened.raise(configuration.level());
-        join(MemberStart.fresh(opened.form(entry, configuration.cluster()), configuration), here.now());
+        Group formed = opened.form(entry, configuration.cluster());
+        // A node without a cluster accepts any handshake. Nodes that did not form this cluster may belong to another
+        // one [M1].
+        boolean unverified =
+                !configuration.isVoter(here.self()) || !configuration.voters().containsAll(connections.members());
+        if (unverified) {
+            connections.members().forEach(connections::disconnected);
+        }
+        join(MemberStart.fresh(formed, configuration), here.now());
+        if (unverified) {
+            Objects.requireNonNull(transport).reconnect();
+        }
     }
 
     /**
@@ -461,10 +483,8 @@ public final class NodeEngine implements LoopClient.Inbox {
             return Long.MAX_VALUE;
         }
         LocalIdentity mine = identity.get();
-        if (mine.removed().contains(here.self())
-                && (group == null || group.leadership() == null)
-                && life.removed(Refusal.removed(config.nodeId().value()))) {
-            LOG.warn("state=removed node={}", config.nodeId());
+        if (mine.removed().contains(here.self()) && (group == null || group.leadership() == null)) {
+            removed(Refusal.removed(config.nodeId().value()));
         }
         forming.admits(mine.provisional() || group == null ? 0 : mine.level());
         long next = forming.tick(now);
@@ -489,6 +509,7 @@ public final class NodeEngine implements LoopClient.Inbox {
             }
         }
         proxies.flush();
+        removedPeers.tick(mine.removed(), leader(), now);
         next = Math.min(next, proxies.proxy().nextTickNanos());
         if (proxies.waitsForRoom()) {
             next = Math.min(next, now + RETRY_NANOS);
@@ -504,8 +525,16 @@ public final class NodeEngine implements LoopClient.Inbox {
         return Math.min(next, board.latestNanos());
     }
 
+    /** This node was removed: it serves no calls, not even local reads, and ignores the cluster's messages [M5]. */
+    private void removed(String reason) {
+        if (life.removed(reason)) {
+            LOG.warn("state=removed node={}", config.nodeId());
+            distrusted = reason;
+        }
+    }
+
     private @Nullable NodeId leader() {
-        return group == null || life.isDegraded() ? null : group.leader();
+        return group == null || life.isDegraded() || life.isRemoved() ? null : group.leader();
     }
 
     private void failed(Throwable e) {
@@ -610,6 +639,11 @@ public final class NodeEngine implements LoopClient.Inbox {
         @Override
         public void connected(Peer peer) {
             loop.execute(() -> {
+                ClusterId own = identity.get().cluster();
+                if (transport != null && own != null && peer.cluster() != null && !own.equals(peer.cluster())) {
+                    transport.disconnect(peer.member()); // this node has joined its cluster during the handshake
+                    return;
+                }
                 connections.connected(peer.member());
                 board.peers.connected(peer.member());
                 upgrades.connected(peer, here.now());
@@ -646,7 +680,10 @@ public final class NodeEngine implements LoopClient.Inbox {
 
         @Override
         public void resolved(io.ngrid.api.PeerAddress address, Member member) {
-            loop.execute(() -> forming.handle(new FormationEvent.Resolved(address, member)));
+            loop.execute(() -> {
+                configuredPeers.resolved(address, member);
+                forming.handle(new FormationEvent.Resolved(address, member));
+            });
         }
 
         @Override
@@ -663,8 +700,12 @@ public final class NodeEngine implements LoopClient.Inbox {
     }
 
     private void handle(Member from, Message message, long now) {
+        if (!connections.isConnected(from) || (life.isRemoved() && !(message instanceof ClientResponse))) {
+            return;
+        }
         if (message instanceof Heartbeat beat) {
             board.peers.heard(from, beat, now);
+            initialVoters.heard(from, beat);
         }
         if (message instanceof FormationNotice notice) {
             if (refill.isAllowedBy(notice, identity.get().storage())) {
@@ -701,9 +742,10 @@ public final class NodeEngine implements LoopClient.Inbox {
     private void handle(Refusal refused) {
         LocalIdentity mine = identity.get();
         if (refused.kind() == Refusal.Kind.REMOVED) {
-            life.removed(refused.message());
+            removed(refused.message());
             return;
         }
+        configuredPeers.refused(refused, here.now());
         boolean byCluster = refused.kind() == Refusal.Kind.UNKNOWN_STORAGE && mine.cluster() == null; // [M4]
         life.refused(refused.message(), byCluster); // the transport has logged it
         boolean namesMe = refused.voters().contains(config.nodeId());

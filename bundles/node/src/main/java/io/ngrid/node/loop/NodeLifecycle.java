@@ -61,7 +61,7 @@ final class NodeLifecycle {
 
     /** A peer refused this node until the next connection, or its cluster did for good. */
     void refused(String message, boolean byCluster) {
-        if (byCluster || !refusedByCluster) {
+        if (!removed && (byCluster || !refusedByCluster)) {
             refusal = message;
         }
         refusedByCluster |= byCluster;
@@ -73,6 +73,10 @@ final class NodeLifecycle {
         refusal = message;
         removed = true;
         return isNews;
+    }
+
+    boolean isRemoved() {
+        return removed;
     }
 
     void connected() {

@@ -51,16 +51,16 @@ final class PeerBoard {
         return node == null ? null : beats.get(node);
     }
 
-    /** The last heartbeat of each connected peer, unless it is older than the timeout. */
-    Map<Member, Heartbeat> recentBeats(long now, long timeoutNanos) {
-        Map<Member, Heartbeat> recent = new HashMap<>();
+    /** The disk of each connected peer whose last heartbeat is not older than the timeout. */
+    Map<Member, DiskHealth> disks(long now, long timeoutNanos) {
+        Map<Member, DiskHealth> disks = new HashMap<>();
         beatNanos.forEach((node, receivedNanos) -> {
             Heartbeat beat = beats.get(node);
             if (beat != null && now - receivedNanos < timeoutNanos) {
-                recent.put(met.get(node), beat);
+                disks.put(met.get(node), disk(beat));
             }
         });
-        return recent;
+        return disks;
     }
 
     /** Those of all nodes that are heard. */
@@ -126,9 +126,7 @@ final class PeerBoard {
             return MemberRole.UNKNOWN;
         }
         if (member == null) {
-            boolean isRemoved = configuration.removed().stream()
-                    .anyMatch(removed -> removed.node().equals(node));
-            return isRemoved ? MemberRole.REMOVED : MemberRole.LEARNER;
+            return configuration.hasRemoved(node) ? MemberRole.REMOVED : MemberRole.LEARNER;
         }
         if (configuration.voters().contains(member)) {
             return MemberRole.VOTER;

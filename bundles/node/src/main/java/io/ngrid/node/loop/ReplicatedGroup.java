@@ -113,6 +113,7 @@ final class ReplicatedGroup {
 
     private @Nullable LeaderRole role;
     private @Nullable Heartbeat shown;
+    private List<Member> removed;
     private long signDueNanos;
     private @Nullable NodeId leader;
     private long epoch;
@@ -167,6 +168,7 @@ final class ReplicatedGroup {
         this.promise =
                 new VoteWriting(store.votes(), lanes, config.electionTimeout().toNanos(), this::promised);
         Configuration configuration = replication.view().configuration();
+        this.removed = configuration.finallyRemoved();
         this.agreement = new StateAgreement(
                 self,
                 configuration,
@@ -304,7 +306,8 @@ final class ReplicatedGroup {
     void request(Member from, Request request, long at) {
         now = at;
         heard(from);
-        if (role != null) {
+        // A removed node is refused even before it has applied its removal [M5].
+        if (role != null && !removed.contains(from)) {
             role.requests.request(from, request, now);
         } else {
             NotLeading.refuse(from, request, callers);
@@ -484,7 +487,10 @@ final class ReplicatedGroup {
             if (send.message() instanceof ElectionResponse) {
                 time.sendReport(send.to(), now); // first, so that the candidate has it when it wins [T3]
             }
-            host.send(send.to(), send.message());
+            boolean refuses = role != null && !role.requests.areWritesAllowed();
+            host.send(
+                    send.to(),
+                    refuses && send.message() instanceof Heartbeat beat ? beat.refusingWrites() : send.message());
         } else if (effect instanceof ElectionEffect.Lead lead) {
             lead(lead.epoch());
         } else if (effect instanceof ElectionEffect.Follow follow) {
@@ -584,6 +590,7 @@ final class ReplicatedGroup {
             } else if (effect instanceof ReplicationEffect.FetchEnded ended) {
                 elect(new ElectionEvent.FetchEnded(ended.number(), ended.taken()));
             } else if (effect instanceof ReplicationEffect.Configured configured) {
+                removed = configured.configuration().finallyRemoved();
                 host.configured(configured.configuration());
                 agreement.configured(configured.configuration(), now);
                 elect(new ElectionEvent.Configured(configured.configuration()));
@@ -829,6 +836,9 @@ final class ReplicatedGroup {
     DiskHealth disk() {
         if (!space.full().isEmpty()) {
             return DiskHealth.FULL;
+        }
+        if (!shortage().isEmpty()) {
+            return DiskHealth.FULL_OR_SLOW; // as its heartbeats show it
         }
         return pace.note().isEmpty() ? DiskHealth.FINE : DiskHealth.SLOW;
     }

@@ -48,6 +48,7 @@ final class StatusBoard {
     final PeerBoard peers = new PeerBoard();
     private final QueueRates rates = new QueueRates();
     private final QuorumWatch quorumWatch;
+    private final MembershipWarning warning;
     private final long startedNanos;
     private long builtNanos;
     private int port;
@@ -57,8 +58,9 @@ final class StatusBoard {
     private @Nullable GridState lastApplied;
     private LogPosition lastOfLog = LogPosition.ZERO;
 
-    StatusBoard(NGridConfig config, long nowNanos) {
+    StatusBoard(NGridConfig config, MembershipWarning warning, long nowNanos) {
         this.config = config;
+        this.warning = warning;
         this.quorumWatch =
                 new QuorumWatch(config.nodeId(), config.electionTimeout().toNanos(), nowNanos);
         this.startedNanos = nowNanos;
@@ -140,15 +142,20 @@ final class StatusBoard {
         ElectionView election = group == null ? null : group.electionView();
         ReplicationView replication = group == null ? null : group.replicationView();
         Configuration configuration = replication == null ? null : replication.configuration();
-        Quorums quorums = configuration == null ? null : configuration.quorums();
         ChangeLog log = group == null ? null : group.log();
         Leadership leadership = group == null ? null : group.leadership();
         ChangeLog.FlushFigures figures = log == null ? new ChangeLog.FlushFigures(0, 0, 0, 0, 0) : log.figures();
         Heartbeat leaders = peers.beat(lastLeader);
         long leadersLast = leaders == null ? 0 : leaders.last().index();
-        String missing = configuration == null || election == null || nodeState == NodeState.DEGRADED
-                ? ""
-                : quorumWatch.look(configuration, election.hears(), now);
+        Member self = new Member(config.nodeId(), identity.storage());
+        QuorumHealth health = group == null ? null : health(self, nodeState, group, now);
+        boolean inService = nodeState != NodeState.DEGRADED && nodeState != NodeState.REFUSED;
+        if (health != null && inService) {
+            quorumWatch.update(health, now);
+        }
+        boolean writesAllowed = nodeState == NodeState.LEADER
+                ? leadership != null && leadership.areWritesAllowed()
+                : nodeState == NodeState.FOLLOWER && leaders != null && !leaders.refusesWrites();
         return new NodeStatus(
                 config.nodeId(),
                 PeerBoard.address(config.host(), port),
@@ -156,19 +163,19 @@ final class StatusBoard {
                 identity.cluster() == null ? "" : identity.cluster().toString(),
                 identity.storage().toString(),
                 nodeState,
-                reason.isEmpty() ? missing : reason,
-                lastLeader,
+                reason.isEmpty() && health != null ? health.describe() : reason,
+                inService ? lastLeader : null,
                 group == null ? 0 : group.epoch(),
                 configuration == null
                         ? List.of()
                         : configuration.voters().stream().map(Member::node).toList(),
-                role(identity, configuration),
-                new NodeStatus.QuorumView(
-                        quorums == null ? config.replicationQuorum() : quorums.replication(),
-                        quorums == null ? 0 : quorums.election(),
-                        quorums == null ? 0 : quorums.commit(),
-                        election == null ? 0 : election.hears().size() + 1,
-                        lastLeader != null && (leadership == null || leadership.areWritesAllowed())),
+                role(self, nodeState, configuration),
+                health == null
+                        ? new NodeStatus.QuorumView(config.replicationQuorum(), 0, 0, 0, false)
+                        : quorums(
+                                health,
+                                writesAllowed,
+                                inService ? warning.text(self, health.configuration(), now) : ""),
                 log == null || replication == null
                         ? new NodeStatus.LogView(0, 0, 0, 0, 0, 0)
                         : new NodeStatus.LogView(
@@ -206,10 +213,34 @@ final class StatusBoard {
                 group == null ? Duration.ZERO : group.time.downtimeMax());
     }
 
-    /** A node that was removed may hear of it without getting the entry that says so [M5]. */
-    private MemberRole role(LocalIdentity identity, @Nullable Configuration configuration) {
-        Member self = new Member(config.nodeId(), identity.storage());
-        return identity.removed().contains(self)
+    private QuorumHealth health(Member self, NodeState state, ReplicatedGroup group, long now) {
+        Map<Member, DiskHealth> disks =
+                peers.disks(now, config.electionTimeout().toNanos());
+        if (state != NodeState.REFUSED) {
+            disks.put(self, disk(state, group));
+        }
+        if (!group.agreement().division().isEmpty()) { // every voter is degraded, which heartbeats do not show [R6]
+            disks.replaceAll((member, disk) -> DiskHealth.DAMAGED);
+        }
+        return new QuorumHealth(group.replicationView().configuration(), disks);
+    }
+
+    private static NodeStatus.QuorumView quorums(QuorumHealth health, boolean writesAllowed, String warning) {
+        Quorums quorums = health.configuration().quorums();
+        return new NodeStatus.QuorumView(
+                quorums.replication(),
+                quorums.election(),
+                quorums.commit(),
+                health.heard(),
+                writesAllowed,
+                health.isEnough(),
+                health.mayFail(),
+                warning);
+    }
+
+    /** A member is refused only after its removal, of which it may learn from a handshake instead of its log [M5]. */
+    private static MemberRole role(Member self, NodeState state, @Nullable Configuration configuration) {
+        return state == NodeState.REFUSED && configuration != null
                 ? MemberRole.REMOVED
                 : PeerBoard.role(self.node(), self, configuration);
     }

@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 /** What a node publishes of itself. */
 class StatusBoardTest {
     private static NodeStatus status(String host, GridState state) {
+        NGridConfig config = NGridConfig.builder().nodeId("node-1").host(host).build();
         StatusBoard board = new StatusBoard(
-                NGridConfig.builder().nodeId("node-1").host(host).build(), 0);
+                config, new MembershipWarning(config, new ConfiguredPeers(config), new Connections()), 0);
         board.listening(7400, () -> 0);
         PeerStatus peer = new PeerStatus(new NodeInfo(new NodeId("node-2"), host, 7400), true, 0, 0, 0, 0, 0, 0, 0);
         return board.build(

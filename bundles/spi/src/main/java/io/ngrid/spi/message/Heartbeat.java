@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param echoEpoch the epoch in which that round number came
  * @param replyWanted whether the receiver shall answer at once with a heartbeat of its own (which wants none)
  * @param state the running hash of the sender's state at the index that is compared now [R6]
+ * @param refusesWrites whether the sender leads and refuses writes; only for the status of its followers [M9]
  */
 public record Heartbeat(
         long epoch,
@@ -41,8 +42,70 @@ public record Heartbeat(
         long echoRound,
         long echoEpoch,
         boolean replyWanted,
-        StateHash state)
+        StateHash state,
+        boolean refusesWrites)
         implements Message {
+    /** A heartbeat of a node that does not refuse writes. */
+    public Heartbeat(
+            long epoch,
+            @Nullable NodeId leader,
+            LogPosition last,
+            long commitIndex,
+            long releaseIndex,
+            List<NodeId> hears,
+            boolean lostLeader,
+            boolean forfeits,
+            boolean fit,
+            boolean full,
+            long round,
+            long echoRound,
+            long echoEpoch,
+            boolean replyWanted,
+            StateHash state) {
+        this(
+                epoch,
+                leader,
+                last,
+                commitIndex,
+                releaseIndex,
+                hears,
+                lostLeader,
+                forfeits,
+                fit,
+                full,
+                round,
+                echoRound,
+                echoEpoch,
+                replyWanted,
+                state,
+                false);
+    }
+
+    /**
+     * The same heartbeat from a leader that refuses writes.
+     *
+     * @return the copy
+     */
+    public Heartbeat refusingWrites() {
+        return new Heartbeat(
+                epoch,
+                leader,
+                last,
+                commitIndex,
+                releaseIndex,
+                hears,
+                lostLeader,
+                forfeits,
+                fit,
+                full,
+                round,
+                echoRound,
+                echoEpoch,
+                replyWanted,
+                state,
+                true);
+    }
+
     /**
      * Whether the sender's disk is full, slow, or hangs [D3]. One that stands aside shows the same sign, and says nothing about its
      * disk.

@@ -10,7 +10,7 @@ public enum DiskHealth {
     SLOW("slow"),
     /** It has no room left. */
     FULL("full"),
-    /** Heartbeats do not tell the two apart. */
+    /** Heartbeats do not distinguish the two, nor a shortage of another resource, such as file descriptors. */
     FULL_OR_SLOW("full or slow"),
     /** The node is degraded: its disk or its data is damaged. */
     DAMAGED("damaged");

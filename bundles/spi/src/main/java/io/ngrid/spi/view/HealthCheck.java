@@ -29,13 +29,13 @@ public record HealthCheck(boolean ok, String name, String detail) {
                 new HealthCheck(
                         status.leader() != null, "leader", status.leader() == null ? "none" : "" + status.leader()),
                 new HealthCheck(
-                        quorums.isEnough(),
+                        quorums.isEnough() && quorums.warning().isEmpty(),
                         "quorum",
                         quorums.heard() + " of " + status.voters().size() + " voters heard, " + quorums.mayFail()
-                                + " more may fail"),
+                                + " more may fail" + (quorums.warning().isEmpty() ? "" : "; " + quorums.warning())),
                 new HealthCheck(quorums.writesAllowed(), "writes", quorums.writesAllowed() ? "accepted" : "refused"),
                 new HealthCheck(
-                        !status.disk().note().matches("(storage full|disk slow|disk hangs):.*"),
+                        !status.disk().note().matches("(storage full|shortage|disk slow|disk hangs):.*"),
                         "disk",
                         status.disk().note().isEmpty()
                                 ? status.disk().bytes() + " bytes"

@@ -145,26 +145,40 @@ public record NodeStatus(
      * @param replication W, the disks that hold an answered write
      * @param election E, the votes that elect a leader
      * @param commit C, the disks that commit an entry
-     * @param heard voters that this node hears, itself included
-     * @param writesAllowed whether writes are accepted now, as far as this node knows
+     * @param heard voters that this node reaches and that are not degraded; it counts itself only if it is one of them
+     * @param writesAllowed whether writes of this node's callers are accepted now, as far as it knows
+     * @param isEnough whether enough voters are heard to answer writes and to elect a leader
+     * @param mayFail how many more voters may fail; voters with a full or slow disk count as failed
+     * @param warning a membership that needs an operator's decision, with the commands that resolve it; empty if there is none
      */
-    public record QuorumView(int replication, int election, int commit, int heard, boolean writesAllowed) {
+    public record QuorumView(
+            int replication,
+            int election,
+            int commit,
+            int heard,
+            boolean writesAllowed,
+            boolean isEnough,
+            int mayFail,
+            String warning) {
         /**
-         * How many of the voters that are heard may still fail before writes are refused.
+         * The view of a cluster in which every voter that is heard is healthy.
          *
-         * @return the number; 0 also if writes are refused already
+         * @param replication see the record
+         * @param election see the record
+         * @param commit see the record
+         * @param heard see the record
+         * @param writesAllowed see the record
          */
-        public int mayFail() {
-            return Math.max(0, heard - Math.max(replication, election));
-        }
-
-        /**
-         * Whether enough voters are heard to answer writes and to elect a leader.
-         *
-         * @return true if so
-         */
-        public boolean isEnough() {
-            return heard >= Math.max(replication, election);
+        public QuorumView(int replication, int election, int commit, int heard, boolean writesAllowed) {
+            this(
+                    replication,
+                    election,
+                    commit,
+                    heard,
+                    writesAllowed,
+                    heard > 0 && heard >= Math.max(replication, election),
+                    Math.max(0, heard - Math.max(replication, election)),
+                    "");
         }
     }
 

@@ -5,7 +5,7 @@ import io.ngrid.spi.message.Heartbeat;
 final class HeartbeatLayout implements Layout<Heartbeat> {
     @Override
     public void write(Heartbeat value, BodyWriter out) {
-        out.u8(1)
+        out.u8(2)
                 .varint(value.epoch())
                 .nodeOrNone(value.leader())
                 .position(value.last())
@@ -20,12 +20,13 @@ final class HeartbeatLayout implements Layout<Heartbeat> {
                 .varint(value.echoRound())
                 .varint(value.echoEpoch())
                 .bool(value.replyWanted())
-                .stateHash(value.state());
+                .stateHash(value.state())
+                .bool(value.refusesWrites());
     }
 
     @Override
     public Heartbeat read(BodyReader in) {
-        in.version();
+        int version = in.version();
         return new Heartbeat(
                 in.epoch(),
                 in.nodeOrNone(),
@@ -41,6 +42,7 @@ final class HeartbeatLayout implements Layout<Heartbeat> {
                 in.number(),
                 in.epoch(),
                 in.bool(),
-                in.stateHash());
+                in.stateHash(),
+                version >= 2 && in.bool());
     }
 }

@@ -729,6 +729,6 @@ public final class Leadership {
     }
 
     public boolean areWritesAllowed() {
-        return writesAllowed;
+        return writesAllowed && storageFull.isEmpty() && stalled.isEmpty() && suspended.isEmpty();
     }
 }

@@ -1,0 +1,66 @@
+package io.ngrid.node.loop;
+
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeId;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.VoterSet;
+import io.ngrid.spi.message.Heartbeat;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the voters of a one-voter cluster that gets its first peers [M2]. Like a formation, this needs every listed node: with a part
+ * of them the leadership could move to a node that does not know which of the others are fresh. Event loop only.
+ */
+final class InitialVoters {
+    private final ConfiguredPeers peers;
+    private final int replicationQuorum;
+    private final Set<Member> fresh = new HashSet<>();
+
+    /** By node ID, so that a learner stays one when its disk is replaced. */
+    private final Set<NodeId> existing = new HashSet<>();
+
+    InitialVoters(NGridConfig config, ConfiguredPeers peers) {
+        this.peers = peers;
+        this.replicationQuorum = config.replicationQuorum();
+    }
+
+    /**
+     * A node sends a heartbeat before it takes entries. The handshake does not show whether it is fresh, because another learner may
+     * already have sent it the formation entry.
+     */
+    void heard(Member from, Heartbeat beat) {
+        if (beat.last().index() <= 1) {
+            fresh.add(from);
+        } else if (!fresh.contains(from)) {
+            existing.add(from.node());
+        }
+    }
+
+    /** The only voter and all listed nodes, with W from this node's file; null unless all of them are known to be fresh. */
+    @Nullable
+    VoterSet choose(Configuration configuration) {
+        if (configuration.allVoters().size() > 1
+                || replicationQuorum == 1
+                || !peers.unresolved().isEmpty()) {
+            return null;
+        }
+        List<Member> voters = new ArrayList<>(configuration.voters());
+        List<Member> listed = peers.members(voters.get(0));
+        voters.addAll(listed);
+        boolean valid = !listed.isEmpty()
+                && listed.stream().allMatch(member -> isFresh(member, configuration))
+                && voters.stream().map(Member::node).distinct().count() == voters.size()
+                && voters.size() <= MemberChanges.MAX_VOTERS
+                && replicationQuorum <= voters.size();
+        return valid ? new VoterSet(voters, replicationQuorum) : null;
+    }
+
+    private boolean isFresh(Member member, Configuration configuration) {
+        return fresh.contains(member) && !existing.contains(member.node()) && !configuration.hasRemoved(member.node());
+    }
+}

@@ -1,0 +1,36 @@
+package io.ngrid.node.loop;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.transport.Transport;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Disconnects removed nodes; their next handshake is refused [M5]. A grace period lets them receive the answers to their last writes.
+ * Event loop only.
+ */
+final class RemovedPeers {
+    private final NodeContext node;
+    private final long graceNanos;
+    private final Map<Member, Long> deadlines = new HashMap<>();
+
+    RemovedPeers(NodeContext node, long graceNanos) {
+        this.node = node;
+        this.graceNanos = graceNanos;
+    }
+
+    /** Called at least once a heartbeat. A removed leader stays connected until it has handed over. */
+    void tick(List<Member> removed, @Nullable NodeId leader, long now) {
+        Transport transport = node.transport();
+        for (Member member : removed) {
+            if (!node.connections().isConnected(member) || member.node().equals(leader)) {
+                deadlines.remove(member);
+            } else if (now - deadlines.computeIfAbsent(member, first -> now + graceNanos) >= 0 && transport != null) {
+                transport.disconnect(member);
+            }
+        }
+    }
+}

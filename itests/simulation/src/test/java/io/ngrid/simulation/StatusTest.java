@@ -1,0 +1,101 @@
+package io.ngrid.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.NodeState;
+import io.ngrid.spi.view.HealthCheck;
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.testkit.Loss;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The status never reports more safety than the cluster has [M9]. */
+@Timeout(value = 120, unit = TimeUnit.SECONDS)
+class StatusTest extends ThreeNodes {
+    private final StatusCheck truth = new StatusCheck(cluster, SECOND);
+
+    private static NodeStatus status(SimulatedNode node) {
+        return Objects.requireNonNull(node.status());
+    }
+
+    private static List<String> checks(SimulatedNode node) {
+        return HealthCheck.of(status(node)).stream().map(HealthCheck::toString).toList();
+    }
+
+    @Test
+    void aLearnerDoesNotCountItself() {
+        start();
+        SimulatedNode learner = cluster.addStranger("a-learner", 50_000, SECOND / 1_000);
+        learner.start();
+        cluster.node(1).crash(Loss.NONE);
+        truth.check();
+        assertThat(checks(learner)).contains("OK   quorum 2 of 3 voters heard, 0 more may fail");
+    }
+
+    @Test
+    void degradedVotersDoNotCount() {
+        SimulatedNode leader = start();
+        truth.failNextFsync(cluster.node(1), "first");
+        truth.check();
+        assertThat(status(leader).reason()).isEqualTo("node-1 is degraded: no other voter may fail");
+        assertThat(checks(cluster.node(1)))
+                .contains("OK   quorum 2 of 3 voters heard, 0 more may fail", "FAIL writes refused");
+
+        truth.failNextFsync(cluster.node(2), "second");
+        truth.check();
+        for (SimulatedNode node : cluster.nodes()) {
+            assertThat(checks(node))
+                    .contains(
+                            "FAIL leader none",
+                            "FAIL quorum 1 of 3 voters heard, 0 more may fail",
+                            "FAIL writes refused");
+        }
+    }
+
+    @Test
+    void aNodeWithoutAClusterHasNoQuorum() {
+        cluster.node(1).start();
+        truth.check();
+        assertThat(checks(cluster.node(1))).contains("FAIL quorum 0 of 0 voters heard, 0 more may fail");
+    }
+
+    @Test
+    void aFollowerReportsThatItsLeaderRefusesWrites() {
+        SimulatedNode leader = start();
+        cluster.await(leader.change(operations -> operations.replicationQuorum(3)));
+        cluster.node(1).crash(Loss.NONE);
+        truth.check();
+        assertThat(cluster.node(2).is(NodeState.FOLLOWER)).isTrue();
+        assertThat(checks(cluster.node(2))).contains("FAIL writes refused");
+    }
+
+    @Test
+    void aVoterWithAFullDiskCannotReplaceAFailedOne() {
+        SimulatedNode leader = start();
+        cluster.node(1).leaveRoom(100_000);
+        truth.check();
+        assertThat(checks(leader)).contains("OK   quorum 3 of 3 voters heard, 0 more may fail");
+        assertThat(status(leader).reason()).isEqualTo("node-1 has a full or slow disk: no other voter may fail");
+    }
+
+    @Test
+    void aVoterWithoutFileDescriptorsAddsNoFaultTolerance() {
+        start();
+        cluster.node(1).disk().descriptors(0);
+        truth.check();
+        cluster.nodes()
+                .forEach(node -> assertThat(status(node).quorums().mayFail()).isZero());
+        assertThat(checks(cluster.node(1))).anyMatch(check -> check.startsWith("FAIL disk shortage: "));
+    }
+
+    @Test
+    void writesAreRefusedWhenAllDisksAreFull() {
+        start();
+        cluster.nodes().forEach(node -> node.leaveRoom(100_000));
+        truth.check();
+        cluster.nodes().forEach(node -> assertThat(checks(node)).contains("FAIL writes refused"));
+    }
+}
