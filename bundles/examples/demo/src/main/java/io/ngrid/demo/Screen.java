@@ -1,6 +1,7 @@
 package io.ngrid.demo;
 
 import java.util.List;
+import java.util.Locale;
 
 /** What people see: lines, a progress line that is redrawn on a terminal only, and tables. Colour only on a terminal. */
 final class Screen {
@@ -13,7 +14,7 @@ final class Screen {
 
     void line(String text) {
         clear();
-        System.out.printf("%5.1fs  %s%n", (System.nanoTime() - startNanos) / 1e9, text);
+        System.out.printf(Locale.ROOT, "%5.1fs  %s%n", (System.nanoTime() - startNanos) / 1e9, text);
     }
 
     void important(String text) {
@@ -26,6 +27,7 @@ final class Screen {
         if (terminal) {
             int full = (int) (BAR * done / Math.max(1, of));
             System.out.printf(
+                    Locale.ROOT,
                     "\r\u001b[K        [%s%s] %3d %%  offered %,d  delivered %,d  %s",
                     "#".repeat(Math.min(full, BAR)),
                     ".".repeat(BAR - Math.min(full, BAR)),
@@ -37,7 +39,7 @@ final class Screen {
             progressShown = true;
         } else if (percent / 10 > lastTenth) {
             lastTenth = (int) (percent / 10);
-            line(String.format("%3d %%  offered %,d  delivered %,d  %s", percent, done, delivered, note));
+            line(String.format(Locale.ROOT, "%3d %%  offered %,d  delivered %,d  %s", percent, done, delivered, note));
         }
     }
 

@@ -39,7 +39,7 @@ final class QuorumCheck implements NGridListener {
         if (kept != (named == 0 ? nodes / 2 + 1 : named)) {
             String value = named == 0 ? "majority" : Integer.toString(named);
             log.accept(
-                    "%s: replication.quorum = %s does not count: the cluster keeps %d of %d; correct the file, or run ngrid:quorum-set %s at the leader"
+                    "%s: replication.quorum = %s does not count: the cluster keeps %s of %s; correct the file, or run ngrid:quorum-set %s at the leader"
                             .formatted(source, value, kept, nodes, value));
         }
     }
