@@ -82,8 +82,7 @@ final class Cluster implements AutoCloseable {
         events.await("all threads to stop", () -> running.values().stream().allMatch(NodeProcess::isStopped));
         // Capture first: the exit of a process closes its files, and ext4 flushes some files on close.
         for (Machine machine : machines) {
-            writeback.apply(machine.image.mountPoint(), random);
-            machine.image.capture();
+            writeback.capture(machine.image, random);
         }
         killAll();
         events.drain(nodes());

@@ -82,7 +82,7 @@ final class NodeJvm {
                 Durability.FSYNC);
         NodeProcess process = new NodeProcess(command, workspace.evidence(WARM_UP + ".log"), events.of(WARM_UP));
         try {
-            process.send("start\nproduce p\nconsume c\ncompacted 60\nelements\nentries\nverify\napplied 0");
+            process.send("start\nproduce p 32768\nconsume c\ncompacted 60\nelements\nentries\nverify\napplied 0");
             events.await("the warm-up node", () -> events.answer(WARM_UP, "applied") != null);
             process.closeInput();
             events.drain(List.of(WARM_UP));

@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class Rounds {
     private static final int PRODUCERS_PER_NODE = 2;
 
-    /** About eight log segments: enough to reuse segments from before the last start. */
+    /** Large elements fill segments after a few calls. */
+    private static final int LARGE_ELEMENT_CHARS = 32 << 10;
+
+    /** Small elements share pages, and make checkpoints rare, whose fsyncs could hide a missing one of the log. */
+    private static final int SMALL_ELEMENT_CHARS = 256;
+
+    /** About eight log segments of large elements: enough to reuse segments from before the last start. */
     private static final int MAX_OFFERS_BEFORE_AIMING = 130;
 
     private final Options options;
@@ -87,7 +93,7 @@ final class Rounds {
         startAndAudit(nodes);
         int offers = random.nextInt(1, MAX_OFFERS_BEFORE_AIMING);
         long goal = ledger.offers() + offers;
-        startLoad(cut, nodes);
+        startLoad(cut, nodes, phase == Phase.LOAD ? SMALL_ELEMENT_CHARS : LARGE_ELEMENT_CHARS);
         events.await(offers + " offers", () -> ledger.offers() >= goal);
         if (phase == Phase.LOAD) {
             return "after " + offers + " offers";
@@ -104,7 +110,7 @@ final class Rounds {
         String late = nodes.get(0);
         List<String> others = nodes.subList(1, nodes.size());
         long index = startAndAudit(others);
-        startLoad(cut, others);
+        startLoad(cut, others, LARGE_ELEMENT_CHARS);
         cluster.ask(others, "compacted " + (index + 1));
         arm(late, Phase.SNAPSHOT, random);
         cluster.ask(late, "start");
@@ -165,10 +171,10 @@ final class Rounds {
         return step == null ? null : node + " before " + String.join(" ", step);
     }
 
-    private void startLoad(int cut, List<String> nodes) throws IOException {
+    private void startLoad(int cut, List<String> nodes, int maxChars) throws IOException {
         for (String node : nodes) {
             for (int producer = 1; producer <= PRODUCERS_PER_NODE; producer++) {
-                cluster.tell(node, "produce r" + cut + node + "p" + producer);
+                cluster.tell(node, "produce r" + cut + node + "p" + producer + " " + maxChars);
             }
         }
         cluster.tell(nodes.get(0), "consume r" + cut);

@@ -21,33 +21,33 @@ enum Writeback {
     JOURNAL,
     BOTH;
 
-    private static final int PAGE_BYTES = 4096;
-    private static final int MAX_RUN_PAGES = 4;
+    private static final int READ_BYTES = 256 << 10;
 
-    void apply(Path mountPoint, RandomGenerator random) throws IOException {
-        if (this == PAGES || this == BOTH) {
-            writePages(mountPoint, random);
-        }
+    /** Captures the image with this writeback. The node must be stopped. */
+    void capture(Image image, RandomGenerator random) throws IOException {
         if (this == JOURNAL || this == BOTH) {
-            commitJournal(mountPoint);
+            commitJournal(image.mountPoint());
+        }
+        image.capture();
+        if (this == PAGES || this == BOTH) {
+            // The pages are chosen on the device, because the kernel writes a large folio as a whole.
+            writeDirtyPages(image.mountPoint());
+            image.captureSomeLaterWrites(random);
         }
     }
 
-    /** A direct read makes the kernel write back the dirty pages of its range, and unlike msync it does not commit the journal. */
-    private static void writePages(Path mountPoint, RandomGenerator random) throws IOException {
+    /** A direct read makes the kernel write back the dirty pages of its range. Unlike an fsync, it does not commit the journal. */
+    private static void writeDirtyPages(Path mountPoint) throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.walk(mountPoint)) {
-            files = all.filter(Files::isRegularFile).sorted().toList();
+            files = all.filter(Files::isRegularFile).toList();
         }
         ByteBuffer buffer =
-                ByteBuffer.allocateDirect((MAX_RUN_PAGES + 1) * PAGE_BYTES).alignedSlice(PAGE_BYTES);
+                ByteBuffer.allocateDirect(READ_BYTES + Image.PAGE_BYTES).alignedSlice(Image.PAGE_BYTES);
         for (Path file : files) {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
-                for (long at = 0, size = channel.size(); at < size; at += buffer.limit()) {
-                    buffer.clear().limit(PAGE_BYTES * random.nextInt(1, MAX_RUN_PAGES + 1));
-                    if (random.nextBoolean()) {
-                        channel.read(buffer, at);
-                    }
+                for (long at = 0; at < channel.size(); at += READ_BYTES) {
+                    channel.read(buffer.clear().limit(READ_BYTES), at);
                 }
             }
         }

@@ -5,6 +5,7 @@ import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridNode;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 
 /** The load on one queue and one map. Each caller makes one call at a time, and reports it before and after. */
@@ -14,7 +15,6 @@ final class Callers {
 
     private static final int POLL_BATCH = 32;
     private static final int KEYS = 20;
-    private static final int MAX_BODY_CHARS = 32 << 10;
 
     private final DistributedQueue<String> queue;
     private final DistributedMap<String, String> map;
@@ -25,11 +25,12 @@ final class Callers {
     }
 
     /** Offers elements until the process ends. The name must be unique in the run. */
-    void produce(String name) {
+    void produce(String name, int maxChars) {
+        Random lengths = new Random(name.hashCode()); // so that records end anywhere in a page
         for (long sequence = 1; ; sequence++) {
             String id = name + ":" + sequence;
             Output.say("offering " + id);
-            if (!queue.offer(body(id))) {
+            if (!queue.offer(body(id, lengths.nextInt(maxChars)))) {
                 throw new IllegalStateException("the unbounded queue refused " + id);
             }
             Output.say("offered " + id);
@@ -68,16 +69,16 @@ final class Callers {
     }
 
     private static String id(String body) {
-        String id = body.substring(0, Math.max(0, body.indexOf(' ')));
-        if (!body.equals(body(id))) {
-            throw new IllegalStateException("the body of element '" + id + "' has changed");
+        String[] words = body.split(" ", 3);
+        if (!body.equals(body(words[0], Integer.parseInt(words[1])))) {
+            throw new IllegalStateException("the body of element " + words[0] + " has changed");
         }
-        return id;
+        return words[0];
     }
 
-    /** Lengths vary, so that records end anywhere in a page. */
-    private static String body(String id) {
-        int chars = Math.floorMod(id.hashCode() * 7_919, MAX_BODY_CHARS);
-        return (id + " ").repeat(1 + chars / (id.length() + 1));
+    /** Repeats the ID and the approximate length, so that a reader can verify the body. */
+    private static String body(String id, int chars) {
+        String unit = id + " " + chars + " ";
+        return unit.repeat(1 + chars / unit.length());
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * arm PHASE SKIP    arms the Tripwire, which reports "held STEP"
  * start             starts the node
  * steps PHASE       answers the number of steps of that phase so far
- * produce NAME      starts a caller that offers
+ * produce NAME MAX  starts a caller that offers elements of up to about MAX characters
  * consume NAME      starts the caller that puts and polls
  * elements, entries answer the content of the queue and of the map
  * applied INDEX     waits until that index is applied; answers "INDEX HASH STORAGE_ID"
@@ -94,7 +94,9 @@ public final class NodeMain {
         switch (command[0]) {
             case "arm" -> tripwire.arm(Phase.valueOf(command[1]), Integer.parseInt(command[2]));
             case "start" -> start();
-            case "produce" -> new Thread(() -> new Callers(node()).produce(command[1]), command[1]).start();
+            case "produce" ->
+                new Thread(() -> new Callers(node()).produce(command[1], Integer.parseInt(command[2])), command[1])
+                        .start();
             case "consume" -> new Thread(() -> new Callers(node()).consume(command[1]), command[1]).start();
             case "compacted" -> await(status -> status.log().firstIndex() > Long.parseLong(command[1]));
             case "verify" -> verify();
