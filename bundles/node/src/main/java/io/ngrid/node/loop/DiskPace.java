@@ -41,6 +41,11 @@ final class DiskPace {
         }
     }
 
+    /** The log waits for a shortage to end [D3]. That time says nothing about the disk. */
+    void stalled(long nowNanos) {
+        sinceNanos = nowNanos;
+    }
+
     void flushed(long upTo, long nowNanos) {
         if (timing && upTo >= ticket) {
             timing = false;

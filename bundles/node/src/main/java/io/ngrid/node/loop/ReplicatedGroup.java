@@ -358,7 +358,10 @@ final class ReplicatedGroup {
     /** Returns when to be called again. */
     long tick(long at) {
         now = at;
-        boolean hangs = pace.hangs(now) && !log.isStalled(); // that is for want of space: a vote takes none
+        if (log.isStalled()) {
+            pace.stalled(now);
+        }
+        boolean hangs = pace.hangs(now);
         if (!degraded) { // it has stopped writing by itself
             pace.judge(hangs || promise.isOverdue(now));
         }

@@ -42,6 +42,15 @@ class DiskPaceTest {
     }
 
     @Test
+    void theWaitForAShortageToEndIsNotTheDisksTime() {
+        pace.staged(++changes, now);
+        now += 10_000 * MILLI;
+        pace.stalled(now);
+        assertThat(pace.hangs(now + 100 * MILLI)).isFalse();
+        assertThat(pace.hangs(now + 2_000 * MILLI)).isTrue();
+    }
+
+    @Test
     void aDiskHangsWhileAWriteDoesNotEnd() {
         pace.staged(1, now);
         pace.staged(2, now + 1_500 * MILLI); // the first one counts
