@@ -576,7 +576,8 @@ public final class MemoryDisk implements Disk {
         if (dead) {
             throw new IOException("the disk has crashed");
         }
-        if (!path.isEmpty() && (!PATH.matcher(path).matches() || path.contains(".."))) {
+        if (!path.isEmpty()
+                && (!PATH.matcher(path).matches() || path.contains("..") || ("/" + path + "/").contains("/./"))) {
             throw new IOException("path not allowed: " + path);
         }
     }

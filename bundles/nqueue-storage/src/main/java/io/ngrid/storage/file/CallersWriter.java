@@ -14,22 +14,12 @@ import java.util.concurrent.Future;
 interface CallersWriter extends Closeable {
     void write(byte[] bytes, int from, int count, long position) throws IOException;
 
-    /**
-     * Opens a file that exists.
-     *
-     * @param posix whether an open file may be renamed, however it was opened. On Windows one that a
-     *     {@link RandomAccessFile} holds may not, so there it is an {@link AsynchronousFileChannel}, which is slower
-     */
-    static CallersWriter open(Path path, boolean posix) throws IOException {
-        return posix ? new ByFile(path) : new ByChannel(path);
-    }
-
     /** By the system call, on the caller's thread. */
     final class ByFile implements CallersWriter {
         private final RandomAccessFile file;
 
-        private ByFile(Path path) throws IOException {
-            file = new RandomAccessFile(path.toFile(), "rw");
+        ByFile(RandomAccessFile file) {
+            this.file = file;
         }
 
         @Override
@@ -44,11 +34,11 @@ interface CallersWriter extends Closeable {
         }
     }
 
-    /** By a thread of the JDK, for which the caller waits. */
+    /** By a thread of the JDK, for which the caller waits. For Windows, which cannot rename an open {@link RandomAccessFile}. */
     final class ByChannel implements CallersWriter {
         private final AsynchronousFileChannel channel;
 
-        private ByChannel(Path path) throws IOException {
+        ByChannel(Path path) throws IOException {
             channel = AsynchronousFileChannel.open(path, StandardOpenOption.WRITE);
         }
 

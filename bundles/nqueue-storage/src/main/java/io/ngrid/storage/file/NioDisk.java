@@ -5,9 +5,8 @@ import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.ShortageException;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.MappedByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -24,7 +23,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +56,7 @@ public final class NioDisk implements Disk {
     private final boolean posix;
     private final boolean readOnly;
     private final Shortages shortages;
-    private final Set<NioFile> openFiles = ConcurrentHashMap.newKeySet();
+    private final OpenFiles openFiles = new OpenFiles();
     private final MappedSpace mappedSpace = new MappedSpace();
     private @Nullable FileChannel lockChannel;
     private @Nullable Path lockedFile;
@@ -120,16 +119,27 @@ public final class NioDisk implements Disk {
 
     private DiskFile openFile(Path file, boolean create) throws IOException {
         if (readOnly && !create) {
-            return new NioFile(file, false, FileChannel.open(file, StandardOpenOption.READ));
+            return new NioFile(
+                    file, FileChannel.open(file, StandardOpenOption.READ), null, false, shortages, openFiles);
         }
         checkWritable();
         Set<StandardOpenOption> options = create
                 ? Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE)
                 : Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
-        NioFile opened =
-                new NioFile(file, true, FileChannel.open(file, options, create ? rights("rw-------") : rights(null)));
-        openFiles.add(opened);
-        return opened;
+        FileChannel channel = FileChannel.open(file, options, rights(create ? "rw-------" : null));
+        if (posix) {
+            // One descriptor serves writes and fsyncs. The first open was needed because a RandomAccessFile always
+            // creates a missing file, takes no permissions, and has no typed errors.
+            channel.close();
+            RandomAccessFile shared = new RandomAccessFile(file.toFile(), "rw");
+            return new NioFile(file, shared.getChannel(), new CallersWriter.ByFile(shared), true, shortages, openFiles);
+        }
+        try {
+            return new NioFile(file, channel, new CallersWriter.ByChannel(file), false, shortages, openFiles);
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
     }
 
     @Override
@@ -196,49 +206,31 @@ public final class NioDisk implements Disk {
         checkWritable();
         Path source = resolve(from);
         Path target = resolve(to);
-        Map<NioFile, Path> moved = new HashMap<>();
-        Map<NioFile, Path> replaced = new HashMap<>();
+        Map<OpenFiles.Entry, Path> moved = openFiles.detach(source);
+        Map<OpenFiles.Entry, Path> replaced = openFiles.detach(target);
         try {
-            loseName(source, moved);
-            loseName(target, replaced);
             mappedSpace.unlink(
                     target,
                     () -> Files.move(
                             source, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
         } catch (IOException e) {
-            moved.forEach(NioFile::setName);
-            replaced.forEach(NioFile::setName);
+            openFiles.attach(moved, UnaryOperator.identity());
+            openFiles.attach(replaced, UnaryOperator.identity());
             throw shortages.ofWrite(e, target);
         }
-        moved.forEach((file, name) -> file.setName(target.resolve(source.relativize(name))));
+        openFiles.attach(moved, name -> target.resolve(source.relativize(name)));
     }
 
     @Override
     public void delete(String path) throws IOException {
         checkWritable();
         Path target = resolve(path);
-        Map<NioFile, Path> deleted = new HashMap<>();
+        Map<OpenFiles.Entry, Path> deleted = openFiles.detach(target);
         try {
-            loseName(target, deleted);
             mappedSpace.unlink(target, () -> Files.deleteIfExists(target));
         } catch (IOException e) {
-            deleted.forEach(NioFile::setName);
+            openFiles.attach(deleted, UnaryOperator.identity());
             throw shortages.classify(e, target);
-        }
-    }
-
-    /**
-     * Detaches the open files at or below a path from their names, which are added to {@code former}. A file opens its writer
-     * by name, and lazily to save descriptors, so this is the last chance to open it.
-     */
-    private void loseName(Path path, Map<NioFile, Path> former) throws IOException {
-        for (NioFile file : openFiles) {
-            Path name = file.name;
-            if (name != null && name.startsWith(path)) {
-                file.keepWritable();
-                file.setName(null);
-                former.put(file, name);
-            }
         }
     }
 
@@ -299,7 +291,7 @@ public final class NioDisk implements Disk {
         NioDirectory(Path path) throws IOException {
             this.path = path;
             try {
-                channel = AsynchronousFileChannel.open(path, StandardOpenOption.READ);
+                channel = AsynchronousFileChannel.open(path.resolve("."), StandardOpenOption.READ); // fails for a file
             } catch (IOException e) {
                 throw shortages.ofOpen(e, path);
             }
@@ -307,8 +299,7 @@ public final class NioDisk implements Disk {
 
         @Override
         public void force() throws IOException {
-            mappedSpace.freeAfter(
-                    path, () -> channel.force(true), key -> openFiles.stream().anyMatch(file -> key.equals(file.key)));
+            mappedSpace.freeAfter(path, () -> channel.force(true), openFiles::isOpen);
         }
 
         @Override
@@ -429,14 +420,10 @@ public final class NioDisk implements Disk {
     }
 
     private static boolean isValid(String path) {
-        return PATH.matcher(path).matches() && !path.contains("..");
+        return PATH.matcher(path).matches() && !path.contains("..") && !("/" + path + "/").contains("/./");
     }
 
-    private static @Nullable Object keyOf(Path file) throws IOException {
-        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-    }
-
-    private static IOException missing(Path path) {
+    static IOException missing(Path path) {
         return new IOException(Printable.of(path)
                 + " was deleted, moved or replaced while in use: stop this process, then restore the directory");
     }
@@ -449,221 +436,5 @@ public final class NioDisk implements Disk {
 
     private static String reason(IOException e) {
         return e.getClass().getSimpleName() + ": " + e.getMessage();
-    }
-
-    private final class NioFile implements DiskFile {
-        private static final ByteBuffer ZEROS =
-                ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
-
-        /** A part of the file in memory. */
-        private record Window(MappedByteBuffer bytes, long from) {}
-
-        private final Path path;
-        private final boolean writable;
-        private final FileChannel channel;
-        private final @Nullable Object key;
-
-        /** The current path; null while this disk renames the file, and after it has deleted it. */
-        private volatile @Nullable Path name;
-
-        private @Nullable CallersWriter writer;
-        private volatile @Nullable Window window;
-        private volatile long knownSize;
-        private volatile boolean sizeChanged =
-                true; // a new file's, or one that an earlier process left without an fsync
-
-        NioFile(Path path, boolean writable, FileChannel channel) throws IOException {
-            this.path = path;
-            this.writable = writable;
-            this.channel = channel;
-            this.name = path;
-            try {
-                this.knownSize = channel.size();
-                this.key = keyOf(path);
-            } catch (IOException e) {
-                channel.close();
-                throw e;
-            }
-        }
-
-        void setName(@Nullable Path newName) {
-            name = newName;
-        }
-
-        @Override
-        public void checkPresent() throws IOException {
-            Path expected = name;
-            // The name is read again because another thread may rename the file through this disk during the check.
-            if (expected != null && !isAt(expected) && expected.equals(name)) {
-                throw missing(expected);
-            }
-        }
-
-        private boolean isAt(Path expected) throws IOException {
-            try {
-                return Objects.equals(key, keyOf(expected));
-            } catch (NoSuchFileException e) {
-                return false;
-            }
-        }
-
-        @Override
-        public long size() throws IOException {
-            try {
-                return channel.size();
-            } catch (IOException e) {
-                throw shortages.classify(e, path);
-            }
-        }
-
-        @Override
-        public int read(ByteBuffer target, long position) throws IOException {
-            int done = 0;
-            while (target.hasRemaining()) {
-                int n;
-                try {
-                    n = channel.read(target, position + done);
-                } catch (IOException e) {
-                    throw shortages.classify(e, path);
-                }
-                if (n < 0) {
-                    break;
-                }
-                done += n;
-            }
-            return done;
-        }
-
-        @Override
-        public void write(ByteBuffer[] sources, long position) throws IOException {
-            long end = position;
-            for (ByteBuffer source : sources) {
-                byte[] bytes;
-                int from = 0;
-                int n = source.remaining();
-                if (source.hasArray()) {
-                    bytes = source.array();
-                    from = source.arrayOffset() + source.position();
-                    source.position(source.limit());
-                } else {
-                    bytes = new byte[n];
-                    source.get(bytes);
-                }
-                if (!writeMapped(bytes, from, n, end)) {
-                    CallersWriter out = writer();
-                    try {
-                        out.write(bytes, from, n, end);
-                    } catch (IOException e) {
-                        sizeChanged = true; // a part may have been written
-                        throw shortages.ofWrite(e, path);
-                    }
-                }
-                end += n;
-            }
-            if (end > knownSize) {
-                knownSize = end;
-                sizeChanged = true;
-            }
-        }
-
-        synchronized void keepWritable() throws IOException {
-            if (channel.isOpen() && isAt(path)) {
-                writer();
-            }
-        }
-
-        private synchronized CallersWriter writer() throws IOException {
-            CallersWriter out = writer;
-            if (out == null) {
-                if (!writable) {
-                    throw new AccessDeniedException(path + " is only read here");
-                }
-                if (!channel.isOpen() || !isAt(path)) { // a writer would make a file that gets no fsync
-                    throw new IOException(path + " is closed, or another program has moved or deleted it");
-                }
-                try {
-                    out = CallersWriter.open(path, posix);
-                } catch (IOException e) {
-                    throw shortages.ofOpen(e, path);
-                }
-                writer = out;
-            }
-            return out;
-        }
-
-        private boolean writeMapped(byte[] bytes, int from, int n, long position) throws IOException {
-            Window mapped = window;
-            if (mapped == null || position < mapped.from || position + n > mapped.from + mapped.bytes.capacity()) {
-                return false;
-            }
-            try {
-                mapped.bytes.put((int) (position - mapped.from), bytes, from, n);
-                return true;
-            } catch (InternalError e) { // the page could not be had
-                throw new IOException(path + ": a mapped write failed", e);
-            }
-        }
-
-        /** The zeros are in the file before it is mapped: a mapped write never needs a block that is not there. */
-        @Override
-        public void prepare(long from, long to) throws IOException {
-            if (!posix || !writable || to - from > Integer.MAX_VALUE) {
-                return; // elsewhere a mapped file cannot be cut
-            }
-            long size = channel.size();
-            try {
-                fillWithZeros(Math.max(size, from), to);
-                MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_WRITE, from, to - from);
-                MappedSpace.register(key, bytes);
-                window = new Window(bytes, from);
-                knownSize = Math.max(size, to);
-                sizeChanged = true;
-            } catch (IOException e) { // no space, or no more maps: it goes without
-                channel.truncate(size);
-            }
-        }
-
-        /** By the channel: others may write by the file meanwhile, and that has one position. */
-        private void fillWithZeros(long from, long to) throws IOException {
-            ByteBuffer zeros = ZEROS.duplicate();
-            for (long at = from; at < to; ) {
-                zeros.clear().limit((int) Math.min(zeros.capacity(), to - at));
-                at += channel.write(zeros, at);
-            }
-        }
-
-        @Override
-        public void truncate(long size) throws IOException {
-            if (size < channel.size()) {
-                window = null; // behind the end there is nothing to write to
-                try {
-                    channel.truncate(size);
-                } catch (IOException e) {
-                    throw shortages.ofWrite(e, path);
-                }
-                knownSize = size;
-                sizeChanged = true;
-            }
-        }
-
-        /** Mapped pages are the page cache's, as what is written. */
-        @Override
-        public void force() throws IOException {
-            boolean lengthToo = sizeChanged; // without a new length, content is all that needs the fsync
-            sizeChanged = false;
-            channel.force(lengthToo);
-            checkPresent();
-        }
-
-        @Override
-        public synchronized void close() throws IOException {
-            openFiles.remove(this);
-            window = null;
-            CallersWriter out = writer;
-            if (out != null) {
-                out.close();
-            }
-            channel.close();
-        }
     }
 }

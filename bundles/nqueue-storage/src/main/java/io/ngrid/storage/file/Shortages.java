@@ -19,6 +19,11 @@ final class Shortages {
     /** Loaded in advance, because reading a catalog needs a file descriptor. */
     private static volatile ErrorTexts texts = ErrorTexts.ofProcess();
 
+    static {
+        // Loading a class may need a descriptor too, and the JVM never retries a failed attempt.
+        IOException unused = wrap(Shortage.SPACE, new IOException(), Path.of(""));
+    }
+
     private final Path root;
 
     Shortages(Path root) {

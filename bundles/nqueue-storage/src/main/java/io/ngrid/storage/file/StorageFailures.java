@@ -56,7 +56,7 @@ public final class StorageFailures {
     /** Throws a {@link ShortageException} if the directory could not be opened, so that no fsync was attempted. */
     public static void forceDirectory(Disk disk, String directory) throws ShortageException {
         try {
-            disk.forceDirectory(directory);
+            change(disk, directory, () -> {});
         } catch (ShortageException e) {
             throw e;
         } catch (IOException e) {
@@ -66,8 +66,18 @@ public final class StorageFailures {
 
     /** Renames a file within a directory, durably. After an {@code IOException} the file has its old name. */
     public static void rename(Disk disk, String directory, String from, String to) throws IOException {
+        change(disk, directory, () -> disk.rename(from, to));
+    }
+
+    /** A change to the entries of a directory. */
+    public interface Change {
+        void make() throws IOException;
+    }
+
+    /** Changes a directory, durably. It is opened first, so no shortage comes between the change and its fsync. */
+    public static void change(Disk disk, String directory, Change change) throws IOException {
         try (Disk.OpenDirectory open = disk.openDirectory(directory)) {
-            disk.rename(from, to);
+            change.make();
             try {
                 open.force();
             } catch (IOException e) {

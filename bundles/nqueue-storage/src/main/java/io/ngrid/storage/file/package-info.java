@@ -3,6 +3,10 @@
  *
  * <ul>
  *   <li>{@link NioDisk}: the real disk
+ *   <li>{@link NioFile}: an open file of it
+ *   <li>{@link OpenFiles}: the current names of those
+ *   <li>{@link Shortages}: tells a shortage from other errors
+ *   <li>{@link ErrorTexts}: the error texts of shortages, in the language of the process
  *   <li>{@link CallersWriter}: writes that an interrupt cannot harm
  *   <li>{@link Segments}: names of numbered files, and zeros
  *   <li>{@link SegmentHeader}: the first bytes of a segment

@@ -175,9 +175,9 @@ class NioDiskTest {
         try (DiskFile file = disk.open("f", true)) {
             Files.delete(directory.resolve("a/b/f"));
 
-            assertThatThrownBy(() -> file.write(new ByteBuffer[] {bytes("one")}, 0))
-                    .isInstanceOf(IOException.class)
-                    .hasMessageContaining("moved or deleted");
+            file.write(new ByteBuffer[] {bytes("one")}, 0);
+
+            assertThatThrownBy(file::force).hasMessageContaining("deleted, moved or replaced");
             assertThat(disk.exists("f")).isFalse();
         }
     }

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * An open file of a {@link Disk}. Reads are safe for any thread, all else for one at a time, but {@link #force}, the fsync,
- * may run beside a write.
+ * may run beside a write. No operation needs another file descriptor.
  */
 public interface DiskFile extends AutoCloseable {
     /**
@@ -39,7 +39,7 @@ public interface DiskFile extends AutoCloseable {
     /**
      * Says that many small writes will come to a range. The file may grow to its end, by zeros in blocks of its own, and
      * the writes may then be cheaper. Where that is not possible, nothing happens. May run beside writes to what the file has
-     * already.
+     * already. While this object is open, the file must not be truncated through another one.
      *
      * @param from first byte; what the file holds from there on will be overwritten
      * @param to behind the last one

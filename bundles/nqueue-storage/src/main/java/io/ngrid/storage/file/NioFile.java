@@ -1,0 +1,244 @@
+package io.ngrid.storage.file;
+
+import io.ngrid.spi.storage.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** An open file of a {@link NioDisk}. It has all its descriptors from the start, so no operation fails for lack of one. */
+final class NioFile implements DiskFile {
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
+
+    /** A part of the file in memory. */
+    private record Window(MappedByteBuffer bytes, long from) {}
+
+    private final Path path;
+    private final FileChannel channel;
+    private final @Nullable CallersWriter writer;
+    private final boolean mappable;
+    private final Shortages shortages;
+    private final OpenFiles openFiles;
+    private final OpenFiles.Entry entry;
+
+    private volatile @Nullable Window window;
+    private volatile long knownSize;
+
+    /** True at first: the file may be new, or an earlier process may have left its length without an fsync. */
+    private volatile boolean sizeChanged = true;
+
+    /**
+     * @param writer null for a file that is only read
+     * @param mappable false for those, and on Windows, where a mapped file cannot be truncated
+     */
+    NioFile(
+            Path path,
+            FileChannel channel,
+            @Nullable CallersWriter writer,
+            boolean mappable,
+            Shortages shortages,
+            OpenFiles openFiles)
+            throws IOException {
+        this.path = path;
+        this.channel = channel;
+        this.writer = writer;
+        this.mappable = mappable;
+        this.shortages = shortages;
+        this.openFiles = openFiles;
+        try {
+            BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+            this.knownSize = attributes.size();
+            this.entry = openFiles.add(path, attributes.fileKey());
+        } catch (IOException e) {
+            closeDescriptors();
+            throw e;
+        }
+    }
+
+    @Override
+    public void checkPresent() throws IOException {
+        Path expected = entry.name;
+        // The name is read again because another thread may rename the file through this disk during the check.
+        if (expected != null && !isAt(expected) && expected.equals(entry.name)) {
+            throw NioDisk.missing(expected);
+        }
+    }
+
+    private boolean isAt(Path expected) throws IOException {
+        try {
+            return Objects.equals(
+                    entry.key,
+                    Files.readAttributes(expected, BasicFileAttributes.class).fileKey());
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public long size() throws IOException {
+        try {
+            return channel.size();
+        } catch (IOException e) {
+            throw shortages.classify(e, path);
+        }
+    }
+
+    @Override
+    public int read(ByteBuffer target, long position) throws IOException {
+        checkOpen();
+        int done = 0;
+        while (target.hasRemaining()) {
+            int n;
+            try {
+                n = channel.read(target, position + done);
+            } catch (IOException e) {
+                throw shortages.classify(e, path);
+            }
+            if (n < 0) {
+                break;
+            }
+            done += n;
+        }
+        return done;
+    }
+
+    @Override
+    public void write(ByteBuffer[] sources, long position) throws IOException {
+        long end = position;
+        for (ByteBuffer source : sources) {
+            byte[] bytes;
+            int from = 0;
+            int n = source.remaining();
+            if (source.hasArray()) {
+                bytes = source.array();
+                from = source.arrayOffset() + source.position();
+                source.position(source.limit());
+            } else {
+                bytes = new byte[n];
+                source.get(bytes);
+            }
+            if (!writeMapped(bytes, from, n, end)) {
+                write(bytes, from, n, end);
+            }
+            end += n;
+        }
+        if (end > position && end > knownSize) {
+            knownSize = end;
+            sizeChanged = true;
+        }
+    }
+
+    /** Synchronized with {@link #cut} and {@link #close}: the writer and the channel share the file position. */
+    private synchronized void write(byte[] bytes, int from, int count, long position) throws IOException {
+        if (writer == null) {
+            throw new AccessDeniedException(path + " is only read here");
+        }
+        checkOpen();
+        try {
+            writer.write(bytes, from, count, position);
+        } catch (IOException e) {
+            sizeChanged = true; // a part may have been written
+            throw shortages.ofWrite(e, path);
+        }
+    }
+
+    private void checkOpen() throws ClosedChannelException {
+        if (!channel.isOpen()) {
+            throw new ClosedChannelException();
+        }
+    }
+
+    private boolean writeMapped(byte[] bytes, int from, int n, long position) throws IOException {
+        Window mapped = window;
+        if (mapped == null || position < mapped.from || position + n > mapped.from + mapped.bytes.capacity()) {
+            return false;
+        }
+        try {
+            mapped.bytes.put((int) (position - mapped.from), bytes, from, n);
+            return true;
+        } catch (InternalError e) { // the page could not be had
+            throw new IOException(path + ": a mapped write failed", e);
+        }
+    }
+
+    /** The zeros are in the file before it is mapped: a mapped write never needs a block that is not there. */
+    @Override
+    public void prepare(long from, long to) throws IOException {
+        checkOpen();
+        if (!mappable || to <= from || to - from > Integer.MAX_VALUE) {
+            return;
+        }
+        long size = size();
+        try {
+            fillWithZeros(Math.max(size, from), to);
+            MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_WRITE, from, to - from);
+            MappedSpace.register(entry.key, bytes);
+            window = new Window(bytes, from);
+            knownSize = Math.max(size, to);
+            sizeChanged = true;
+        } catch (IOException e) { // no space, or no more maps: it goes without
+            cut(size);
+        }
+    }
+
+    /** By the channel: others may write by the file meanwhile, and that has one position. */
+    private void fillWithZeros(long from, long to) throws IOException {
+        ByteBuffer zeros = ZEROS.duplicate();
+        for (long at = from; at < to; ) {
+            zeros.clear().limit((int) Math.min(zeros.capacity(), to - at));
+            at += channel.write(zeros, at);
+        }
+    }
+
+    @Override
+    public void truncate(long size) throws IOException {
+        if (size < size()) {
+            window = null; // behind the end there is nothing to write to
+            cut(size);
+        }
+    }
+
+    private synchronized void cut(long size) throws IOException {
+        try {
+            channel.truncate(size);
+        } catch (IOException e) {
+            throw shortages.ofWrite(e, path);
+        }
+        knownSize = size;
+        sizeChanged = true;
+    }
+
+    /** Mapped pages are the page cache's, as what is written. */
+    @Override
+    public void force() throws IOException {
+        boolean lengthToo = sizeChanged; // without a new length, content is all that needs the fsync
+        sizeChanged = false;
+        channel.force(lengthToo);
+        checkPresent();
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        openFiles.remove(entry);
+        window = null;
+        closeDescriptors();
+    }
+
+    private void closeDescriptors() throws IOException {
+        try {
+            channel.close();
+        } finally {
+            if (writer != null) {
+                writer.close();
+            }
+        }
+    }
+}
