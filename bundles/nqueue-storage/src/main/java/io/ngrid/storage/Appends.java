@@ -42,7 +42,7 @@ final class Appends {
         fileRoom.signalAll();
     }
 
-    /** The queue has ended: whoever waits is told. */
+    /** The queue has ended or is suspended: whoever waits has to look again. */
     void ended() {
         room.signalAll();
         fileRoom.signalAll();
@@ -132,7 +132,7 @@ final class Appends {
             if (queue.store().isFull(size)) {
                 callUnlocked(q -> {
                     if (q.store().isFull(size)) {
-                        q.roll();
+                        q.rollAhead();
                     }
                     return null;
                 });

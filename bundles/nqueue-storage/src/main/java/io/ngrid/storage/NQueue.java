@@ -4,6 +4,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.file.NioDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +27,11 @@ import java.util.OptionalLong;
  * rot anywhere else is a {@link CorruptionException} that names file and offset.
  *
  * <p>Safe for any number of threads. A caller does no file I/O that an interrupt could harm [D4]; a call is not cut short
- * by one, but for the wait for room in a full queue, and leaves the flag set. After a failed write or fsync every call
- * throws {@link StorageException}, and nothing is tried again [D1]: close the queue and open it anew.
+ * by one, but for the wait for room in a full queue, and leaves the flag set.
+ *
+ * <p>A call that lacks disk space or file descriptors throws {@link UnfinishedException}, and the queue works again once the
+ * shortage is over [D3]. A poll that fails so has removed nothing; an append may have been stored. After any other {@link
+ * StorageException}, such as a failed fsync, every call throws and nothing is tried again [D1]: close the queue and open it anew.
  */
 public final class NQueue implements AutoCloseable {
     /** Most bytes of one element. */
@@ -304,10 +308,7 @@ public final class NQueue implements AutoCloseable {
 
     /** Makes all that was done before durable, whatever the options. */
     public void sync() {
-        thread.call(core -> {
-            core.commits().askSync();
-            return true;
-        });
+        thread.sync();
     }
 
     /**

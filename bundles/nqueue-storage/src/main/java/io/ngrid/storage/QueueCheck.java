@@ -7,6 +7,8 @@ import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.SlotFile;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueSegment.Tail;
+import io.ngrid.storage.segment.QueueStore;
+import io.ngrid.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,9 +65,10 @@ final class QueueCheck {
     }
 
     private void open(List<Long> numbers, List<QueueSegment> opened) throws IOException {
+        SegmentFiles files = new SegmentFiles(disk, QueueStore.IDLE_FILES);
         for (long number : numbers) {
             try {
-                QueueSegment segment = QueueSegment.open(disk, QueueCore.SEGMENTS, number, 0, 0);
+                QueueSegment segment = QueueSegment.open(files, QueueCore.SEGMENTS, number, 0, 0);
                 QueueSegment before = opened.isEmpty() ? null : opened.get(opened.size() - 1);
                 if (before != null && before.rewritten() && segment.base() < before.end()) {
                     segment.close(); // its rest is in the one before; the next open deletes it

@@ -2,6 +2,7 @@ package io.ngrid.storage;
 
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.storage.NQueueOptions.Durability;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
@@ -45,10 +47,11 @@ final class QueueCore {
     private long live;
     private long liveBytes;
 
-    private QueueCore(Disk disk, NQueueOptions options, long seed, int keptUnsynced, SlotFile cursorFile) {
+    private QueueCore(
+            Disk disk, NQueueOptions options, long seed, int keptUnsynced, SlotFile cursorFile, byte[] consumed) {
         this.options = options;
         this.cursorFile = cursorFile;
-        this.cursor = Cursor.decode(CURSOR, cursorFile.value());
+        this.cursor = Cursor.decode(CURSOR, consumed);
         this.tail = new ElementCache(options.cacheBytes(), 0);
         this.store = new QueueStore(
                 disk,
@@ -72,7 +75,11 @@ final class QueueCore {
     }
 
     static QueueCore open(Disk disk, NQueueOptions options, long seed) throws IOException {
-        return open(disk, options, seed, options.durability() == Durability.OS ? KEPT_UNSYNCED : 0);
+        return open(disk, options, seed, keptUnsynced(options));
+    }
+
+    private static int keptUnsynced(NQueueOptions options) {
+        return options.durability() == Durability.OS ? KEPT_UNSYNCED : 0;
     }
 
     /** @param keptUnsynced how many full segments are left to the system before they get an fsync unasked */
@@ -83,22 +90,38 @@ final class QueueCore {
             }
             SlotFile.create(disk, "", CURSOR, MAGIC, Cursor.SLOT, new Cursor().encode());
         }
-        QueueCore core =
-                new QueueCore(disk, options, seed, keptUnsynced, SlotFile.open(disk, CURSOR, MAGIC, Cursor.SLOT));
+        SlotFile file = SlotFile.open(disk, CURSOR, MAGIC, Cursor.SLOT);
+        return new QueueCore(disk, options, seed, keptUnsynced, file, file.value()).recovered(true);
+    }
+
+    /** Closes the files after a shortage has interrupted a change. The fsyncs come first, or a writeback error could be lost. */
+    void suspend() throws IOException {
+        store.forceFiles();
+        cursorFile.force();
+        closeFiles();
+    }
+
+    /** Recovers a suspended queue from its files, with the last cursor whose write succeeded: a failed poll consumes nothing. */
+    QueueCore resume(Disk disk, long seed) throws IOException {
+        SlotFile file = SlotFile.open(disk, CURSOR, MAGIC, Cursor.SLOT);
+        return new QueueCore(disk, options, seed, keptUnsynced(options), file, cursorFile.value()).recovered(false);
+    }
+
+    private QueueCore recovered(boolean fsyncMayHaveFailed) throws IOException {
         boolean done = false;
         try {
-            core.recover();
+            recover(fsyncMayHaveFailed);
             done = true;
-            return core;
+            return this;
         } finally {
             if (!done) {
-                core.closeFiles();
+                closeFiles();
             }
         }
     }
 
-    private void recover() throws IOException {
-        store.recover();
+    private void recover(boolean fsyncMayHaveFailed) throws IOException {
+        store.recover(fsyncMayHaveFailed);
         List<QueueSegment> segments = store.segments();
         if (!segments.isEmpty() && segments.get(0).first() > cursor.head()) {
             throw new CorruptionException(
@@ -108,7 +131,7 @@ final class QueueCore {
         }
         next = Math.max(store.lastSequence() + 1, cursor.head());
         tail = new ElementCache(options.cacheBytes(), next - 1);
-        if (cursor.cut(next)) {
+        if (cursor.cut(next) || !Arrays.equals(cursor.encode(), cursorFile.value())) {
             cursorFile.write(cursor.encode()); // durably, before these sequences are given again
         }
         for (QueueSegment segment : store.segments()) {
@@ -144,6 +167,17 @@ final class QueueCore {
         store.roll(all.isEmpty() ? cursor.head() : store.lastSequence() + 1);
         if (!all.isEmpty()) {
             reclaiming.sealed(all.get(all.size() - 1));
+        }
+    }
+
+    /** Begins a segment for an append that has not changed anything yet. */
+    void rollAhead() throws IOException {
+        checkNumber(0, 1);
+        store.finishSegment();
+        try {
+            roll();
+        } catch (ShortageException e) {
+            throw new RefusedException(e);
         }
     }
 
@@ -242,7 +276,7 @@ final class QueueCore {
             for (Element element; taken.size() < max && (element = poll()) != null; ) {
                 taken.add(element);
             }
-        } catch (CorruptionException e) {
+        } catch (CorruptionException | RefusedException e) {
             if (taken.isEmpty()) {
                 throw e;
             }
@@ -340,7 +374,11 @@ final class QueueCore {
             return element == null ? null : element.body();
         }
         store.write();
-        return store.read(sequence);
+        try {
+            return store.read(sequence);
+        } catch (ShortageException e) {
+            throw new RefusedException(e);
+        }
     }
 
     /** Some elements from a sequence on that are not consumed; empty at the end. */
@@ -349,7 +387,7 @@ final class QueueCore {
         long from = Math.max(fromSequence, cursor.head());
         List<Element> found = new ArrayList<>();
         while (found.isEmpty() && from < next) {
-            List<Element> page = store.range(from, options.cacheBytes(), Element::new);
+            List<Element> page = range(from);
             if (page.isEmpty()) {
                 break;
             }
@@ -357,6 +395,14 @@ final class QueueCore {
             page.stream().filter(e -> !cursor.isConsumed(e.sequence())).forEach(found::add);
         }
         return found;
+    }
+
+    private List<Element> range(long fromSequence) throws IOException {
+        try {
+            return store.range(fromSequence, options.cacheBytes(), Element::new);
+        } catch (ShortageException e) {
+            throw new RefusedException(e);
+        }
     }
 
     /** Drops elements from a sequence on, durably: first the elements, then what the cursor says of them. */
@@ -374,7 +420,7 @@ final class QueueCore {
             page = page(page.get(page.size() - 1).sequence() + 1);
         }
         List<QueueSegment> before = store.segments();
-        store.cut(from, -1);
+        store.cut(from);
         live -= gone;
         liveBytes -= goneBytes;
         cursor.cut(from);

@@ -1,9 +1,10 @@
 package io.ngrid.storage;
 
 import io.ngrid.api.ConfigurationException;
-import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.NQueueOptions.Durability;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.Preallocation;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * The thread of an {@link NQueue} and the lock that its callers share with it. Callers change what is in memory and
  * write, which an interrupt cannot harm; the thread does all other I/O [D4]. It makes the fsync of elements without the
  * lock, so that what comes meanwhile is ready to share the next one; that of the cursor too, but where callers write it.
+ *
+ * <p>A shortage in the middle of a change suspends the queue [D3]: its memory may be ahead of its files, so the next call
+ * recovers it from them. Any other failure ends it [D1].
  */
 final class QueueThread {
     static final String LOCK = "lock";
@@ -30,29 +34,6 @@ final class QueueThread {
     interface Call<T> {
         @Nullable
         T on(QueueCore core) throws IOException;
-    }
-
-    private static final class Job<T> extends Waiter {
-        private final Call<T> call;
-        private @Nullable T result;
-        private @Nullable RuntimeException refusal;
-
-        Job(Call<T> call) {
-            this.call = call;
-        }
-
-        void run(QueueCore core) throws IOException {
-            try {
-                result = call.on(core);
-            } catch (CorruptionException | IllegalStateException | IllegalArgumentException e) {
-                refusal = e; // nothing was changed
-            }
-        }
-
-        @Override
-        void complete(@Nullable RuntimeException failure) {
-            super.complete(failure == null ? refusal : failure);
-        }
     }
 
     private final Disk disk;
@@ -66,9 +47,11 @@ final class QueueThread {
 
     // Guarded by the lock.
     private final Deque<Job<?>> jobs = new ArrayDeque<>();
-    private List<Waiter> waiters = new ArrayList<>();
+    private final List<Waiter> waiters = new ArrayList<>();
+    private final List<Waiter> resuming = new ArrayList<>();
     private @Nullable QueueCore core;
     private @Nullable RuntimeException end;
+    private @Nullable UnfinishedException suspension;
     private boolean closing;
     private boolean awake = true;
     private boolean wanted;
@@ -94,7 +77,20 @@ final class QueueThread {
 
     /** Does something on the thread; returns when it is as durable as the options say. */
     <T> @Nullable T call(Call<T> call) {
-        Job<T> job = new Job<>(call);
+        return submit(new Job<>(call, options.durability() == Durability.FSYNC));
+    }
+
+    /** Makes all earlier changes durable. */
+    void sync() {
+        submit(new Job<>(
+                queue -> {
+                    queue.commits().askSync();
+                    return true;
+                },
+                true));
+    }
+
+    private <T> @Nullable T submit(Job<T> job) {
         lock.lock();
         try {
             open();
@@ -103,8 +99,7 @@ final class QueueThread {
         } finally {
             lock.unlock();
         }
-        job.await();
-        return job.result;
+        return job.result();
     }
 
     /** Sees the queue as it is in memory. */
@@ -183,15 +178,33 @@ final class QueueThread {
         }
     }
 
-    /** The queue, if it is open. Holds the lock. */
+    /** The queue, if it is open. Holds the lock, but releases it while a suspended queue resumes. */
     QueueCore open() {
-        if (end != null) {
-            throw end;
+        if (suspension != null && end == null && !closing) {
+            Waiter waiter = new Waiter();
+            resuming.add(waiter);
+            wake();
+            lock.unlock();
+            try {
+                waiter.await();
+            } finally {
+                lock.lock();
+            }
         }
+        checkRunning();
         if (closing) {
             throw closed();
         }
         return Objects.requireNonNull(core);
+    }
+
+    private void checkRunning() {
+        if (end != null) {
+            throw end;
+        }
+        if (suspension != null) {
+            throw suspension;
+        }
     }
 
     private IllegalStateException closed() {
@@ -225,10 +238,12 @@ final class QueueThread {
         }
     }
 
-    /** In the middle of a caller's change, which nothing refuses any more: the queue ends. */
+    /** A failure in the middle of a change suspends or ends the queue. Holds the lock. */
     RuntimeException fail(Throwable e) {
-        RuntimeException failure = failure(e);
-        if (end == null) {
+        StorageException failure = failure(e);
+        if (failure instanceof UnfinishedException shortage) {
+            suspension = shortage;
+        } else if (end == null) {
             end = failure; // [D1]
         }
         wake();
@@ -256,29 +271,101 @@ final class QueueThread {
         List<Waiter> served = new ArrayList<>();
         RuntimeException reason = closed();
         try {
-            while (!step(queue, served)) {
+            while (!stepOrResume(served)) {
                 served.forEach(waiter -> waiter.complete(null));
                 served.clear();
             }
-            queue.close();
+            queue().close();
             disk.close();
             served.forEach(waiter -> waiter.complete(null));
             served.clear();
         } catch (Throwable e) {
             reason = failure(e);
         } finally {
-            end(queue, reason, served);
+            end(reason, served);
         }
     }
 
-    /** What ends the queue [D1]. */
+    /** On the queue's thread, which alone replaces it. */
+    private QueueCore queue() {
+        return Objects.requireNonNull(core);
+    }
+
+    /** An {@link UnfinishedException} if the queue can resume. With INTERVAL that would silently drop acknowledged changes. */
     private StorageException failure(Throwable e) {
-        if (e instanceof StorageException failure) {
-            return failure;
+        StorageException failure = e instanceof StorageException known
+                ? known
+                : e instanceof IOException io
+                        ? StorageFailures.of(disk, "write the queue", io)
+                        : new StorageException("the queue in " + disk.root() + " failed: " + e, e);
+        return Shortage.of(failure) != null && options.durability() == Durability.INTERVAL
+                ? new StorageException(String.valueOf(failure.getMessage()), failure)
+                : failure;
+    }
+
+    /** Returns true if the queue is to be closed. */
+    private boolean stepOrResume(List<Waiter> served) throws IOException, InterruptedException {
+        try {
+            return step(queue(), served);
+        } catch (IOException | UnfinishedException e) {
+            suspend(e, served);
+            return resume();
         }
-        return e instanceof IOException failure
-                ? StorageFailures.of(disk, "write the queue", failure)
-                : new StorageException("the queue in " + disk.root() + " failed: " + e, e);
+    }
+
+    private void suspend(Exception cause, List<Waiter> served) throws IOException {
+        RuntimeException shortage;
+        lock.lock();
+        try {
+            shortage = fail(cause);
+            if (end != null) {
+                throw end;
+            }
+            takeWaiting(served);
+        } finally {
+            lock.unlock();
+        }
+        queue().suspend();
+        served.forEach(waiter -> waiter.completeInShortage(shortage));
+        served.clear();
+    }
+
+    /** Tries to recover the queue whenever a caller asks for it; returns true if it is to be closed. */
+    private boolean resume() throws InterruptedException {
+        while (true) {
+            boolean last;
+            lock.lock();
+            try {
+                while (resuming.isEmpty() && !closing) {
+                    awake = false;
+                    work.await();
+                }
+                last = closing;
+            } finally {
+                lock.unlock();
+            }
+            try {
+                resumed(queue().resume(disk, new SecureRandom().nextLong()), null);
+                return last;
+            } catch (IOException | UnfinishedException e) {
+                if (last || !(failure(e) instanceof UnfinishedException shortage)) {
+                    throw failure(e);
+                }
+                resumed(queue(), shortage);
+            }
+        }
+    }
+
+    private void resumed(QueueCore queue, @Nullable UnfinishedException shortage) {
+        lock.lock();
+        try {
+            core = queue;
+            suspension = shortage;
+            resuming.forEach(waiter -> waiter.complete(shortage));
+            resuming.clear();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private QueueCore openCore() throws IOException {
@@ -310,14 +397,17 @@ final class QueueThread {
             waiters.clear();
             for (Job<?> job = jobs.poll(); job != null; job = jobs.poll()) {
                 served.add(job);
-                job.run(queue);
+                job.run(queue, disk);
             }
             sync = queue.commits().start(System.nanoTime());
+            served.forEach(waiter -> waiter.written(false));
             fileRoomToMake = queue.store().startRoom();
             if (sync == null) {
                 sync = queue.commits().startWriteBack();
             }
             appends.roomInQueue();
+        } catch (IOException | UnfinishedException e) {
+            throw fail(e); // under the lock, or a caller could commit the half-done change
         } finally {
             lock.unlock();
         }
@@ -333,25 +423,32 @@ final class QueueThread {
             }
         }
         if (sync != null) {
-            boolean callersWriteCursor = options.durability() == Durability.OS;
-            sync.syncElements();
-            if (!callersWriteCursor) {
-                sync.writeCursor();
-            }
-            lock.lock();
-            try {
-                if (callersWriteCursor) {
-                    if (end != null) {
-                        throw end; // one of them could not [D1]
-                    }
-                    sync.writeCursor();
-                }
-                queue.commits().finish(sync);
-            } finally {
-                lock.unlock();
-            }
+            perform(queue, sync, served);
         }
         return last;
+    }
+
+    private void perform(QueueCore queue, Commits.Sync sync, List<Waiter> served) throws IOException {
+        boolean callersWriteCursor = options.durability() == Durability.OS;
+        sync.syncElements();
+        if (!callersWriteCursor) {
+            sync.writeCursor();
+        }
+        lock.lock();
+        try {
+            if (callersWriteCursor) {
+                checkRunning(); // a caller may have failed meanwhile [D1]
+                sync.writeCursor();
+            }
+            served.forEach(waiter -> waiter.written(true));
+            if (suspension == null) {
+                queue.commits().finish(sync);
+            }
+        } catch (IOException | UnfinishedException e) {
+            throw fail(e);
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void awaitWork(QueueCore queue) throws InterruptedException {
@@ -367,27 +464,31 @@ final class QueueThread {
         }
         awake = true;
         wanted = false;
-        if (end != null) {
-            throw end;
-        }
+        checkRunning();
     }
 
-    private void end(QueueCore queue, RuntimeException reason, List<Waiter> served) {
+    private void takeWaiting(List<Waiter> served) {
+        served.addAll(jobs);
+        served.addAll(waiters);
+        jobs.clear();
+        waiters.clear();
+        appends.ended();
+    }
+
+    private void end(RuntimeException reason, List<Waiter> served) {
         lock.lock();
         try {
             end = reason;
-            served.addAll(jobs);
-            served.addAll(waiters);
-            jobs.clear();
-            waiters = new ArrayList<>();
-            appends.ended();
+            takeWaiting(served);
+            served.addAll(resuming);
+            resuming.clear();
         } finally {
             lock.unlock();
         }
         served.forEach(waiter -> waiter.complete(reason));
         if (reason instanceof StorageException) {
             try {
-                queue.closeFiles();
+                queue().closeFiles();
                 disk.close();
             } catch (IOException e) {
                 reason.addSuppressed(e);

@@ -2,6 +2,7 @@ package io.ngrid.storage;
 
 import io.ngrid.api.Printable;
 import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
 import java.io.IOException;
@@ -87,7 +88,13 @@ final class Reclaiming {
      */
     boolean run(Cursor durable) throws IOException {
         while (store.segments().size() > 1 && store.segments().get(0).last() < durable.head()) {
-            store.delete(store.segments().get(0));
+            try {
+                store.delete(store.segments().get(0));
+            } catch (ShortageException e) {
+                LOG.debug("a consumed segment stays for now: {}", e.getMessage());
+                due = true;
+                return true;
+            }
         }
         QueueSegment sparse = sparse(durable);
         boolean more = sparse != null && copy(sparse, durable) && sparse(durable) != null;

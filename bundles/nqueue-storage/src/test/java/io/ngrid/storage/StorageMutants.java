@@ -88,7 +88,7 @@ final class StorageMutants {
                     "a queue's segment not cut to its listed length",
                     "DirectoryCheckTest#whatACrashLeavesIsTornOrLeftOverNeverCorrupt",
                     "segment/QueueStore.java",
-                    "            segment.file.truncate(entry.length);\n",
+                    "cutFile(segment, entry.length);",
                     ""),
             in(
                     "24",
@@ -163,6 +163,8 @@ final class StorageMutants {
                     "TornWritesTest#aVoteIsTheOldOneOrTheNewOne",
                     "file/SlotFile.java",
                     "        store(1, new Slot(counter, value));\n",
+                    "",
+                    "        store(1, slot);\n",
                     ""),
             in(
                     "114",
@@ -223,12 +225,12 @@ final class StorageMutants {
                     "NQueueTest#H42_whatAFailedForceLeftInTheCacheIsOnDiskBeforeItIsBelieved",
                     "segment/QueueSegment.java",
                     """
-                            StorageFailures.force(file, unfinished);
-                            StorageFailures.rename(disk, directory, unfinished, path);
+                                StorageFailures.force(file, unfinished);
+                                StorageFailures.rename(disk, directory, unfinished, path);
                     """,
                     """
-                            StorageFailures.rename(disk, directory, unfinished, path);
-                            StorageFailures.force(file, path);
+                                StorageFailures.rename(disk, directory, unfinished, path);
+                                StorageFailures.force(file, path);
                     """),
             in(
                     "119",
@@ -383,8 +385,8 @@ final class StorageMutants {
                     "a cut of a queue whose fsync failed taken for made",
                     "NQueueFilesTest#H42_aCutWhoseForceFailedIsMadeAgainByTheNextStart",
                     "segment/QueueRecovery.java",
-                    "if (size == tail.offset()) {",
-                    "if (size < tail.offset()) {"),
+                    "if (size == tail.offset() &&",
+                    "if (size < tail.offset() &&"),
             in(
                     "27",
                     "an older snapshot swapped in",

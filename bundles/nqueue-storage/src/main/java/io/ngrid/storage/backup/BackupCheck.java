@@ -5,6 +5,7 @@ import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.FileCheck.Verdict;
+import io.ngrid.spi.storage.ShortageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -55,7 +56,7 @@ public final class BackupCheck {
         try (DiskFile file = disk.open(name, false)) {
             long size = file.size();
             MessageDigest digest = Manifest.digest();
-            ByteBuffer piece = ByteBuffer.allocate(PIECE);
+            ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE, size));
             for (long at = 0; at < size; at += piece.position()) {
                 if (file.read(piece.clear(), at) <= 0) {
                     break;
@@ -70,6 +71,8 @@ public final class BackupCheck {
                     size,
                     same ? Verdict.OK : Verdict.CORRUPT,
                     same ? "" : "it was changed, or is not whole: its SHA-256 is not the one in " + Manifest.NAME);
+        } catch (ShortageException e) {
+            throw e; // says nothing about the backup
         } catch (IOException e) {
             return new FileCheck(name, content, 0, 0, Verdict.CORRUPT, "it cannot be read: " + e.getMessage());
         }

@@ -5,6 +5,7 @@ import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.Checkpoints.LiveBodies;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FrozenBodies;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
@@ -14,19 +15,23 @@ import io.ngrid.storage.segment.Preallocation;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
 import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.SegmentFiles;
 import io.ngrid.storage.segment.SparseSegments.Copied;
+import io.ngrid.storage.segment.StoreMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +51,9 @@ public final class BodyStore implements Bodies {
     private static final long FSYNC_EVERY = 1 << 20;
     private static final long SEED_STEP = 0x9e37_79b9_7f4a_7c15L;
 
+    /** Idle segment files that stay open, for all queues together. */
+    private static final int IDLE_FILES = 64;
+
     private static final class Queue {
         final QueueStore store;
         final WaitingBodies memory;
@@ -54,7 +62,6 @@ public final class BodyStore implements Bodies {
         Queue(QueueStore store, AtomicLong memoryBytes) {
             this.store = store;
             this.memory = new WaitingBodies(memoryBytes);
-            this.lastPut = store.lastSequence();
         }
     }
 
@@ -64,6 +71,7 @@ public final class BodyStore implements Bodies {
     private record Released(long queue, long first, long last) {}
 
     private final Disk disk;
+    private final SegmentFiles files;
     private final String directory;
     private final long seed;
     private final long segmentBytes;
@@ -81,6 +89,7 @@ public final class BodyStore implements Bodies {
     /** @param pins files that have to stay */
     public BodyStore(Disk disk, String directory, long seed, long segmentBytes, Pins pins) {
         this.disk = disk;
+        this.files = new SegmentFiles(disk, IDLE_FILES);
         this.pins = pins;
         this.directory = directory;
         this.seed = seed;
@@ -90,13 +99,14 @@ public final class BodyStore implements Bodies {
     /** Opens what a checkpoint lists, deletes the rest. Before anything else. */
     void restore(Map<Long, List<Listed>> listed) throws IOException {
         for (Map.Entry<Long, List<Listed>> entry : listed.entrySet()) {
-            QueueStore store = store(entry.getKey());
-            store.restore(entry.getValue());
-            queues.put(entry.getKey(), new Queue(store, memoryBytes));
+            Queue queue = new Queue(store(entry.getKey()), memoryBytes);
+            queues.put(entry.getKey(), queue); // first, so that its files are closed after a failure
+            queue.store.restore(entry.getValue());
+            queue.lastPut = queue.store.lastSequence();
         }
+        Set<String> needed = listed.keySet().stream().map(String::valueOf).collect(Collectors.toSet());
         for (String name : disk.list(directory)) {
-            if (Segments.isNumbered(name)
-                    && listed.keySet().stream().noneMatch(queue -> name.equals(String.valueOf(queue)))) {
+            if (Segments.isNumbered(name) && !needed.contains(name)) {
                 Segments.deleteTree(disk, Segments.path(directory, name));
             }
         }
@@ -205,15 +215,13 @@ public final class BodyStore implements Bodies {
                 throw new IllegalStateException("instant " + instant.index() + " is not the one frozen last");
             }
         }
-        List<QueueStore> begun = new ArrayList<>();
-        List<Long> before = new ArrayList<>();
+        Map<QueueStore, StoreMark> begun = new LinkedHashMap<>();
         try {
             for (Map.Entry<Long, Long> bound : instant.bounds().entrySet()) {
                 Queue queue = queues.get(bound.getKey());
                 long written = queue == null ? 0 : queue.store.lastSequence();
                 if (queue != null && written < bound.getValue()) {
-                    begun.add(queue.store);
-                    before.add(written);
+                    begun.put(queue.store, queue.store.mark());
                     queue.memory.read(
                             written,
                             bound.getValue(),
@@ -222,9 +230,7 @@ public final class BodyStore implements Bodies {
                 }
             }
         } catch (IOException e) {
-            for (int i = 0; i < begun.size(); i++) {
-                undo(begun.get(i), before.get(i), e);
-            }
+            begun.forEach((store, mark) -> undo(store, mark, e));
             throw e;
         }
         for (Map.Entry<Long, Queue> queue : queues.entrySet()) {
@@ -275,9 +281,11 @@ public final class BodyStore implements Bodies {
         return same;
     }
 
-    private static void undo(QueueStore store, long last, IOException cause) {
+    private static void undo(QueueStore store, StoreMark mark, IOException cause) {
         try {
-            store.cut(last + 1, last);
+            store.rollBack(mark);
+        } catch (ShortageException e) { // the next checkpoint overwrites what is left, or the next start removes it
+            LOG.debug("a half-written checkpoint stays on disk: {}", e.getMessage());
         } catch (IOException e) {
             cause.addSuppressed(e);
             throw new StorageException("cannot take back a half-written checkpoint: " + e.getMessage(), cause);
@@ -322,9 +330,10 @@ public final class BodyStore implements Bodies {
     }
 
     private void deleteUnlisted(long number, Queue queue, List<Listed> needed) {
+        Set<Long> firsts = needed.stream().map(Listed::first).collect(Collectors.toSet());
         try {
             for (QueueSegment segment : queue.store.segments()) {
-                if (needed.stream().noneMatch(l -> l.first() == segment.first()) && !pins.contains(segment.path())) {
+                if (!firsts.contains(segment.first()) && !pins.contains(segment.path())) {
                     queue.store.delete(segment);
                 }
             }
@@ -407,7 +416,7 @@ public final class BodyStore implements Bodies {
 
     private QueueStore store(long queue) {
         return new QueueStore(
-                disk,
+                files,
                 Segments.path(directory, String.valueOf(queue)),
                 queue,
                 seed + queue * SEED_STEP,

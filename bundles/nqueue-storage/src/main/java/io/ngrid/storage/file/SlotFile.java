@@ -124,14 +124,18 @@ public final class SlotFile implements AutoCloseable {
         return java.util.Objects.requireNonNull(newest);
     }
 
+    /** The value of the last write that succeeded. */
     public byte[] value() {
         return value;
     }
 
     /** Durable in both slots on return. After an exception the file must not be written again [D1]. */
     public void write(byte[] newValue) throws IOException {
-        writeFirst(newValue);
-        writeSecond();
+        Slot slot = new Slot(counter + 1, newValue);
+        store(0, slot);
+        store(1, slot);
+        counter = slot.counter;
+        value = newValue;
     }
 
     /** Durable in the first slot on return. {@link #writeSecond} has to follow before the next write. */
@@ -160,6 +164,11 @@ public final class SlotFile implements AutoCloseable {
         file.write(new ByteBuffer[] {encode(magic, slotBytes, slot)}, 0);
         counter = slot.counter;
         value = newValue;
+    }
+
+    /** Makes the last unsynced write durable. */
+    public void force() {
+        StorageFailures.force(file, path);
     }
 
     @Override

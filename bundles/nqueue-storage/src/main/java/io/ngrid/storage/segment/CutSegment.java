@@ -19,14 +19,12 @@ record CutSegment(QueueSegment segment, Tail tail) {
      * Reads what stays. Changes nothing.
      *
      * @param fromSequence the first element to go
-     * @param expectedLast last sequence to stay, if what lies behind it may be half-written; otherwise -1
-     * @throws CorruptionException if the records end before that element, and nothing says that they may
+     * @throws CorruptionException if the records end before that element
      */
-    static CutSegment read(QueueSegment old, long fromSequence, long expectedLast) throws IOException {
+    static CutSegment read(QueueSegment old, long fromSequence) throws IOException {
         QueueSegment rest = new QueueSegment(old.path, old.copy, old.file, old.header);
         Tail tail = readUpTo(fromSequence, rest, old.file.size());
-        boolean foundEnd = rest.last == expectedLast || rest.last == old.last;
-        if (!foundEnd && !nextIsCut(rest, tail.offset(), fromSequence, old.file.size())) {
+        if (rest.last != old.last && !nextIsCut(rest, tail.offset(), fromSequence, old.file.size())) {
             throw new CorruptionException(old.path, tail.offset(), "no valid record before element " + fromSequence);
         }
         rest.setLive(Math.max(0, old.live() - (old.count - rest.count)));

@@ -13,12 +13,14 @@ import java.util.List;
 
 /** What a crash may have left of a queue's segments: a torn tail, which is cut, told from rot, which is reported [D2]. */
 public final class QueueRecovery {
+    private final SegmentFiles files;
     private final Disk disk;
     private final String directory;
     private final long owner;
 
-    QueueRecovery(Disk disk, String directory, long owner) {
-        this.disk = disk;
+    QueueRecovery(SegmentFiles files, String directory, long owner) {
+        this.files = files;
+        this.disk = files.disk();
         this.directory = directory;
         this.owner = owner;
     }
@@ -38,7 +40,7 @@ public final class QueueRecovery {
         boolean done = false;
         try {
             for (long number : numbers) {
-                QueueSegment segment = QueueSegment.open(disk, directory, number, 0, owner);
+                QueueSegment segment = QueueSegment.open(files, directory, number, 0, owner);
                 QueueSegment before = found.isEmpty() ? null : found.get(found.size() - 1);
                 if (before != null && before.rewritten() && segment.header.base() < before.end()) {
                     erase(segment); // what was live in it is in the one before
@@ -98,8 +100,12 @@ public final class QueueRecovery {
         StorageFailures.forceDirectory(disk, directory);
     }
 
-    /** Reads the last segment's records, and cuts what is torn behind them. */
-    static Tail tail(QueueSegment segment) throws IOException {
+    /**
+     * Reads the last segment's records, and cuts what is torn behind them.
+     *
+     * @param fsyncMayHaveFailed false if that is known not to be so; then this needs no free space
+     */
+    static Tail tail(QueueSegment segment, boolean fsyncMayHaveFailed) throws IOException {
         long size = segment.file.size();
         Tail tail = segment.scan(size);
         long bad = segment.header.base() + tail.offset();
@@ -110,7 +116,7 @@ public final class QueueRecovery {
                     tail.offset(),
                     "no valid record, but the one at offset " + proof + " says that it was once on disk");
         }
-        if (size == tail.offset()) { // a cut whose fsync failed counts as made, and is not: another one is needed
+        if (size == tail.offset() && fsyncMayHaveFailed) { // such a cut only seems durable: another one is needed
             segment.file.write(new ByteBuffer[] {ByteBuffer.allocate(1)}, size);
         }
         segment.file.truncate(tail.offset());

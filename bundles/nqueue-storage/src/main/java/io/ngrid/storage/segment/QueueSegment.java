@@ -11,6 +11,7 @@ import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +30,11 @@ public final class QueueSegment {
 
     final String path;
     final int copy;
-    final DiskFile file;
     final SegmentHeader header;
     final OffsetIndex offsets = new OffsetIndex();
+
+    /** Replaced only before the segment is shared. */
+    DiskFile file;
 
     /** Bytes that count; readers do not look behind. */
     volatile long length = SegmentHeader.BYTES;
@@ -57,15 +60,31 @@ public final class QueueSegment {
     }
 
     /** Makes a segment, durably; a {@code .seg} file always has a valid header. */
-    static QueueSegment create(Disk disk, String directory, SegmentHeader header) throws IOException {
+    static QueueSegment create(SegmentFiles files, String directory, SegmentHeader header) throws IOException {
+        Disk disk = files.disk();
         String unfinished = Segments.path(directory, Segments.name(header.number(), UNFINISHED));
         String path = Segments.path(directory, Segments.name(header.number(), SUFFIX));
         disk.delete(unfinished);
         DiskFile file = disk.open(unfinished, true);
-        file.write(new ByteBuffer[] {header.encode()}, 0);
-        StorageFailures.force(file, unfinished);
-        StorageFailures.rename(disk, directory, unfinished, path);
-        return new QueueSegment(path, 0, file, header);
+        try {
+            file.write(new ByteBuffer[] {header.encode()}, 0);
+            StorageFailures.force(file, unfinished);
+            StorageFailures.rename(disk, directory, unfinished, path);
+        } catch (IOException | RuntimeException e) {
+            discard(disk, file, unfinished, e);
+            throw e;
+        }
+        return new QueueSegment(path, 0, files.manage(path, file), header);
+    }
+
+    /** Closes and deletes a file that did not become a segment. */
+    static void discard(Disk disk, DiskFile file, String path, Throwable reason) {
+        try {
+            file.close();
+            disk.delete(path);
+        } catch (IOException e) {
+            reason.addSuppressed(e); // the reason may be a failed fsync, which must not be hidden
+        }
     }
 
     /** Name of a segment, or of a copy of what is left of it. */
@@ -73,20 +92,30 @@ public final class QueueSegment {
         return Segments.name(first, copy == 0 ? SUFFIX : "-" + copy + SUFFIX);
     }
 
-    public static QueueSegment open(Disk disk, String directory, long first, int copy, long owner) throws IOException {
+    /** Opens a segment that is read once. */
+    static QueueSegment open(Disk disk, String directory, long first, int copy, long owner) throws IOException {
+        return open(new SegmentFiles(disk, 1), directory, first, copy, owner);
+    }
+
+    public static QueueSegment open(SegmentFiles files, String directory, long first, int copy, long owner)
+            throws IOException {
         String path = Segments.path(directory, name(first, copy));
         DiskFile file;
         try {
-            file = disk.open(path, false);
-        } catch (java.nio.file.NoSuchFileException e) {
+            file = files.disk().open(path, false);
+        } catch (NoSuchFileException e) {
             throw new CorruptionException(path, 0, "it is missing");
         }
-        SegmentHeader header = SegmentHeader.read(file);
-        if (header == null || header.number() != first || header.owner() != owner) {
+        try {
+            SegmentHeader header = SegmentHeader.read(file);
+            if (header == null || header.number() != first || header.owner() != owner) {
+                throw new CorruptionException(path, 0, "its header is not valid");
+            }
+            return new QueueSegment(path, copy, files.manage(path, file), header);
+        } catch (IOException | CorruptionException e) {
             file.close();
-            throw new CorruptionException(path, 0, "its header is not valid");
+            throw e;
         }
-        return new QueueSegment(path, copy, file, header);
     }
 
     /**
@@ -235,6 +264,20 @@ public final class QueueSegment {
         last = sequence;
         count++;
         bytes += body;
+    }
+
+    /** The end of a segment that takes more elements, with the CRC of its last record. */
+    record End(long length, int crc, long last, long count, long bytes) {}
+
+    /** Forgets the elements behind an earlier end, none of which is released. Does not change the file. */
+    void rollBack(End end) {
+        live.addAndGet(end.count - count);
+        length = end.length;
+        last = end.last;
+        count = end.count;
+        bytes = end.bytes;
+        sealed = false;
+        offsets.cut(last + 1);
     }
 
     byte[] footer(long offset) {

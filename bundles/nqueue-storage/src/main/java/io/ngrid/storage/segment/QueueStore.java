@@ -2,6 +2,7 @@ package io.ngrid.storage.segment;
 
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.storage.file.RecordWriter;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.SegmentHeader;
@@ -12,6 +13,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #write written}.
  */
 public final class QueueStore {
+    /** Idle files that a single queue keeps open. It is read mostly at its head. */
+    public static final int IDLE_FILES = 8;
+
     private static final byte[] NOTHING = new byte[0];
 
     /** A segment as a checkpoint lists it: the n-th copy of what is left of it, 0 for itself. */
@@ -28,6 +34,7 @@ public final class QueueStore {
         }
     }
 
+    private final SegmentFiles files;
     private final Disk disk;
     private final String directory;
     private final long owner;
@@ -45,12 +52,7 @@ public final class QueueStore {
     private long nextBase;
     private final Preallocation headroom;
 
-    /**
-     * A store.
-     *
-     * @param keptUnsynced how many segments that take no more may be left to the system before they are written back
-     * @param buffer may be shared by stores of one thread: it is empty between calls of {@link #write}
-     */
+    /** A store with its own bound on open files. */
     public QueueStore(
             Disk disk,
             String directory,
@@ -60,13 +62,32 @@ public final class QueueStore {
             Preallocation.Use headroom,
             int keptUnsynced,
             ByteBuffer buffer) {
-        this.disk = disk;
+        this(new SegmentFiles(disk, IDLE_FILES), directory, owner, seed, segmentBytes, headroom, keptUnsynced, buffer);
+    }
+
+    /**
+     * A store that shares the bound on open files with others.
+     *
+     * @param keptUnsynced how many segments that take no more may be left to the system before they are written back
+     * @param buffer may be shared by stores of one thread: it is empty between calls of {@link #write}
+     */
+    public QueueStore(
+            SegmentFiles files,
+            String directory,
+            long owner,
+            long seed,
+            long segmentBytes,
+            Preallocation.Use headroom,
+            int keptUnsynced,
+            ByteBuffer buffer) {
+        this.files = files;
+        this.disk = files.disk();
         this.directory = directory;
         this.owner = owner;
         this.seed = seed;
         this.segmentBytes = segmentBytes;
         this.headroom = new Preallocation(segmentBytes, headroom);
-        this.sparse = new SparseSegments(disk, directory, segmentBytes, segments);
+        this.sparse = new SparseSegments(files, directory, segmentBytes, segments);
         this.unsynced = new UnsyncedSegments(keptUnsynced);
         this.buffer = buffer;
     }
@@ -75,14 +96,17 @@ public final class QueueStore {
     public void restore(List<Listed> listed) throws IOException {
         deleteOthers(listed);
         for (Listed entry : listed) {
-            QueueSegment segment = QueueSegment.open(disk, directory, entry.first, entry.copy, owner);
+            QueueSegment segment = QueueSegment.open(files, directory, entry.first, entry.copy, owner);
             adopt(segment);
             segment.setLive(entry.live);
-            if (segment.file.size() < entry.length) {
+            long size = segment.file.size();
+            if (size < entry.length) {
                 throw new CorruptionException(
-                        segment.path, segment.file.size(), "it ends here, but " + entry.length + " bytes are listed");
+                        segment.path, size, "it ends here, but " + entry.length + " bytes are listed");
             }
-            segment.file.truncate(entry.length);
+            if (size > entry.length) {
+                cutFile(segment, entry.length);
+            }
             if (entry.sealed && !segment.readFooter(entry.length)) {
                 throw withoutFooter(segment, entry.length);
             }
@@ -98,23 +122,31 @@ public final class QueueStore {
         dirty = false;
     }
 
-    /** Opens all segments there are after any crash; cuts a torn tail, reports corruption [D2]. */
-    public void recover() throws IOException {
-        List<QueueSegment> found = new QueueRecovery(disk, directory, owner).segments();
+    /** Without the fsync the file would have to stay open. */
+    private static void cutFile(QueueSegment segment, long length) throws IOException {
+        segment.file.truncate(length);
+        StorageFailures.force(segment.file, segment.path);
+    }
+
+    /**
+     * Opens all segments there are after any crash; cuts a torn tail, reports corruption [D2].
+     *
+     * @param fsyncMayHaveFailed false if the last user of the files is known to have seen no failed fsync
+     */
+    public void recover(boolean fsyncMayHaveFailed) throws IOException {
+        List<QueueSegment> found = new QueueRecovery(files, directory, owner).segments();
         try {
             for (QueueSegment segment : found) {
-                recover(segment, segment == found.get(0), segment == found.get(found.size() - 1));
+                recover(segment, segment == found.get(found.size() - 1), fsyncMayHaveFailed);
             }
             dirty = false;
         } finally {
-            QueueRecovery.close(found.stream()
-                    .filter(segment -> !segments().contains(segment))
-                    .toList());
+            QueueRecovery.close(found.subList(segments().size(), found.size()));
         }
     }
 
-    private void recover(QueueSegment segment, boolean isFirst, boolean isLast) throws IOException {
-        if (!isFirst && segment.header.base() != nextBase) {
+    private void recover(QueueSegment segment, boolean isLast, boolean fsyncMayHaveFailed) throws IOException {
+        if (!segments.isEmpty() && segment.header.base() != nextBase) {
             throw new CorruptionException(
                     segment.path, 0, "it begins at position " + segment.header.base() + ", not at " + nextBase);
         }
@@ -123,7 +155,7 @@ public final class QueueStore {
             if (!isLast) {
                 throw withoutFooter(segment, segment.file.size());
             }
-            Tail tail = QueueRecovery.tail(segment);
+            Tail tail = QueueRecovery.tail(segment, fsyncMayHaveFailed);
             goOn(segment, tail);
             if (!tail.sealed()) {
                 seal();
@@ -156,7 +188,8 @@ public final class QueueStore {
         directoryMade = true;
     }
 
-    private void goOn(QueueSegment segment, Tail tail) throws IOException {
+    private void goOn(QueueSegment segment, Tail tail) {
+        files.keepOpen(segment.file);
         writer = new RecordWriter(
                 buffer, segment.header.seed(), segment.file, segment.header.base(), tail.offset(), tail.crc());
         flushed = segment.header.base() + tail.offset();
@@ -196,10 +229,10 @@ public final class QueueStore {
     }
 
     private void deleteOthers(List<Listed> listed) throws IOException {
+        Set<String> needed = listed.stream().map(Listed::name).collect(Collectors.toSet());
         boolean deleted = false;
         for (String name : disk.list(directory)) {
-            boolean keep = listed.stream().anyMatch(l -> name.equals(l.name()));
-            if (!keep && Segments.isNumbered(name)) {
+            if (!needed.contains(name) && Segments.isNumbered(name)) {
                 disk.delete(Segments.path(directory, name));
                 deleted = true;
             }
@@ -298,13 +331,21 @@ public final class QueueStore {
         }
     }
 
-    /** Appends a proof for all before it, so that rot of it is found. */
+    /** Appends a proof for all before it, so that rot of it is found. No element depends on it, so a shortage skips it. */
     public void seal() throws IOException {
         RecordWriter out = writer;
         if (out != null) {
             force();
+            long offset = out.offset();
+            int crc = out.previousCrc();
             out.add(Records.SEAL, 0, lastSequence, 0, flushed, NOTHING);
             dirty = true;
+            try {
+                write();
+            } catch (ShortageException e) { // the next record overwrites the part that was written
+                buffer.clear();
+                out.moveTo(current().file, current().base(), offset, crc);
+            }
             force();
         }
     }
@@ -368,12 +409,52 @@ public final class QueueStore {
         return released;
     }
 
+    /** Marks the present end. All elements must be durable. */
+    public StoreMark mark() {
+        RecordWriter out = writer;
+        QueueSegment.End tail = out == null
+                ? null
+                : new QueueSegment.End(
+                        out.offset(),
+                        out.previousCrc(),
+                        current().last,
+                        current().count,
+                        current().bytes());
+        return new StoreMark(segments().size(), lastSequence, nextBase, flushed, tail);
+    }
+
     /**
-     * Drops elements from a sequence on, durably.
-     *
-     * @param expectedLast last sequence to stay, if what lies behind it may be half-written; otherwise -1
+     * Takes back the elements since a mark, also after a failed write. None of them may be released. Only for stores that are
+     * opened by {@link #restore}: the store is rolled back even if this throws, and then the files have bytes that nothing lists.
      */
-    public void cut(long fromSequence, long expectedLast) throws IOException {
+    public void rollBack(StoreMark mark) throws IOException {
+        buffer.clear();
+        List<QueueSegment> added = segments().subList(mark.segments, segments().size());
+        unsynced.removeAll(segments());
+        added.forEach(segments::remove);
+        writer = null;
+        dirty = false;
+        if (mark.tail != null) {
+            current().rollBack(mark.tail);
+            goOn(current(), new Tail(mark.tail.length(), mark.tail.crc(), mark.flushed, false));
+        }
+        lastSequence = mark.lastSequence;
+        nextBase = mark.nextBase;
+        flushed = mark.flushed;
+        QueueRecovery.close(added);
+        for (QueueSegment segment : added) {
+            disk.delete(segment.path);
+        }
+        if (mark.tail != null) {
+            cutFile(current(), mark.tail.length());
+        }
+        if (!added.isEmpty()) {
+            StorageFailures.forceDirectory(disk, directory);
+        }
+    }
+
+    /** Drops elements from a sequence on, durably. */
+    public void cut(long fromSequence) throws IOException {
         buffer.clear();
         perform(unsynced.all());
         int stay =
@@ -381,7 +462,7 @@ public final class QueueStore {
         QueueSegment old = stay == 0 ? null : segments().get(stay - 1);
         CutSegment rest = old == null || (old.sealed && old.last < fromSequence)
                 ? null
-                : CutSegment.read(old, fromSequence, expectedLast); // before anything goes: it may be corrupt
+                : CutSegment.read(old, fromSequence); // before anything goes: it may be corrupt
         while (segments().size() > stay) {
             delete(current()); // last first, and before the cut: only the last one may lack a footer
         }
@@ -399,18 +480,19 @@ public final class QueueStore {
         }
     }
 
-    /** Deletes a segment, durably. Elements in it are not there any more. */
+    /** Deletes a segment, durably. After a {@link ShortageException} it is still there. */
     public void delete(QueueSegment segment) throws IOException {
-        if (!segments.isEmpty() && segment == current()) {
-            writer = null;
-            dirty = false;
-            nextBase = Math.max(nextBase, segment.end());
-        }
-        segments.remove(segment);
-        unsynced.remove(segment);
-        segment.file.close();
-        disk.delete(segment.path);
-        StorageFailures.forceDirectory(disk, directory);
+        StorageFailures.change(disk, directory, () -> {
+            disk.delete(segment.path);
+            if (segment == current()) {
+                writer = null;
+                dirty = false;
+                nextBase = Math.max(nextBase, segment.end());
+            }
+            segments.remove(segment);
+            unsynced.remove(segment);
+            segment.file.close();
+        });
     }
 
     /** Cuts what the last file has grown ahead, durably. Before {@link #close}, where nothing failed. */
@@ -421,6 +503,11 @@ public final class QueueStore {
             dirty |= headroom.cut(current(), out.offset());
             force();
         }
+    }
+
+    /** Makes durable what has reached the files, also after a failed write. */
+    public void forceFiles() {
+        segments().forEach(segment -> StorageFailures.force(segment.file, segment.path));
     }
 
     public void close() throws IOException {
@@ -434,8 +521,8 @@ public final class QueueStore {
         return segments.last();
     }
 
-    /** Seals the present segment and begins another one, whose elements have this sequence or higher ones. */
-    public RecordWriter roll(long sequence) throws IOException {
+    /** Writes the footer of the segment that takes elements, if there is one. */
+    public void finishSegment() throws IOException {
         RecordWriter out = writer;
         if (out != null) {
             write();
@@ -446,12 +533,21 @@ public final class QueueStore {
             full.length = out.offset();
             full.sealed = true;
             nextBase = full.end();
+            writer = null;
             dirty = false;
             unsynced.add(full);
             if (unsynced.isMuchTooLong()) {
                 perform(unsynced.surplus());
             }
         }
+    }
+
+    /**
+     * Finishes the present segment and begins another one, whose elements have this sequence or higher ones. If the first step
+     * was done before, a failure changes nothing.
+     */
+    public RecordWriter roll(long sequence) throws IOException {
+        finishSegment();
         if (!directoryMade) {
             disk.createDirectory(directory);
             int slash = directory.lastIndexOf('/');
@@ -459,11 +555,12 @@ public final class QueueStore {
             directoryMade = true;
         }
         QueueSegment next = QueueSegment.create(
-                disk,
+                files,
                 directory,
                 new SegmentHeader(
                         owner, seed, sequence, nextBase, unsynced.isEmpty() ? 0 : SegmentHeader.AFTER_UNSYNCED));
         adopt(next);
+        files.keepOpen(next.file);
         if (unsynced.isEmpty()) {
             flushed = next.header.base() + SegmentHeader.BYTES;
         }

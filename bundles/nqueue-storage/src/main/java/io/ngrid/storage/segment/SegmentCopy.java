@@ -25,8 +25,10 @@ public final class SegmentCopy {
      *
      * @param number 0 to take the name of the first of them
      */
-    static QueueSegment write(Disk disk, String directory, List<QueueSegment> run, int number, LongPredicate isLive)
+    static QueueSegment write(
+            SegmentFiles files, String directory, List<QueueSegment> run, int number, LongPredicate isLive)
             throws IOException {
+        Disk disk = files.disk();
         QueueSegment first = run.get(0);
         QueueSegment last = run.get(run.size() - 1);
         SegmentHeader header = new SegmentHeader(
@@ -55,19 +57,11 @@ public final class SegmentCopy {
             StorageFailures.force(file, unfinished);
             StorageFailures.rename(disk, directory, unfinished, path);
         } catch (IOException | RuntimeException | Error e) { // no space [D3], rot [D2]: the old ones stay
-            discard(disk, file, unfinished, e);
+            QueueSegment.discard(disk, file, unfinished, e);
             throw e;
         }
+        copy.file = files.manage(path, file);
         return copy;
-    }
-
-    private static void discard(Disk disk, DiskFile file, String path, Throwable reason) {
-        try {
-            file.close();
-            disk.delete(path);
-        } catch (IOException e) {
-            reason.addSuppressed(e); // which may be a failed fsync, and is not to be taken for less
-        }
     }
 
     private record Copied(long sequence, long time, byte[] body) {}

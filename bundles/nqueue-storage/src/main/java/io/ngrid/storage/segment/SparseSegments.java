@@ -12,14 +12,16 @@ import org.jspecify.annotations.Nullable;
 public final class SparseSegments {
     private static final int MOST_JOINED = 8;
 
+    private final SegmentFiles files;
     private final Disk disk;
     private final String directory;
     private final long segmentBytes;
     private final SegmentList segments;
     private final List<QueueSegment> replaced = new CopyOnWriteArrayList<>(); // their rest is in a copy
 
-    SparseSegments(Disk disk, String directory, long segmentBytes, SegmentList segments) {
-        this.disk = disk;
+    SparseSegments(SegmentFiles files, String directory, long segmentBytes, SegmentList segments) {
+        this.files = files;
+        this.disk = files.disk();
         this.directory = directory;
         this.segmentBytes = segmentBytes;
         this.segments = segments;
@@ -47,7 +49,7 @@ public final class SparseSegments {
     public QueueSegment copyInPlace(QueueSegment sparse, LongPredicate isLive) throws IOException {
         List<QueueSegment> run = around(sparse);
         QueueSegment first = run.get(0);
-        QueueSegment copy = SegmentCopy.write(disk, directory, run, first.copy, isLive);
+        QueueSegment copy = SegmentCopy.write(files, directory, run, first.copy, isLive);
         segments.replace(run, copy);
         try {
             for (QueueSegment segment : run) {
@@ -82,7 +84,7 @@ public final class SparseSegments {
     /** Copies the live rest of sealed segments, of which the given one is sparse, into a file of its own, durably. */
     public Copied copyBeside(QueueSegment sparse, LongPredicate isLive) throws IOException {
         List<QueueSegment> run = List.copyOf(around(sparse));
-        return new Copied(run, SegmentCopy.write(disk, directory, run, run.get(0).copy + 1, isLive));
+        return new Copied(run, SegmentCopy.write(files, directory, run, run.get(0).copy + 1, isLive));
     }
 
     /** Reads what was copied from the copy; the files of the others stay. */
@@ -99,10 +101,11 @@ public final class SparseSegments {
 
     /** Deletes a copy that does not replace anything, or what was replaced. */
     public void drop(QueueSegment segment) throws IOException {
-        replaced.remove(segment);
-        segment.file.close();
-        disk.delete(segment.path);
-        StorageFailures.forceDirectory(disk, directory);
+        StorageFailures.change(disk, directory, () -> {
+            disk.delete(segment.path);
+            replaced.remove(segment);
+            segment.file.close();
+        });
     }
 
     void close() throws IOException {

@@ -4,6 +4,8 @@
  * <ul>
  *   <li>{@link QueueStore}: the segments of one queue
  *   <li>{@link QueueSegment}: one of them
+ *   <li>{@link SegmentFiles}: bounds their file descriptors
+ *   <li>{@link StoreMark}: the point to which a failed checkpoint rolls a queue back
  *   <li>{@link ListedElements}: the elements of one that a checkpoint lists
  *   <li>{@link SegmentList}: their order, and which one holds an element
  *   <li>{@link SparseSegments}: replaces those of which little is live

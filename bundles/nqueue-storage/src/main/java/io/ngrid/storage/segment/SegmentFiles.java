@@ -1,0 +1,224 @@
+package io.ngrid.storage.segment;
+
+import io.ngrid.spi.storage.Disk;
+import io.ngrid.spi.storage.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds the file descriptors of queue segments: closes the least recently used idle file, and reopens it by name on demand.
+ *
+ * <p>A file is not idle during an operation, or while it has changes without an fsync. The kernel may forget a writeback error
+ * once the last descriptor is closed, so an fsync through a new one would prove nothing [D1].
+ *
+ * <p>A file must keep its name for as long as it is used. Thread-safe; no I/O runs under the lock [C2].
+ */
+public final class SegmentFiles {
+    private final Disk disk;
+    private final int maxIdle;
+
+    // Guarded by this, as is the state of each handle.
+    private final Set<Handle> idle = new LinkedHashSet<>();
+    private @Nullable Handle kept;
+
+    /** @param maxIdle how many idle files stay open */
+    public SegmentFiles(Disk disk, int maxIdle) {
+        this.disk = disk;
+        this.maxIdle = maxIdle;
+    }
+
+    Disk disk() {
+        return disk;
+    }
+
+    /** Takes over an open file that has its final name and no changes without an fsync. */
+    DiskFile manage(String path, DiskFile file) {
+        Handle handle = new Handle(path, file);
+        update(handle);
+        return handle;
+    }
+
+    /** Exempts one file, instead of the previous one. The callers of an NQueue write to it, and must not open files [D4]. */
+    void keepOpen(DiskFile file) {
+        Handle previous;
+        synchronized (this) {
+            previous = kept;
+            kept = (Handle) file;
+            idle.remove(kept);
+        }
+        if (previous != null) {
+            update(previous);
+        }
+    }
+
+    /** Lists a file if it has become idle, and closes the one that exceeds the bound. */
+    private void update(Handle handle) {
+        DiskFile evicted = null;
+        synchronized (this) {
+            if (handle.isIdle() && idle.add(handle) && idle.size() > maxIdle) {
+                evicted = idle.iterator().next().detach();
+            }
+        }
+        if (evicted != null) {
+            try {
+                evicted.close();
+            } catch (IOException e) {
+                // The descriptor is released anyway, and the content is durable.
+            }
+        }
+    }
+
+    private final class Handle implements DiskFile {
+        private final String path;
+        private @Nullable DiskFile open;
+        private boolean closed;
+        private int users;
+
+        /** Counted when they end, so a write that overlaps an fsync needs another one. */
+        private long changes;
+
+        private long durableChanges;
+
+        Handle(String path, DiskFile open) {
+            this.path = path;
+            this.open = open;
+        }
+
+        private boolean isIdle() {
+            return open != null && users == 0 && changes == durableChanges && this != kept;
+        }
+
+        private @Nullable DiskFile detach() {
+            DiskFile file = open;
+            open = null;
+            idle.remove(this);
+            return file;
+        }
+
+        private @Nullable DiskFile acquireIfOpen() throws ClosedChannelException {
+            synchronized (SegmentFiles.this) {
+                if (closed) {
+                    throw new ClosedChannelException();
+                }
+                if (open != null) {
+                    users++;
+                    idle.remove(this);
+                }
+                return open;
+            }
+        }
+
+        private DiskFile acquire() throws IOException {
+            while (true) {
+                DiskFile file = acquireIfOpen();
+                if (file != null) {
+                    return file;
+                }
+                file = disk.open(path, false);
+                synchronized (SegmentFiles.this) {
+                    if (!closed && open == null) {
+                        open = file;
+                        users++;
+                        return file;
+                    }
+                }
+                file.close(); // another thread was faster
+            }
+        }
+
+        private void release(boolean changed) {
+            synchronized (SegmentFiles.this) {
+                users--;
+                changes += changed ? 1 : 0;
+            }
+            update(this);
+        }
+
+        @Override
+        public long size() throws IOException {
+            DiskFile file = acquire();
+            try {
+                return file.size();
+            } finally {
+                release(false);
+            }
+        }
+
+        @Override
+        public int read(ByteBuffer target, long position) throws IOException {
+            DiskFile file = acquire();
+            try {
+                return file.read(target, position);
+            } finally {
+                release(false);
+            }
+        }
+
+        @Override
+        public void write(ByteBuffer[] sources, long position) throws IOException {
+            DiskFile file = acquire();
+            try {
+                file.write(sources, position);
+            } finally {
+                release(true);
+            }
+        }
+
+        @Override
+        public void prepare(long from, long to) throws IOException {
+            DiskFile file = acquire();
+            try {
+                file.prepare(from, to);
+            } finally {
+                release(true);
+            }
+        }
+
+        @Override
+        public void truncate(long size) throws IOException {
+            DiskFile file = acquire();
+            try {
+                file.truncate(size);
+            } finally {
+                release(true);
+            }
+        }
+
+        /** An evicted file is durable. Reopening it could meet a shortage, which would count as a failed fsync. */
+        @Override
+        public void force() throws IOException {
+            DiskFile file = acquireIfOpen();
+            if (file == null) {
+                return;
+            }
+            try {
+                long covered;
+                synchronized (SegmentFiles.this) {
+                    covered = changes;
+                }
+                file.force();
+                synchronized (SegmentFiles.this) {
+                    durableChanges = covered;
+                }
+            } finally {
+                release(false);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            DiskFile file;
+            synchronized (SegmentFiles.this) {
+                closed = true;
+                file = detach();
+            }
+            if (file != null) {
+                file.close();
+            }
+        }
+    }
+}

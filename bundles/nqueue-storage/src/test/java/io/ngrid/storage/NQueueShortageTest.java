@@ -1,0 +1,260 @@
+package io.ngrid.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.spi.storage.Shortage;
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
+import io.ngrid.storage.NQueueOptions.Durability;
+import io.ngrid.testkit.Loss;
+import io.ngrid.testkit.MemoryDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** An NQueue that lacks space or file descriptors. */
+@Timeout(120)
+class NQueueShortageTest {
+    private static final int DESCRIPTORS = 100;
+
+    private MemoryDisk disk = new MemoryDisk(1);
+
+    /** Three elements fill a segment, and none stays in memory for long. */
+    private static NQueueOptions small(Durability durability) {
+        return NQueueOptions.defaults().with(durability).withSizes(1_000, 600);
+    }
+
+    private static byte[] body(int number) {
+        return ByteBuffer.allocate(200).putInt(number).array();
+    }
+
+    private static int number(Element element) {
+        return ByteBuffer.wrap(element.body()).getInt();
+    }
+
+    private static void append(NQueue queue, int first, int last) {
+        IntStream.rangeClosed(first, last).forEach(number -> queue.append(body(number)));
+    }
+
+    private static List<Integer> drain(NQueue queue) {
+        return queue.poll(Integer.MAX_VALUE).stream()
+                .map(NQueueShortageTest::number)
+                .toList();
+    }
+
+    private static List<Integer> numbers(int first, int last) {
+        return IntStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBacklogMayHaveMoreSegmentsThanThereAreDescriptors(Durability durability) throws IOException {
+        disk.descriptors(DESCRIPTORS);
+        MemoryDisk killed;
+        try (NQueue queue = NQueue.open(disk, small(durability))) {
+            append(queue, 1, 1_000);
+            queue.sync();
+            killed = disk.copy();
+        }
+        assertThat(disk.files()).hasSizeGreaterThan(3 * DESCRIPTORS);
+        assertThat(NQueue.verify(disk).elements()).isEqualTo(1_000);
+        assertThat(disk.openDescriptors()).isZero();
+
+        killed.descriptors(DESCRIPTORS);
+        try (NQueue queue = NQueue.open(killed, small(durability))) {
+            assertThat(drain(queue)).isEqualTo(numbers(1, 1_000));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withoutDescriptorsOnlyTheCallsThatNeedOneFail(Durability durability) {
+        try (NQueue queue = NQueue.open(disk, small(durability))) {
+            append(queue, 1, 100);
+            queue.sync();
+            queue.iterate(1).forEachRemaining(element -> {});
+            for (int sequence = 40; sequence < 90; sequence++) {
+                queue.read(sequence); // displaces the first segment and, if it could, the last
+            }
+            disk.descriptors(0);
+
+            append(queue, 101, 102);
+            for (Runnable call :
+                    List.<Runnable>of(() -> queue.append(body(0)), queue::poll, queue::peek, () -> queue.release(1))) {
+                assertThatThrownBy(call::run)
+                        .isInstanceOf(UnfinishedException.class)
+                        .hasMessageContaining("Too many open files");
+            }
+            queue.sync();
+            assertThat(queue.size()).isEqualTo(102);
+
+            disk.descriptors(DESCRIPTORS);
+            append(queue, 103, 110);
+            assertThat(drain(queue)).isEqualTo(numbers(1, 110));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSegmentThatCannotBeDeletedYetDoesNotFailThePollThatUsedItUp(Durability durability) {
+        try (NQueue queue = NQueue.open(disk, small(durability))) {
+            append(queue, 1, 10);
+            disk.descriptors(0);
+            assertThat(queue.poll(7)).hasSize(7);
+            queue.sync();
+
+            disk.descriptors(DESCRIPTORS);
+            assertThat(queue.poll(1)).hasSize(1);
+            queue.sync();
+            assertThat(disk.files()).filteredOn(path -> path.endsWith(".seg")).hasSize(2);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FSYNC", "OS"})
+    void aQueueThatFillsItsDiskCanBeDrainedAndFilledAgain(Durability durability) {
+        for (int blocks = 40; blocks < 48; blocks++) {
+            disk = new MemoryDisk(blocks);
+            disk.allocateBlocks();
+            disk.capacity(blocks * 4_096L);
+            try (NQueue queue = NQueue.open(disk, small(durability).withSizes(12_288, 600))) {
+                for (int round = 0; round < 3; round++) {
+                    List<Integer> appended = new ArrayList<>();
+                    assertThatThrownBy(() -> {
+                                for (int number = 1; number < 1_000; number++) {
+                                    queue.append(body(number));
+                                    appended.add(number);
+                                }
+                            })
+                            .isInstanceOf(UnfinishedException.class)
+                            .hasMessageContaining("No space left on device");
+                    assertThat(drain(queue)).isEqualTo(appended);
+                    queue.sync();
+                    disk.capacity((blocks + 4L * (round + 1)) * 4_096);
+                }
+            }
+        }
+    }
+
+    /** A record of 64 bytes ends at every block boundary, so no failed write leaves a part behind. */
+    @Test
+    void aQueueCanBeDrainedWhenItsLastRecordTookTheLastByte() {
+        disk.allocateBlocks();
+        try (NQueue queue = NQueue.open(disk, NQueueOptions.defaults())) {
+            disk.capacity(disk.usedBytes() + 4_096);
+            assertThatThrownBy(() -> IntStream.range(0, 64).forEach(i -> queue.append(new byte[8])))
+                    .isInstanceOf(UnfinishedException.class);
+
+            assertThat(queue.poll(100).size()).isBetween(62, 63); // a pause adds a seal
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FSYNC", "OS"})
+    void nothingIsLostOrRepeatedWhereverAShortageBegins(Durability durability) {
+        boolean struck = true;
+        for (int nth = 1; struck; nth++) {
+            disk = new MemoryDisk(nth);
+            List<Integer> acknowledged = new ArrayList<>();
+            List<Integer> failed = new ArrayList<>();
+            List<Integer> polled = new ArrayList<>();
+            try (NQueue queue = NQueue.open(disk, small(durability))) {
+                disk.planShortage(Shortage.SPACE, nth, 1 + nth % 7);
+                for (int number = 1; number <= 16; number++) {
+                    byte[] body = body(number);
+                    (succeeds(() -> queue.append(body)) ? acknowledged : failed).add(number);
+                    if (number % 8 == 0) {
+                        succeeds(() -> queue.poll(4).forEach(element -> polled.add(number(element))));
+                        succeeds(() -> queue.poll().ifPresent(element -> polled.add(number(element))));
+                    }
+                }
+                struck = disk.shortages() > 0;
+                disk.clearFaults();
+                succeeds(queue::sync); // the queue's thread may just have met the shortage
+                polled.addAll(drain(queue));
+            }
+            assertThat(polled).as("operation %s", nth).isSorted().doesNotHaveDuplicates();
+            polled.removeAll(failed);
+            assertThat(polled).as("operation %s", nth).isEqualTo(acknowledged);
+            assertThat(disk.openDescriptors()).as("operation %s", nth).isZero();
+        }
+    }
+
+    private static boolean succeeds(Runnable call) {
+        try {
+            call.run();
+            return true;
+        } catch (UnfinishedException e) {
+            assertThat(Shortage.of(e)).isEqualTo(Shortage.SPACE);
+            return false;
+        }
+    }
+
+    /** Going on would hide that acknowledged elements were lost with the buffer. */
+    @Test
+    void aFailedWriteEndsAQueueThatAcknowledgesFromMemory() {
+        NQueueOptions options = NQueueOptions.defaults().withInterval(Duration.ofHours(1));
+        NQueue queue = NQueue.open(disk, options);
+        append(queue, 1, 2);
+        queue.sync();
+        disk.capacity(disk.usedBytes());
+        assertThatThrownBy(() -> {
+                    append(queue, 3, 3);
+                    queue.sync();
+                })
+                .hasMessageContaining("No space left on device");
+
+        disk.clearFaults();
+        assertThatThrownBy(queue::poll).isExactlyInstanceOf(StorageException.class);
+        assertThatThrownBy(queue::close).hasMessageContaining("No space left on device");
+        try (NQueue reopened = NQueue.open(disk, options)) {
+            assertThat(drain(reopened)).containsExactly(1, 2);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FSYNC", "OS"})
+    void aFailedFsyncEndsTheQueueAlsoWhileItRecoversFromAShortage(Durability durability) {
+        NQueue queue = NQueue.open(disk, small(durability).withSizes(1 << 20, 600));
+        append(queue, 1, 2);
+        queue.sync();
+        disk.planShortage(Shortage.SPACE, 1, Integer.MAX_VALUE);
+        assertThatThrownBy(() -> append(queue, 3, 3)).isInstanceOf(UnfinishedException.class);
+        assertThatThrownBy(queue::size).isInstanceOf(UnfinishedException.class);
+        disk.failForce(path -> path.endsWith(".seg"), 1);
+        disk.planShortage(Shortage.SPACE, 1, 0);
+
+        assertThatThrownBy(queue::size).isExactlyInstanceOf(StorageException.class);
+
+        long forces = disk.counters().forces();
+        assertThatThrownBy(queue::sync).hasMessageContaining("fsync failed");
+        assertThatThrownBy(queue::close).hasMessageContaining("fsync failed");
+        assertThat(disk.counters().forces()).isEqualTo(forces);
+        try (NQueue reopened = NQueue.open(disk.crash(Loss.ALL), small(durability))) {
+            assertThat(drain(reopened)).startsWith(1, 2);
+        }
+    }
+
+    /** The caller of close relies on an fsync of all that was acknowledged. */
+    @Test
+    void closeAfterAShortageMakesEverythingDurable() {
+        NQueueOptions options = small(Durability.OS).withSizes(1 << 20, 600);
+        try (NQueue queue = NQueue.open(disk, options)) {
+            append(queue, 1, 2);
+            disk.planShortage(Shortage.SPACE, 1, Integer.MAX_VALUE);
+            assertThatThrownBy(() -> append(queue, 3, 3)).isInstanceOf(UnfinishedException.class);
+            disk.clearFaults();
+        }
+        try (NQueue reopened = NQueue.open(disk.crash(Loss.ALL), options)) {
+            assertThat(drain(reopened)).startsWith(1, 2);
+        }
+    }
+}

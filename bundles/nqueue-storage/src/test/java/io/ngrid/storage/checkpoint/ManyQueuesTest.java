@@ -1,0 +1,211 @@
+package io.ngrid.storage.checkpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ngrid.spi.storage.Shortage;
+import io.ngrid.spi.storage.ShortageException;
+import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
+import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.testkit.Loss;
+import io.ngrid.testkit.MemoryDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The bodies of more queues and segments than there are file descriptors. */
+@Timeout(120)
+class ManyQueuesTest {
+    private static final int DESCRIPTORS = 80;
+    private static final int QUEUES = 3 * DESCRIPTORS;
+    private static final int SEGMENT_BYTES = 1_000;
+
+    private MemoryDisk disk = new MemoryDisk(1);
+    private BodyStore store;
+    private long index;
+
+    @BeforeEach
+    void create() throws IOException {
+        disk.createDirectory("bodies");
+        disk.forceDirectory("");
+        open(disk, Map.of());
+    }
+
+    private void open(MemoryDisk on, Map<Long, List<Listed>> listed) throws IOException {
+        disk = on;
+        disk.descriptors(DESCRIPTORS);
+        store = new BodyStore(disk, "bodies", 7, SEGMENT_BYTES, new Pins());
+        store.restore(listed);
+    }
+
+    private static byte[] body(long queue, long sequence) {
+        return ByteBuffer.allocate(200).putLong(queue).putLong(sequence).array();
+    }
+
+    private void put(int queues, long first, long last) {
+        for (long queue = 1; queue <= queues; queue++) {
+            for (long sequence = first; sequence <= last; sequence++) {
+                store.put(queue, sequence, body(queue, sequence));
+            }
+        }
+    }
+
+    private void assertHolds(int queues, long first, long last) {
+        for (long queue = 1; queue <= queues; queue++) {
+            for (long sequence = first; sequence <= last; sequence++) {
+                assertThat(store.read(queue, sequence)).isEqualTo(body(queue, sequence));
+            }
+        }
+    }
+
+    private FrozenBounds freeze() {
+        return (FrozenBounds) store.freeze(++index, 1, index);
+    }
+
+    private Map<Long, List<Listed>> checkpoint() throws IOException {
+        FrozenBounds instant = freeze();
+        Map<Long, List<Listed>> listed = store.write(instant, queue -> sequence -> true);
+        store.published(instant, listed);
+        return listed;
+    }
+
+    @Test
+    void manyQueuesAreWrittenReadRecoveredAndDeleted() throws IOException {
+        put(QUEUES, 1, 1);
+        checkpoint();
+        put(QUEUES, 2, 5);
+        Map<Long, List<Listed>> listed = checkpoint();
+        assertHolds(QUEUES, 1, 5);
+
+        open(disk.crash(Loss.ALL), listed);
+        assertHolds(QUEUES, 1, 5);
+        for (long queue = 1; queue <= QUEUES; queue++) {
+            store.release(queue, 1, 5);
+        }
+        checkpoint();
+
+        assertThat(disk.list("bodies")).isEmpty();
+        assertThat(disk.openDescriptors()).isZero();
+    }
+
+    @Test
+    void aLongBacklogIsWrittenReadAndRecovered() throws IOException {
+        put(1, 1, 1_000);
+        Map<Long, List<Listed>> listed = checkpoint();
+        assertThat(disk.files()).hasSizeGreaterThan(QUEUES);
+
+        open(disk.crash(Loss.ALL), listed);
+        assertHolds(1, 1, 1_000);
+        store.closeFiles();
+        assertThat(disk.openDescriptors()).isZero();
+    }
+
+    @Test
+    void recoveryCutsEveryQueueThatAnUnfinishedCheckpointExtended() throws IOException {
+        put(QUEUES, 1, 1);
+        Map<Long, List<Listed>> listed = checkpoint();
+        long used = disk.usedBytes();
+        put(QUEUES, 2, 2);
+        checkpoint();
+
+        open(disk.crash(Loss.NONE), listed);
+
+        assertThat(disk.usedBytes()).isEqualTo(used).isLessThan(QUEUES * 400);
+        assertHolds(QUEUES, 1, 1);
+    }
+
+    @Test
+    void aReadWithoutADescriptorNamesTheShortageAndSucceedsLater() throws IOException {
+        put(QUEUES, 1, 1);
+        checkpoint();
+        disk.descriptors(0);
+
+        assertThatThrownBy(() -> store.read(1, 1))
+                .isInstanceOf(UnfinishedException.class)
+                .hasMessageContaining("Too many open files");
+
+        disk.descriptors(DESCRIPTORS);
+        assertHolds(QUEUES, 1, 1);
+    }
+
+    /** The shortage lasts, so it also hits the attempt to take back what was written. */
+    @Test
+    void aCheckpointCanBeRepeatedWhereverAShortageBegins() throws IOException {
+        boolean struck = true;
+        for (int nth = 1; struck; nth++) {
+            disk = new MemoryDisk(nth);
+            create();
+            put(3, 1, 2);
+            Map<Long, List<Listed>> before = checkpoint();
+            put(3, 3, 9);
+            disk.planShortage(Shortage.SYSTEM_FILES, nth, Integer.MAX_VALUE);
+            try {
+                store.write(freeze(), queue -> sequence -> true);
+                struck = false;
+            } catch (ShortageException e) {
+                assertThat(e.shortage()).isEqualTo(Shortage.SYSTEM_FILES);
+            }
+            disk.clearFaults();
+            MemoryDisk interrupted = disk.copy();
+            store.release(1, 1, 7);
+            put(3, 10, 10);
+            Map<Long, List<Listed>> after = checkpoint();
+            assertThat(after.get(1L).stream().mapToLong(Listed::live).sum()).isEqualTo(3);
+            store.closeFiles();
+            assertThat(disk.openDescriptors()).as("operation %s", nth).isZero();
+
+            open(disk.crash(), after);
+            assertHolds(3, 8, 10);
+            open(interrupted.crash(), before);
+            assertHolds(3, 1, 2);
+        }
+    }
+
+    @Test
+    void aCheckpointThatDoesNotFitGivesItsSpaceBack() throws IOException {
+        put(QUEUES, 1, 1);
+        checkpoint();
+        long used = disk.usedBytes();
+        put(QUEUES, 2, 5);
+        disk.capacity(2 * used);
+
+        assertThatThrownBy(this::checkpoint).hasMessageContaining("No space left");
+
+        assertThat(disk.usedBytes()).isEqualTo(used);
+        assertHolds(QUEUES, 1, 5);
+    }
+
+    @Test
+    void aFailedFsyncIsNoShortage() throws IOException {
+        put(QUEUES, 1, 1);
+        checkpoint();
+        put(QUEUES, 2, 2);
+        disk.failForce(path -> path.endsWith(".seg"), 1);
+
+        assertThatThrownBy(this::checkpoint).isExactlyInstanceOf(StorageException.class);
+    }
+
+    @Test
+    void aRecoveryThatFailsLeavesNoFileOpen() throws IOException {
+        put(2, 1, 5);
+        Map<Long, List<Listed>> listed = checkpoint();
+        store.closeFiles();
+        boolean struck = true;
+        for (int nth = 1; struck; nth++) {
+            disk.planShortage(Shortage.MEMORY, nth, 1);
+            try {
+                open(disk, listed);
+                struck = false;
+            } catch (ShortageException e) {
+                assertThat(e.shortage()).isEqualTo(Shortage.MEMORY);
+            }
+            store.closeFiles();
+            assertThat(disk.openDescriptors()).as("operation %s", nth).isZero();
+        }
+    }
+}
