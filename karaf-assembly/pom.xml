@@ -137,6 +137,10 @@
           <installedFeatures>
             <feature>ngrid-examples</feature>
           </installedFeatures>
+          <!-- By default Karaf lets every user run a command that no access list names. -->
+          <system>
+            <karaf.secured.command.compulsory.roles>admin</karaf.secured.command.compulsory.roles>
+          </system>
           <propertyFileEdits>${project.build.directory}/karaf/assembly-property-edits.xml</propertyFileEdits>
           <archiveTarGz>true</archiveTarGz>
           <archiveZip>false</archiveZip>

@@ -8,6 +8,13 @@
       <key>sshHost</key>
       <value>127.0.0.1</value>
     </edit>
+    <!-- SFTP and SCP ignore roles: any shell user could read and replace the files in etc. -->
+    <edit>
+      <file>org.apache.karaf.shell.cfg</file>
+      <operation>put</operation>
+      <key>sftpEnabled</key>
+      <value>false</value>
+    </edit>
     <!-- A node neither asks nor fills a user's Maven repository: all it needs is in system/. -->
     <edit>
       <file>org.ops4j.pax.url.mvn.cfg</file>
@@ -26,97 +33,6 @@
       <operation>put</operation>
       <key>ngrid</key>
       <value>mvn:io.ngrid/ngrid-features/@project.version@/xml/features</value>
-    </edit>
-    <!-- The node's file can take TLS away: a manager may change any other, but only an admin that one. -->
-    <edit>
-      <file>org.apache.karaf.command.acl.config.cfg</file>
-      <operation>put</operation>
-      <key>edit[/.*io[.]ngrid[.]node.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>org.apache.karaf.command.acl.config.cfg</file>
-      <operation>put</operation>
-      <key>property-append[/.*io[.]ngrid[.]node.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>org.apache.karaf.command.acl.config.cfg</file>
-      <operation>put</operation>
-      <key>property-delete[/.*io[.]ngrid[.]node.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>org.apache.karaf.command.acl.config.cfg</file>
-      <operation>put</operation>
-      <key>property-set[/.*io[.]ngrid[.]node.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>org.apache.karaf.command.acl.config.cfg</file>
-      <operation>put</operation>
-      <key>install</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.org.apache.karaf.config.cfg</file>
-      <operation>put</operation>
-      <key>appendProperty(java.lang.String,java.lang.String,java.lang.String)[/io[.]ngrid[.]node.*/,/.*/,/.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.org.apache.karaf.config.cfg</file>
-      <operation>put</operation>
-      <key>create(java.lang.String)[/io[.]ngrid[.]node.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.org.apache.karaf.config.cfg</file>
-      <operation>put</operation>
-      <key>delete(java.lang.String)[/io[.]ngrid[.]node.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.org.apache.karaf.config.cfg</file>
-      <operation>put</operation>
-      <key>deleteProperty(java.lang.String,java.lang.String)[/io[.]ngrid[.]node.*/,/.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.org.apache.karaf.config.cfg</file>
-      <operation>put</operation>
-      <key>setProperty(java.lang.String,java.lang.String,java.lang.String)[/io[.]ngrid[.]node.*/,/.*/,/.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.org.apache.karaf.config.cfg</file>
-      <operation>put</operation>
-      <key>update(java.lang.String,java.util.Map)[/io[.]ngrid[.]node.*/,/.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.osgi.compendium.cm.cfg</file>
-      <operation>put</operation>
-      <key>delete(java.lang.String)[/io[.]ngrid[.]node.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.osgi.compendium.cm.cfg</file>
-      <operation>put</operation>
-      <key>deleteForLocation(java.lang.String,java.lang.String)[/io[.]ngrid[.]node.*/,/.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.osgi.compendium.cm.cfg</file>
-      <operation>put</operation>
-      <key>update(java.lang.String,javax.management.openmbean.TabularData)[/io[.]ngrid[.]node.*/,/.*/]</key>
-      <value>admin</value>
-    </edit>
-    <edit>
-      <file>jmx.acl.osgi.compendium.cm.cfg</file>
-      <operation>put</operation>
-      <key>updateForLocation(java.lang.String,java.lang.String,javax.management.openmbean.TabularData)[/io[.]ngrid[.]node.*/,/.*/,/.*/]</key>
-      <value>admin</value>
     </edit>
   </edits>
 </property-edits>

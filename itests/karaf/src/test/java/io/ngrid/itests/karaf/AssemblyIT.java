@@ -9,6 +9,7 @@ import org.junit.runners.Suite;
     BootCase.class,
     ShellCase.class,
     JmxCase.class,
+    RolesCase.class,
     ConsumerCase.class,
     ReplacementCase.class,
     ConfigurationCase.class,

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.karaf.itests.KarafTestSupport;
+import org.apache.karaf.jaas.boot.principal.RolePrincipal;
 import org.junit.Test;
 import org.junit.runner.RunWith;
 import org.ops4j.pax.exam.Configuration;
@@ -48,8 +49,9 @@ public class BootCase extends KarafTestSupport {
 
     @Test
     public void repositoryIsKnownByName() {
-        assertContains("ngrid", executeCommand("feature:repo-list"));
-        assertContains("mvn:io.ngrid/ngrid-features", executeCommand("feature:repo-add ngrid"));
+        RolePrincipal[] admin = {new RolePrincipal("admin"), new RolePrincipal("viewer")};
+        assertContains("ngrid", executeCommand("feature:repo-list", admin));
+        assertContains("mvn:io.ngrid/ngrid-features", executeCommand("feature:repo-add ngrid", admin));
     }
 
     @Test

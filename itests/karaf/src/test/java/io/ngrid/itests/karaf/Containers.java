@@ -42,6 +42,8 @@ final class Containers {
         return OptionUtils.combine(
                 container("ngrid.assembly", inherited),
                 systemProperty(OrderDesk.JAR).value(deskBundle().toString()),
+                systemProperty(RolesCase.SOURCES)
+                        .value(Path.of("../..").toAbsolutePath().normalize().toString()),
                 systemProperty(OtherNode.PORTS).value(ports[0] + "," + ports[1]),
                 editConfigurationFilePut("etc/config.properties", "felix.fileinstall.poll", "100"));
     }

@@ -10,7 +10,6 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -24,8 +23,6 @@ import javax.management.ObjectName;
 import javax.management.RuntimeMBeanException;
 import javax.management.openmbean.OpenType;
 import javax.management.remote.JMXConnector;
-import javax.management.remote.JMXConnectorFactory;
-import javax.management.remote.JMXServiceURL;
 import org.apache.karaf.itests.KarafTestSupport;
 import org.junit.After;
 import org.junit.Before;
@@ -60,7 +57,7 @@ public class JmxCase extends KarafTestSupport {
 
     @Before
     public void connect() throws Exception {
-        connector = connector("karaf", "karaf");
+        connector = User.ADMIN.connect(getJmxServiceUrl());
         server = connector.getMBeanServerConnection();
         awaitRegistered(NODE);
         awaitRegistered(QUEUE);
@@ -70,16 +67,6 @@ public class JmxCase extends KarafTestSupport {
     @After
     public void disconnect() throws Exception {
         connector.close();
-    }
-
-    @SuppressWarnings("BanJNDI") // to this container only
-    private JMXConnector connector(String user, String password) throws Exception {
-        Map<String, Object> environment = Map.of(
-                JMXConnector.CREDENTIALS,
-                new String[] {user, password},
-                JMXConnectorFactory.DEFAULT_CLASS_LOADER,
-                ClassLoader.getPlatformClassLoader());
-        return JMXConnectorFactory.connect(new JMXServiceURL(getJmxServiceUrl()), environment);
     }
 
     private void awaitRegistered(String name) {
@@ -245,7 +232,7 @@ public class JmxCase extends KarafTestSupport {
 
     @Test
     public void aViewerReadsAndChangesNothing() throws Exception {
-        try (JMXConnector viewer = connector("viewer", "viewer")) {
+        try (JMXConnector viewer = User.create("viewer").connect(getJmxServiceUrl())) {
             MBeanServerConnection limited = viewer.getMBeanServerConnection();
             assertEquals("default", limited.getAttribute(new ObjectName(QUEUE), "Name"));
             assertNull(invoke(limited, QUEUE, "peekText"));
@@ -260,6 +247,8 @@ public class JmxCase extends KarafTestSupport {
 
     @Test
     public void aStrangerIsNotLetIn() {
-        assertThrows(SecurityException.class, () -> connector("karaf", "wrong").close());
+        assertThrows(
+                SecurityException.class,
+                () -> new User("karaf", "wrong").connect(getJmxServiceUrl()).close());
     }
 }

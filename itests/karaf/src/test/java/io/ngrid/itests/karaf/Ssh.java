@@ -13,11 +13,12 @@ import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
 import org.apache.sshd.client.session.ClientSession;
 
 /**
- * The container's shell as {@code bin/client} has it: the user karaf, over ssh, a session for each command.
+ * The container's shell as {@code bin/client} has it: over ssh, a session for each command.
  *
  * @param port the container's ssh port
+ * @param user who logs in
  */
-record Ssh(int port) {
+record Ssh(int port, User user) {
     private static final Duration PATIENCE = Containers.PATIENCE;
 
     /**
@@ -35,7 +36,7 @@ record Ssh(int port) {
     private record Answer(List<String> lines, int exit) {}
 
     Ssh(String port) {
-        this(Integer.parseInt(port));
+        this(Integer.parseInt(port), User.ADMIN);
     }
 
     private static SshClient startClient() {
@@ -48,8 +49,8 @@ record Ssh(int port) {
     private Answer run(String command) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ClientSession session =
-                CLIENT.connect("karaf", "127.0.0.1", port).verify(PATIENCE).getSession()) {
-            session.addPasswordIdentity("karaf");
+                CLIENT.connect(user.name(), "127.0.0.1", port).verify(PATIENCE).getSession()) {
+            session.addPasswordIdentity(user.password());
             session.auth().verify(PATIENCE);
             ChannelExec exec = session.createExecChannel(command);
             exec.setOut(out);
@@ -70,6 +71,11 @@ record Ssh(int port) {
             throw new AssertionError(command + ": " + answer);
         }
         return answer.lines();
+    }
+
+    /** Runs a command that may fail; returns what it printed. */
+    String output(String command) throws IOException {
+        return String.join("\n", run(command).lines());
     }
 
     /** Runs a command that is to fail; returns the one line that it says. */
