@@ -49,6 +49,7 @@ public final class KryoCodec<T> implements Codec<T> {
      */
     public KryoCodec(ClassLoader loader, Class<?>... classes) {
         this.classes = List.of(classes);
+        UnsafeProbe.skipFor(this.classes);
         this.keys = false;
         this.faithful = new Faithful();
         Set<Class<?>> seen = new HashSet<>();

@@ -55,6 +55,21 @@ class WithoutUnsafeTest {
     }
 
     @Test
+    void nothingIsPrintedWithoutAnyOption() throws Exception {
+        assertThat(run(SameBytes.class)).isEmpty();
+        assertThat(run(OwnFieldSerializer.class)).isEmpty();
+    }
+
+    @Test
+    @EnabledForJreRange(minVersion = 24)
+    void aClassWhoseBytesDependOnUnsafeNeverChangesThem() throws Exception {
+        assertThat(run(BoundString.class, "--sun-misc-unsafe-memory-access=allow"))
+                .contains("classes names " + BoundString.class.getName(), "-Dkryo.unsafe=true");
+        assertThat(run(BoundString.class, "--sun-misc-unsafe-memory-access=allow", "-Dkryo.unsafe=true"))
+                .isEmpty();
+    }
+
+    @Test
     void theBytesAreTheSameWhereKryoAvoidsUnsafe() throws Exception {
         assertThat(run(SameBytes.class, KRYO_WITHOUT_UNSAFE)).isEmpty();
     }
@@ -69,7 +84,7 @@ class WithoutUnsafeTest {
     @Test
     @EnabledForJreRange(minVersion = 23)
     void aSerializerThatNeedsUnsafeIsRefusedWithAnOptionThatHelps() throws Exception {
-        assertThat(run(OwnFieldSerializer.class, DENY))
+        assertThat(run(OwnFieldSerializer.class, DENY, "-Dkryo.unsafe=true"))
                 .contains(
                         "classes names " + OwnFieldSerializer.class.getName(), "sun.misc.Unsafe", KRYO_WITHOUT_UNSAFE);
         assertThat(run(OwnFieldSerializer.class, DENY, KRYO_WITHOUT_UNSAFE)).isEmpty();
@@ -120,6 +135,17 @@ class WithoutUnsafeTest {
             counter.set(7);
             assertThat(codec.decode(codec.encode(counter, 0))).hasValue(7);
             assertThat(codec.decode(codec.encode(new AtomicInteger(8), 0))).hasValue(8);
+        }
+    }
+
+    @DefaultSerializer(FieldSerializer.class)
+    static final class BoundString {
+        @FieldSerializer.Bind(canBeNull = false)
+        String text = "";
+
+        public static void main(String[] arguments) {
+            Codecs.kryo(LOADER, OwnFieldSerializer.class);
+            Codecs.kryo(LOADER, BoundString.class);
         }
     }
 

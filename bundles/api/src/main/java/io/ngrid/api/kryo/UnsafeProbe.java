@@ -1,0 +1,61 @@
+package io.ngrid.api.kryo;
+
+import com.esotericsoftware.kryo.DefaultSerializer;
+import com.esotericsoftware.kryo.serializers.FieldSerializer;
+import com.esotericsoftware.kryo.util.Util;
+import io.ngrid.api.ConfigurationException;
+import java.lang.reflect.Field;
+import java.util.List;
+
+/**
+ * Keeps Kryo from probing {@code sun.misc.Unsafe}, which prints a warning from JDK 24 on. Kryo reads its system property once, when it is
+ * initialized, so the property is set only for that moment.
+ */
+final class UnsafeProbe {
+    private static final String PROPERTY = "kryo.unsafe";
+    private static final int FIRST_JDK_THAT_WARNS = 24;
+
+    private static boolean decided;
+    private static boolean skipped;
+
+    private UnsafeProbe() {}
+
+    /** Call before any other use of Kryo. */
+    static synchronized void skipFor(List<Class<?>> classes) {
+        Class<?> dependent = classes.stream()
+                .filter(UnsafeProbe::storesOtherBytesWithoutUnsafe)
+                .findFirst()
+                .orElse(null);
+        if (!decided
+                && dependent == null
+                && Runtime.version().feature() >= FIRST_JDK_THAT_WARNS
+                && System.getProperty(PROPERTY) == null) {
+            System.setProperty(PROPERTY, "false");
+            try {
+                skipped = !Util.isUnsafeAvailable();
+            } finally {
+                System.clearProperty(PROPERTY);
+            }
+        }
+        decided = true;
+        if (skipped && dependent != null) {
+            throw new ConfigurationException("classes names " + dependent.getName()
+                    + ", whose @Bind on a String field Kryo ignores with sun.misc.Unsafe and applies without it. Start the JVM with -D"
+                    + PROPERTY + "=true to keep its stored bytes");
+        }
+    }
+
+    private static boolean storesOtherBytesWithoutUnsafe(Class<?> type) {
+        if (!type.isAnnotationPresent(DefaultSerializer.class)) {
+            return false;
+        }
+        for (Class<?> at = type; at != null; at = at.getSuperclass()) {
+            for (Field field : at.getDeclaredFields()) {
+                if (field.getType() == String.class && field.isAnnotationPresent(FieldSerializer.Bind.class)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}
