@@ -6,10 +6,8 @@ import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.FrozenBodies;
 import io.ngrid.spi.storage.IncomingSnapshot;
-import io.ngrid.spi.storage.ReopenException;
 import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.spi.storage.StorageException;
-import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.SegmentedLog;
@@ -158,9 +156,6 @@ public final class CheckpointStore implements Checkpoints {
             return size + bodies.diskBytes() - before;
         } catch (IOException e) { // [D3]: nothing is released; the next attempt begins anew
             throw StorageFailures.unfinished(disk, "write checkpoint " + at.index(), e);
-        } catch (UnfinishedException e) { // half-written bodies could not be taken back
-            failure = e;
-            throw new ReopenException(e);
         } catch (StorageException e) {
             failure = e; // [D1]
             throw e;

@@ -5,7 +5,6 @@ import io.ngrid.node.loop.lanes.RetryPause;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.StateCodec;
 import io.ngrid.spi.storage.Group;
-import io.ngrid.spi.storage.ReopenException;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.UnfinishedException;
 import java.util.ArrayList;
@@ -160,8 +159,6 @@ public final class Checkpointing {
             lastBytes = store.checkpoints()
                     .write(frozen.bodies(), out -> StateCodec.write(frozen.state(), out), frozen.state()::liveBodies);
             written = frozen;
-        } catch (ReopenException e) {
-            throw e; // suspends the node
         } catch (UnfinishedException e) {
             note(e);
             Objects.requireNonNull(lanes).loop().execute(() -> ended(frozen, e));
