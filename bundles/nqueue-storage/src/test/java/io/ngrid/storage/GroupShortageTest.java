@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Durability;
+import io.ngrid.spi.election.Vote;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.testkit.MemoryDisk;
+import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,6 +20,42 @@ class GroupShortageTest {
     private static final String RESERVE = "group-0/reserve";
 
     private final MemoryDisk disk = new MemoryDisk(1);
+
+    private static void work(GroupModel model) throws IOException {
+        model.group.votes().write(new Vote(2, null));
+        model.offer(50);
+        model.append(250);
+        model.flush();
+        model.applyAll();
+        model.checkpoint(false);
+        model.cut(model.append(5));
+        model.group.close();
+        model.group = model.storage.openGroup();
+        model.group.checkpoints().load();
+    }
+
+    @Test
+    void aShortageAtAnyOperationIsNamedAndLeaksNoFile() throws IOException {
+        int interrupted = 0;
+        boolean struck = true;
+        for (int nth = 1; struck; nth++) {
+            GroupModel model = new GroupModel(new MemoryDisk(nth), new Random(7), GroupModel.withLargeQueueSegments());
+            model.disk.planShortage(Shortage.SYSTEM_FILES, nth, 1);
+            try {
+                work(model);
+            } catch (UnfinishedException e) {
+                assertThat(Shortage.of(e)).as("operation %s", nth).isEqualTo(Shortage.SYSTEM_FILES);
+                interrupted++;
+            }
+            struck = model.disk.shortages() > 0;
+            model.disk.clearFaults();
+            model.group.close();
+            assertThat(model.disk.openDescriptors()).as("operation %s", nth).isZero();
+            model.storage.close();
+            model.recover(model.disk);
+        }
+        assertThat(interrupted).isGreaterThan(100);
+    }
 
     /** Otherwise the node would reopen the log, and trust a second fsync [D1]. */
     @Test

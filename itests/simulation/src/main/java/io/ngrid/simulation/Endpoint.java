@@ -73,6 +73,10 @@ final class Endpoint implements Transport {
     public void start() {
         alive = true;
         network.started(this);
+        resolveSelf();
+    }
+
+    private void resolveSelf() {
         Member self = shown().member();
         for (PeerAddress address : options.peers()) {
             if (address.port() == options.port()) {
@@ -172,6 +176,7 @@ final class Endpoint implements Transport {
                     .filter(Connection::isWhole)
                     .map(connection -> connection.of(this))
                     .toList());
+            resolveSelf();
         });
     }
 

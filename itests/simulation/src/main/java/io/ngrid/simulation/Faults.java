@@ -32,6 +32,7 @@ final class Faults {
     private final SimulatedCluster cluster;
     private final Plan plan;
     private final SplittableRandom random;
+    final Shortages shortages;
     private final Map<Fault, Integer> made = new EnumMap<>(Fault.class);
     private int askedQuorum;
     private final Set<Member> askedToGo = new HashSet<>();
@@ -43,6 +44,7 @@ final class Faults {
         this.cluster = cluster;
         this.plan = plan;
         this.random = cluster.time().random().split();
+        this.shortages = new Shortages(cluster, plan.seed(), () -> resting);
         this.askedQuorum = plan.quorum();
         cluster.watch().onHandOver(this::handOver);
     }
@@ -85,7 +87,7 @@ final class Faults {
 
     /** How many were made. */
     int count() {
-        return made.values().stream().mapToInt(Integer::intValue).sum();
+        return made.values().stream().mapToInt(Integer::intValue).sum() + shortages.count();
     }
 
     private void make(Fault fault) {
@@ -125,6 +127,7 @@ final class Faults {
     void end() {
         over = true;
         cluster.trace().note("faults end");
+        shortages.end();
         cluster.network().lateAnswers.mended();
         for (Line line : cluster.network().lines()) {
             line.mendAll();
@@ -266,7 +269,6 @@ final class Faults {
             cluster.trace().note("disk of " + node + " has room for " + room + " bytes");
             node.leaveRoom(room);
             later(500, 15_000, () -> node.disk().capacity(Long.MAX_VALUE));
-            repairLater(node);
         }
     }
 

@@ -168,7 +168,7 @@ final class LastingFault {
             cluster.network().line(one.id(), other.id()).mend();
             cluster.network().line(other.id(), one.id()).mend();
         }
-        if (kind != Kind.BROKEN_LINK) {
+        if (kind == Kind.SLOW_DISK || kind == Kind.HUNG_DISK) {
             one.crash(Loss.NONE);
             one.start();
         }

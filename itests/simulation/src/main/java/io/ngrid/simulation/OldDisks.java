@@ -83,6 +83,7 @@ final class OldDisks {
     private boolean isQuiet() {
         List<SimulatedNode> nodes = cluster.nodes();
         return cluster.takesLearners()
+                && !faults.shortages.isActive()
                 && nodes.stream().filter(SimulatedNode::leads).count() == 1
                 && nodes.stream()
                         .allMatch(node -> (node.leads() || node.is(NodeState.FOLLOWER))

@@ -2,6 +2,7 @@ package io.ngrid.simulation;
 
 import io.ngrid.spi.storage.Disk;
 import io.ngrid.spi.storage.DiskFile;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.testkit.MemoryDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,11 +99,33 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public void forceDirectory(String directory) throws IOException {
+        try (OpenDirectory open = disk.openDirectory(directory)) {
+            force(open, directory);
+        }
+    }
+
+    @Override
+    public OpenDirectory openDirectory(String directory) throws IOException {
+        OpenDirectory open = disk.openDirectory(directory);
+        return new OpenDirectory() {
+            @Override
+            public void force() throws IOException {
+                SimulatedDisk.this.force(open, directory);
+            }
+
+            @Override
+            public void close() {
+                open.close();
+            }
+        };
+    }
+
+    private void force(OpenDirectory open, String directory) throws IOException {
         machine.beforeOperation();
         machine.busy(machine.forceNanos());
         use(directory);
         try {
-            disk.forceDirectory(directory);
+            open.force();
         } catch (IOException e) {
             throw poison("force", directory, e);
         }
@@ -119,8 +142,8 @@ final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public long totalBytes() throws IOException {
-        return disk.totalBytes();
+    public long totalBytes() {
+        return Long.MAX_VALUE; // the capacity is what other programs leave of a large disk
     }
 
     @Override
@@ -185,6 +208,8 @@ final class SimulatedDisk implements Disk {
             use(path);
             try {
                 file.write(sources, position);
+            } catch (ShortageException e) {
+                throw e; // the node may recover the file and use it again [D3]
             } catch (IOException e) {
                 // A segment that is being made is deleted and made anew [D3].
                 boolean made = path.contains("/log/") && !path.endsWith(".new");

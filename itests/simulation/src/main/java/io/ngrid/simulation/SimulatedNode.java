@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,8 @@ final class SimulatedNode {
 
     private ProvenLog proven = new ProvenLog();
 
+    private Consumer<MemoryDisk> limit = any -> {};
+
     SimulatedNode(SimulatedCluster cluster, NGridConfig config, Machine machine) {
         this.cluster = cluster;
         this.config = config;
@@ -145,6 +148,7 @@ final class SimulatedNode {
     void start(NGridConfig with) {
         VirtualTime time = cluster.time();
         VirtualLanes own = new VirtualLanes(time, clock, machine.maxWakeNanos, this::failed);
+        limit.accept(disk);
         SimulatedDisk mounted = new SimulatedDisk(disk, new Operations(own), proven);
         Parts parts = cluster.parts();
         Watch watch = cluster.watch();
@@ -184,7 +188,9 @@ final class SimulatedNode {
         }
         refusedToStart = failure;
         cluster.trace().note(id() + " does not start: " + failure);
-        watchError("start", failure);
+        if (!cluster.watch().shortages.explains(this, failure)) {
+            watchError("start", failure);
+        }
         VirtualLanes own = lanes;
         if (own != null) { // as its user does who gets the exception
             own.crash();
@@ -201,8 +207,10 @@ final class SimulatedNode {
             return;
         }
         cluster.trace().note(id() + " lane " + role + " throws " + e);
-        failed = true;
-        watchError(role, e);
+        if (!cluster.watch().shortages.explains(this, e)) {
+            failed = true;
+            watchError(role, e);
+        }
     }
 
     /** Without a fault of its disk, nothing may fail in a node. */
@@ -266,6 +274,7 @@ final class SimulatedNode {
         if (status != null && status != seenStatus) {
             seenStatus = status;
             storage = status.storageId();
+            cluster.watch().shortages.published(this, status);
             if (status.state() == NodeState.DEGRADED
                     && !diskFault
                     && !isStranded()
@@ -376,11 +385,13 @@ final class SimulatedNode {
 
     /** The disk has room for so many more bytes than its files take now. */
     void leaveRoom(long bytes) {
-        diskFault(true);
-        long used = disk.files().stream()
-                .mapToLong(path -> disk.content(path).length)
-                .sum();
-        disk.capacity(used + bytes);
+        disk.capacity(disk.usedBytes() + bytes);
+    }
+
+    /** Applies a shortage to its disk, now and at each start. */
+    void limit(Consumer<MemoryDisk> shortage) {
+        limit = shortage;
+        shortage.accept(disk);
     }
 
     /** The disk has rotted: whenever that is noticed, the node is no voter any more. */
@@ -501,6 +512,12 @@ final class SimulatedNode {
     boolean is(NodeState state) {
         NodeStatus status = status();
         return status != null && status.state() == state;
+    }
+
+    /** Whether it has closed its files until a shortage ends [D3]. */
+    boolean isSuspended() {
+        NodeStatus status = status();
+        return status != null && status.reason().startsWith("waiting for resources");
     }
 
     boolean leads() {

@@ -182,6 +182,7 @@ public final class Simulation {
         if (stranger != null) {
             stranger.begin();
         }
+        faults.shortages.begin();
         workload.begin();
         if (consumers != null) {
             consumers.begin();
@@ -205,6 +206,7 @@ public final class Simulation {
             upgrades.end();
         }
         faults.end();
+        faults.shortages.awaitResumed();
         if (isOneFaultToLast && mayOneBeUseless()) {
             LastingFault fault = new LastingFault(cluster, plan, voters().toList());
             fault.check(cluster.nodes().stream().map(workload::caller).toArray(Caller[]::new), cluster.watch()::check);
@@ -259,6 +261,7 @@ public final class Simulation {
         }
         drain();
         converge();
+        faults.shortages.awaitNoneReported();
         failOver();
     }
 

@@ -31,6 +31,7 @@ final class Watch {
     final LevelWatch levels = new LevelWatch(this);
     final MemberWatch members = new MemberWatch(this);
     final TimeWatch time = new TimeWatch(this);
+    final ShortageWatch shortages = new ShortageWatch(this);
 
     private final Map<Member, LogCopy> running = new HashMap<>();
     private final Set<Member> degraded = new HashSet<>();

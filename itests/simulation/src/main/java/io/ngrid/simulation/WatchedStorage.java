@@ -22,6 +22,7 @@ import io.ngrid.spi.storage.Storage;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.spi.storage.StorageReport;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.storage.VoteStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,7 +89,13 @@ final class WatchedStorage implements Storage {
     private Group watched(Group group) {
         Member self = new Member(identity().node(), identity().storage());
         watch.votes.opened(self, group.votes().read());
-        LogCopy copy = watch.logs.opened(self, group.log());
+        LogCopy copy;
+        try {
+            copy = watch.logs.opened(self, group.log());
+        } catch (UnfinishedException e) { // the watch's own reads meet shortages too
+            group.close();
+            throw e;
+        }
         watch.opened(copy);
         return new WatchedGroup(
                 group,

@@ -1,0 +1,202 @@
+package io.ngrid.simulation;
+
+import io.ngrid.api.NodeState;
+import io.ngrid.spi.storage.Shortage;
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.testkit.Loss;
+import io.ngrid.testkit.MemoryDisk;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Injects shortages of space, descriptors and memory, from before the first start until the faults end. Checks that nodes report
+ * them, and recover without a restart [D3]. {@link ShortageWatch} checks that none degrades a node.
+ */
+final class Shortages {
+    private enum Kind {
+        /** Another program takes all free space, also what the node frees later. */
+        FILLED_DISK,
+        /** No file can be opened. */
+        NO_DESCRIPTORS,
+        /** A few more files can be opened. */
+        FEW_DESCRIPTORS,
+        /** Some consecutive operations of any kind fail. Copy-on-write file systems need space even to overwrite or delete. */
+        BURST
+    }
+
+    private static final int PERCENT_OF_RUNS = 40;
+
+    /** Separates the random stream from those of the other faults. */
+    private static final long STREAM = 0x688e8L << 32;
+
+    private static final long MILLI = 1_000_000L;
+    private static final long SECOND = SimulatedCluster.SECOND;
+    private static final long STEP_NANOS = 100 * MILLI;
+
+    /** A node probes its storage every second, so it reports a shortage after at most this many steps of idle time. */
+    private static final int STEPS_TO_REPORT = 30;
+
+    /** The longest pause between two attempts to reopen, and time for a slow disk. */
+    private static final long RESUME_NANOS = 6 * SECOND;
+
+    private final SimulatedCluster cluster;
+    private final BooleanSupplier resting;
+    private final SplittableRandom random;
+    private final Set<SimulatedNode> affected = new HashSet<>();
+    private int count;
+    private boolean over;
+
+    /** @param resting whether no new fault may begin */
+    Shortages(SimulatedCluster cluster, long seed, BooleanSupplier resting) {
+        this.cluster = cluster;
+        this.resting = resting;
+        this.random = new SplittableRandom(seed ^ STREAM);
+    }
+
+    void begin() {
+        if (random.nextInt(100) < PERCENT_OF_RUNS) {
+            long meanNanos = random.nextLong(SECOND / 2, 6 * SECOND);
+            later(random.nextLong(random.nextBoolean() ? SECOND : 5 * SECOND), () -> next(meanNanos));
+        }
+    }
+
+    int count() {
+        return count;
+    }
+
+    boolean isActive() {
+        return !affected.isEmpty();
+    }
+
+    private void next(long meanNanos) {
+        if (!resting.getAsBoolean()) {
+            Kind kind = random.nextBoolean() ? Kind.BURST : Kind.values()[random.nextInt(Kind.values().length)];
+            long nanos = random.nextLong(STEP_NANOS, (random.nextInt(3) == 0 ? 12 : 3) * SECOND);
+            List<SimulatedNode> nodes = cluster.nodes();
+            List<SimulatedNode> chosen =
+                    random.nextInt(4) == 0 ? nodes : List.of(nodes.get(random.nextInt(nodes.size())));
+            chosen.stream().filter(affected::add).forEach(node -> inject(node, kind, nanos));
+        }
+        later(random.nextLong(2 * meanNanos), () -> next(meanNanos));
+    }
+
+    private void inject(SimulatedNode node, Kind kind, long nanos) {
+        count++;
+        cluster.trace().note("shortage " + kind + " at " + node + " for " + nanos / MILLI + " ms");
+        node.limit(limit(kind, node.disk().openDescriptors()));
+        if (random.nextInt(8) == 0) {
+            node.crash(Loss.NONE); // it starts again during the shortage
+        }
+        sustain(node, kind, cluster.time().now() + nanos, 0);
+    }
+
+    private Consumer<MemoryDisk> limit(Kind kind, int open) {
+        return switch (kind) {
+            case FILLED_DISK -> Shortages::fill;
+            case NO_DESCRIPTORS -> disk -> disk.descriptors(0);
+            case FEW_DESCRIPTORS -> {
+                int limit = open + random.nextInt(4);
+                yield disk -> disk.descriptors(limit);
+            }
+            case BURST -> this::burst;
+        };
+    }
+
+    private static void fill(MemoryDisk disk) {
+        disk.capacity(disk.usedBytes());
+    }
+
+    private void burst(MemoryDisk disk) {
+        Shortage shortage = Shortage.values()[random.nextInt(Shortage.values().length)];
+        disk.planShortage(shortage, 1 + random.nextInt(120), 1 + random.nextInt(random.nextBoolean() ? 2 : 20));
+    }
+
+    /** @param unreported steps in which the node has been idle without reporting the shortage */
+    private void sustain(SimulatedNode node, Kind kind, long endNanos, int unreported) {
+        if (cluster.time().now() >= endNanos) {
+            cluster.trace().note("shortage at " + node + " ends");
+            lift(node);
+            return;
+        }
+        if (kind == Kind.FILLED_DISK) {
+            fill(node.disk());
+        } else if (kind == Kind.BURST && random.nextInt(5) == 0) {
+            burst(node.disk());
+        }
+        cluster.watch()
+                .require(
+                        unreported < STEPS_TO_REPORT,
+                        "[D3]",
+                        () -> node + " does not report " + kind + ": " + report(node));
+        int steps = conceals(node, kind) ? unreported + (node.isPaused() || node.isBusy() ? 0 : 1) : 0;
+        later(STEP_NANOS, () -> sustain(node, kind, endNanos, steps));
+    }
+
+    private static boolean conceals(SimulatedNode node, Kind kind) {
+        return node.isMember()
+                && switch (kind) {
+                    case FILLED_DISK -> !report(node).contains("storage full");
+                    case NO_DESCRIPTORS -> !report(node).contains(Shortage.PROCESS_FILES.text());
+                    case FEW_DESCRIPTORS, BURST -> false; // the node may not run into them
+                };
+    }
+
+    private static String report(SimulatedNode node) {
+        NodeStatus status = node.status();
+        return status == null ? "" : status.disk().note();
+    }
+
+    private void lift(SimulatedNode node) {
+        affected.remove(node);
+        node.limit(disk -> {});
+        node.disk().capacity(Long.MAX_VALUE);
+        node.disk().descriptors(Integer.MAX_VALUE);
+        node.disk().planShortage(Shortage.SPACE, 1, 0);
+    }
+
+    void end() {
+        over = true;
+        cluster.nodes().forEach(this::lift);
+    }
+
+    /** After all faults: waits until every suspended node has resumed. Nothing restarts it meanwhile. */
+    void awaitResumed() {
+        await("resumed", RESUME_NANOS, () -> cluster.nodes().stream().noneMatch(SimulatedNode::isSuspended));
+    }
+
+    /** At the end of a run, no working node reports a shortage. A failed checkpoint is retried after up to 30 s. */
+    void awaitNoneReported() {
+        await(
+                "stopped reporting it",
+                35 * SECOND,
+                () -> cluster.nodes().stream()
+                        .filter(node -> !node.is(NodeState.DEGRADED))
+                        .noneMatch(node -> node.isSuspended() || report(node).matches("(storage full|shortage):.*")));
+    }
+
+    private void await(String what, long limitNanos, BooleanSupplier condition) {
+        boolean reached = cluster.time().runUntilOrFor(condition, limitNanos);
+        cluster.watch()
+                .require(
+                        reached,
+                        "[D3]",
+                        () -> limitNanos / SECOND + " s after a shortage, a node has not " + what + ": "
+                                + cluster.states() + "; "
+                                + cluster.nodes().stream()
+                                        .map(Shortages::report)
+                                        .toList());
+        cluster.watch().check();
+    }
+
+    private void later(long nanos, Runnable action) {
+        cluster.time().at(cluster.time().now() + nanos, () -> {
+            if (!over) {
+                action.run();
+            }
+        });
+    }
+}
