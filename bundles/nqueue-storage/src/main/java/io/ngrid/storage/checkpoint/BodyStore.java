@@ -32,7 +32,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -360,10 +359,16 @@ public final class BodyStore implements Bodies {
     }
 
     public long diskBytes() {
-        return queues.values().stream()
-                .flatMap(q -> Stream.concat(q.store.segments().stream(), q.store.sparse().replaced().stream()))
-                .mapToLong(QueueSegment::length)
-                .sum();
+        long bytes = 0;
+        for (Queue queue : queues.values()) { // no streams: the event loop calls this for every status
+            for (QueueSegment segment : queue.store.segments()) {
+                bytes += segment.length();
+            }
+            for (QueueSegment segment : queue.store.sparse().replaced()) {
+                bytes += segment.length();
+            }
+        }
+        return bytes;
     }
 
     public void closeFiles() throws IOException {

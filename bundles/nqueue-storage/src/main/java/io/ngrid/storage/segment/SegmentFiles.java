@@ -135,7 +135,9 @@ public final class SegmentFiles {
                 users--;
                 changes += changed ? 1 : 0;
             }
-            update(this);
+            if (!changed) {
+                update(this);
+            }
         }
 
         @Override
