@@ -46,6 +46,7 @@ final class QueueCore {
     private long next;
     private long live;
     private long liveBytes;
+    private long truncations;
 
     private QueueCore(
             Disk disk, NQueueOptions options, long seed, int keptUnsynced, SlotFile cursorFile, byte[] consumed) {
@@ -425,10 +426,16 @@ final class QueueCore {
         liveBytes -= goneBytes;
         cursor.cut(from);
         cursorFile.write(cursor.encode());
+        truncations++;
         next = from;
         tail.cut(from);
         ahead.clear();
         recountLast(before);
+    }
+
+    /** Counts the truncations, each of which has made all earlier changes durable. */
+    long truncations() {
+        return truncations;
     }
 
     /** One that was cut, and read for it. */

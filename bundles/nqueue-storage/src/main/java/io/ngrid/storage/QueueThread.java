@@ -397,7 +397,7 @@ final class QueueThread {
             waiters.clear();
             for (Job<?> job = jobs.poll(); job != null; job = jobs.poll()) {
                 served.add(job);
-                job.run(queue, disk);
+                runJob(job, queue, served);
             }
             sync = queue.commits().start(System.nanoTime());
             served.forEach(waiter -> waiter.written(false));
@@ -426,6 +426,17 @@ final class QueueThread {
             perform(queue, sync, served);
         }
         return last;
+    }
+
+    private void runJob(Job<?> job, QueueCore queue, List<Waiter> served) throws IOException {
+        long truncations = queue.truncations();
+        try {
+            job.run(queue, disk);
+        } finally {
+            if (queue.truncations() != truncations) {
+                served.forEach(waiter -> waiter.written(true));
+            }
+        }
     }
 
     private void perform(QueueCore queue, Commits.Sync sync, List<Waiter> served) throws IOException {

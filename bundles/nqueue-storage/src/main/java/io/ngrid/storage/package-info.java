@@ -10,6 +10,8 @@
  *   <li>{@link QueueThread}: its thread, and the lock that callers share with it
  *   <li>{@link Appends}: how callers append, and wait for room
  *   <li>{@link Waiter}: a call that waits for that thread
+ *   <li>{@link Job}: one that the thread runs itself
+ *   <li>{@link RefusedException}: a shortage that fails only one call
  *   <li>{@link QueueCore}: the queue without threads: changes, then one commit for them all
  *   <li>{@link Commits}: when changes are written and made durable
  *   <li>{@link Reclaiming}: gives back the space of consumed elements

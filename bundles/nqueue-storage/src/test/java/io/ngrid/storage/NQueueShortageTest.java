@@ -2,6 +2,7 @@ package io.ngrid.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.StorageException;
@@ -13,7 +14,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -186,6 +196,99 @@ class NQueueShortageTest {
             assertThat(polled).as("operation %s", nth).isEqualTo(acknowledged);
             assertThat(disk.openDescriptors()).as("operation %s", nth).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FSYNC", "OS"})
+    void concurrentCallersLoseNothingToShortages(Durability durability) throws Exception {
+        Collection<Integer> acknowledged = new ConcurrentLinkedQueue<>();
+        Collection<Integer> polled = new ConcurrentLinkedQueue<>();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try (NQueue queue = NQueue.open(disk, small(durability).withSizes(4_000, 600))) {
+            List<Callable<Void>> callers = new ArrayList<>();
+            for (int caller = 0; caller < 4; caller++) {
+                int first = caller * 1_000;
+                callers.add(() -> {
+                    Random random = new Random(first);
+                    for (int number : numbers(first, first + 999)) {
+                        if (random.nextInt(30) == 0) {
+                            disk.planShortage(Shortage.SPACE, 1 + random.nextInt(10), 1 + random.nextInt(3));
+                        }
+                        if (succeeds(() -> queue.append(body(number)))) {
+                            acknowledged.add(number);
+                        }
+                        succeeds(() -> queue.poll().ifPresent(element -> polled.add(number(element))));
+                    }
+                    return null;
+                });
+            }
+            for (Future<Void> caller : threads.invokeAll(callers)) {
+                caller.get();
+            }
+            disk.clearFaults();
+            succeeds(queue::sync);
+            polled.addAll(drain(queue));
+        } finally {
+            threads.shutdownNow();
+        }
+        assertThat(disk.shortages()).isPositive();
+        assertThat(polled).doesNotHaveDuplicates().containsAll(acknowledged);
+    }
+
+    @Test
+    void copyingSparseSegmentsSurvivesAShortageAnywhere() {
+        boolean struck = true;
+        for (int nth = 1; struck; nth++) {
+            disk = new MemoryDisk(nth);
+            try (NQueue queue = NQueue.open(disk, small(Durability.FSYNC).withSizes(2_700, 100_000))) {
+                append(queue, 1, 31);
+                disk.planShortage(Shortage.SPACE, nth, 1);
+                for (int number : numbers(2, 30)) {
+                    Runnable release = () -> assertThat(queue.release(number)).isTrue();
+                    if (!succeeds(release)) {
+                        release.run();
+                    }
+                }
+                struck = disk.shortages() > 0;
+                disk.clearFaults();
+                succeeds(queue::sync);
+                assertThat(drain(queue)).as("operation %s", nth).containsExactly(1, 31);
+            }
+            assertThat(disk.openDescriptors()).as("operation %s", nth).isZero();
+        }
+    }
+
+    /** truncateTail writes the cursor, and with it the polls that wait for the same commit. */
+    @Test
+    void aPollThatATruncationHasCommittedSucceedsThoughALaterCallFails() throws Exception {
+        try (NQueue queue = NQueue.open(disk, NQueueOptions.defaults().withSizes(1_000, 100_000))) {
+            append(queue, 1, 3);
+            disk.holdForces(path -> path.equals(QueueCore.CURSOR)); // its fsync does not hold the lock
+            Future<?> blocking = enqueue(queue::poll);
+            await().until(() -> disk.heldForces() == 1);
+            Future<Integer> poll = enqueue(() -> number(queue.poll().orElseThrow()));
+            enqueue(() -> {
+                queue.truncateTail(3);
+                return null;
+            });
+            Future<?> tooLarge = enqueue(() -> queue.append(new byte[100_000]));
+            disk.capacity(disk.usedBytes() + 10_000);
+            disk.releaseForces();
+
+            blocking.get();
+            assertThatThrownBy(tooLarge::get).hasCauseInstanceOf(UnfinishedException.class);
+            assertThat(poll.get()).isEqualTo(2);
+            assertThat(queue.size()).isZero();
+        }
+    }
+
+    /** Returns when the call waits for the thread of the queue. */
+    private static <T> Future<T> enqueue(Callable<T> call) {
+        FutureTask<T> task = new FutureTask<>(call);
+        Thread caller = new Thread(task);
+        caller.start();
+        await().until(() -> LockSupport.getBlocker(caller) instanceof Waiter);
+        return task;
     }
 
     private static boolean succeeds(Runnable call) {

@@ -52,11 +52,9 @@ public final class SparseSegments {
         QueueSegment copy = SegmentCopy.write(files, directory, run, first.copy, isLive);
         segments.replace(run, copy);
         try {
-            for (QueueSegment segment : run) {
-                segment.file.close();
-                if (segment != first) {
-                    disk.delete(segment.path);
-                }
+            QueueRecovery.close(run);
+            for (QueueSegment segment : run.subList(1, run.size())) {
+                disk.delete(segment.path);
             }
             StorageFailures.forceDirectory(disk, directory);
         } catch (IOException e) { // recovery must finish this while the copy still identifies the leftovers
