@@ -3,6 +3,7 @@ package io.ngrid.storage;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.StorageReport;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.backup.BackupCheck;
 import io.ngrid.storage.backup.Manifest;
 import io.ngrid.storage.file.NioDisk;
@@ -49,7 +50,7 @@ public final class VerifyDirectory {
             progress.clear();
             print(report, out);
             return report.corrupt() == 0;
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException | UnfinishedException e) {
             progress.clear();
             out.println("verify: FAILED " + Printable.message(e.getMessage()));
             return false;

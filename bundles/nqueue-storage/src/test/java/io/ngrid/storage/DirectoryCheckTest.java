@@ -2,12 +2,14 @@ package io.ngrid.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ngrid.api.Durability;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.storage.FileCheck.Verdict;
+import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.storage.file.Records;
@@ -84,6 +86,22 @@ class DirectoryCheckTest {
         assertThat(after.writes()).isEqualTo(before.writes());
         assertThat(after.forces()).isEqualTo(before.forces());
         assertThat(after.directoryForces()).isEqualTo(before.directoryForces());
+    }
+
+    @Test
+    void aShortageFailsTheCheckInsteadOfCallingAFileCorrupt() throws IOException {
+        MemoryDisk disk = closed();
+        for (int nth = 1; ; nth++) {
+            long before = disk.shortages();
+            disk.planShortage(Shortage.PROCESS_FILES, nth, 1);
+            Throwable failure = catchThrowable(() -> verify(disk));
+            if (disk.shortages() == before) {
+                assertThat(failure).isNull();
+                assertThat(nth).isGreaterThan(20);
+                return;
+            }
+            assertThat(Shortage.of(failure)).as("operation " + nth).isEqualTo(Shortage.PROCESS_FILES);
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.ngrid.storage.checkpoint.CheckpointStore;
 import io.ngrid.storage.checkpoint.Current;
 import io.ngrid.storage.checkpoint.PinnedSnapshot;
 import io.ngrid.storage.file.Segments;
+import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.LogChain;
 import io.ngrid.storage.log.LogFiles;
 import io.ngrid.storage.log.LogSegment;
@@ -240,7 +241,7 @@ public final class DirectoryCheck {
         } catch (CorruptionException e) {
             broken(chain, e);
         } catch (IOException e) {
-            add(NodeGroup.LOG, "log", 0, 0, Verdict.CORRUPT, "it cannot be read: " + e.getMessage());
+            unreadable(NodeGroup.LOG, "log", e);
         } finally {
             chain.close();
         }
@@ -305,6 +306,7 @@ public final class DirectoryCheck {
             try {
                 leftOver(path);
             } catch (IOException e) { // as of lost+found
+                StorageFailures.rethrowShortage(disk, "verify " + path, e);
                 if (isDeletedAtStart(path) && !disk.isLink(path)) {
                     throw e; // the next start could not delete it
                 }
@@ -345,8 +347,13 @@ public final class DirectoryCheck {
         } catch (CorruptionException e) {
             corrupt(e, content);
         } catch (IOException e) {
-            add(path, content, 0, 0, Verdict.CORRUPT, "it cannot be read: " + e.getMessage());
+            unreadable(path, content, e);
         }
+    }
+
+    private void unreadable(String path, String content, IOException e) {
+        StorageFailures.rethrowShortage(disk, "verify " + path, e);
+        add(path, content, 0, 0, Verdict.CORRUPT, "it cannot be read: " + e.getMessage());
     }
 
     private void corrupt(CorruptionException e, String content) {
