@@ -17,16 +17,20 @@ import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.SavedState;
+import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageFactory;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.spi.view.Selection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +41,7 @@ public final class SavedGrid implements AutoCloseable {
     private final SavedState files;
     private final GridState checkpoint;
     private final Map<Long, TreeMap<Long, byte[]>> replayed = new HashMap<>();
+    private final Map<GridState, Map<Long, List<QueueState>>> byCreation = new IdentityHashMap<>();
     private GridState state;
     private @Nullable CorruptionException damagedLog;
 
@@ -80,6 +85,8 @@ public final class SavedGrid implements AutoCloseable {
         }
         try {
             return StateCodec.read(checkpoint.state());
+        } catch (ShortageException e) {
+            throw new UnfinishedException("cannot read the checkpoint in " + directory + ": " + e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {
             throw new CorruptionException(
                     directory + ", checkpoint " + checkpoint.index(), 0, "its state cannot be read: " + e.getMessage());
@@ -202,8 +209,8 @@ public final class SavedGrid implements AutoCloseable {
 
     private void bodies(long created, TreeMap<Long, Long> rows, SavedState.BodySink sink) {
         long behind = 1;
-        for (QueueState queue : state.queues().values()) {
-            if (queue.created() == created && queue.origin() == null) {
+        for (QueueState queue : sharing(state, created)) {
+            if (queue.origin() == null) {
                 behind = before(queue).tail();
             }
         }
@@ -218,14 +225,17 @@ public final class SavedGrid implements AutoCloseable {
     }
 
     /** Which elements a queue and its dead letters have: the last sequence of each row by its first. */
-    private static TreeMap<Long, Long> rows(GridState in, long created) {
+    private TreeMap<Long, Long> rows(GridState in, long created) {
         TreeMap<Long, Long> rows = new TreeMap<>();
-        for (QueueState queue : in.queues().values()) {
-            if (queue.created() == created) {
-                queue.forEachRow(rows::put);
-            }
-        }
+        sharing(in, created).forEach(queue -> queue.forEachRow(rows::put));
         return rows;
+    }
+
+    /** A queue and its dead letters. Indexed, because a search for each of many queues takes minutes. */
+    private List<QueueState> sharing(GridState in, long created) {
+        return byCreation
+                .computeIfAbsent(in, key -> key.queues().values().collect(Collectors.groupingBy(QueueState::created)))
+                .getOrDefault(created, List.of());
     }
 
     private static long count(TreeMap<Long, Long> rows, long from, long to) {

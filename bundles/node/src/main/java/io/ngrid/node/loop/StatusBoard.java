@@ -44,6 +44,9 @@ final class StatusBoard {
     private static final long IDLE_NANOS = 800_000_000L; // with a heartbeat, which comes before the latest time
     private static final long LATEST_NANOS = 1_000_000_000L;
 
+    /** A status lists every queue and map. Without a pause that grows with them, the event loop would do nothing else. */
+    private static final long PAUSE_PER_STRUCTURE_NANOS = 100_000L;
+
     private final NGridConfig config;
     final PeerBoard peers = new PeerBoard();
     private final QueueRates rates = new QueueRates();
@@ -51,6 +54,7 @@ final class StatusBoard {
     private final MembershipWarning warning;
     private final long startedNanos;
     private long builtNanos;
+    private long pauseNanos;
     private int port;
     private LongSupplier failedHandshakes = () -> 0;
     private @Nullable NodeState lastState;
@@ -75,17 +79,17 @@ final class StatusBoard {
 
     /** When the next status is due at the latest. */
     long latestNanos() {
-        return builtNanos + LATEST_NANOS;
+        return builtNanos + Math.max(LATEST_NANOS, pauseNanos);
     }
 
     /** Whether a status is due now. */
     boolean isDue(
             long now, NodeState state, @Nullable ReplicatedGroup group, @Nullable GridState applied, int pending) {
         long age = now - builtNanos;
-        return age >= IDLE_NANOS
+        return age >= Math.max(IDLE_NANOS, pauseNanos)
                 || state != lastState
                 || !Objects.equals(lastLeader, group == null ? null : group.leader())
-                || age >= BUSY_NANOS
+                || age >= Math.max(BUSY_NANOS, pauseNanos)
                         && (pending > 0
                                 || applied != lastApplied
                                 || !lastOf(group).equals(lastOfLog));
@@ -135,6 +139,10 @@ final class StatusBoard {
             @Nullable ClientProxy proxy,
             @Nullable GridState state) {
         builtNanos = now;
+        pauseNanos = state == null
+                ? 0
+                : PAUSE_PER_STRUCTURE_NANOS
+                        * (state.queues().size() + state.maps().size());
         lastState = nodeState;
         lastApplied = state;
         lastOfLog = lastOf(group);

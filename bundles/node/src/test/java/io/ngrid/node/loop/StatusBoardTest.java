@@ -22,15 +22,24 @@ import io.ngrid.spi.transport.PeerStatus;
 import io.ngrid.spi.view.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What a node publishes of itself. */
 class StatusBoardTest {
     private static NodeStatus status(String host, GridState state) {
+        return build(board(host), host, state);
+    }
+
+    private static StatusBoard board(String host) {
         NGridConfig config = NGridConfig.builder().nodeId("node-1").host(host).build();
         StatusBoard board = new StatusBoard(
                 config, new MembershipWarning(config, new ConfiguredPeers(config), new Connections()), 0);
         board.listening(7400, () -> 0);
+        return board;
+    }
+
+    private static NodeStatus build(StatusBoard board, String host, GridState state) {
         PeerStatus peer = new PeerStatus(new NodeInfo(new NodeId("node-2"), host, 7400), true, 0, 0, 0, 0, 0, 0, 0);
         return board.build(
                 1,
@@ -45,13 +54,18 @@ class StatusBoardTest {
 
     /** The state after one map was created with one list of classes after the other. */
     private static GridState withClasses(List<List<String>> lists) {
+        return withMaps(lists.stream()
+                .map(classes -> new MapSettings("m", "string", List.of(), "kryo", classes))
+                .toList());
+    }
+
+    private static GridState withMaps(List<MapSettings> maps) {
         GridState[] last = {GridState.EMPTY};
         Applier applier =
                 new Applier(GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, bytes) -> last[0] = state);
         List<LogEntry> log = new ArrayList<>();
         append(log, new Command.OpenSession(SESSION, NODE, 1));
-        for (List<String> classes : lists) {
-            MapSettings settings = new MapSettings("m", "string", List.of(), "kryo", classes);
+        for (MapSettings settings : maps) {
             append(
                     log,
                     new Command.Execute(
@@ -72,6 +86,20 @@ class StatusBoardTest {
         NodeStatus after = status("h", withClasses(List.of(List.of("a"), List.of("a", "b"))));
         assertThat(StatusBoard.tellsListeners(before, after)).isTrue();
         assertThat(StatusBoard.tellsListeners(after, after)).isFalse();
+    }
+
+    @Test
+    void thePauseBetweenStatusesGrowsWithTheNumberOfStructuresButAChangeOfStateIsNeverDelayed() {
+        GridState many = withMaps(IntStream.range(0, 3_000)
+                .mapToObj(i -> new MapSettings("m" + i, "string", List.of(), "string", List.of()))
+                .toList());
+        StatusBoard board = board("h");
+        build(board, "h", GridState.EMPTY);
+        assertThat(board.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1)).isTrue();
+        assertThat(build(board, "h", many).maps()).hasSize(3_000);
+        assertThat(board.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1)).isFalse();
+        assertThat(board.isDue(400_000_000L, NodeState.FOLLOWER, null, many, 1)).isTrue();
+        assertThat(board.isDue(2, NodeState.DEGRADED, null, many, 1)).isTrue();
     }
 
     @Test
