@@ -9,12 +9,14 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
+import io.ngrid.api.NodeInfo;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
@@ -24,6 +26,7 @@ import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
 import io.ngrid.spi.message.ReplicationRequest;
+import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.view.NodeStatus;
@@ -165,6 +168,9 @@ class ApplyErrorTest {
         Member stranger = new Member(new NodeId("node-9"), new StorageId(new UUID(9, 9)));
         byte[] unreadable = {9, 9};
         queue(node).put("a");
+        inbound.get()
+                .connected(new Peer(
+                        new NodeInfo(stranger.node(), "127.0.0.1", 1), stranger.storage(), null, FeatureLevel.LATEST));
         inbound.get().received(stranger, new ClientRequest(unreadable));
         inbound.get().received(stranger, new ClientResponse(unreadable));
         assertThat(queue(node).poll()).isEqualTo("a");
