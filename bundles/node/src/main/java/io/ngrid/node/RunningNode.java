@@ -164,6 +164,12 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     }
 
     @Override
+    public List<String> refusedFiles() {
+        String reason = engine.refusedCredentials();
+        return reason.isEmpty() ? List.of() : List.of(reason);
+    }
+
+    @Override
     public String promote(NodeId node) {
         return await(engine.operations().promote(node), "while " + node + " was made a voter");
     }

@@ -19,7 +19,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class CheckCommand extends NodeCommand {
     @Override
     void run(NodeView node, PrintStream out) {
-        List<HealthCheck> checks = checks(node.statusNow(), refusedFiles());
+        List<HealthCheck> checks = checks(node.statusNow(), refusedFiles(node));
         checks.forEach(check -> print(check, out));
         long failed = checks.stream().filter(check -> !check.ok()).count();
         if (failed > 0) {

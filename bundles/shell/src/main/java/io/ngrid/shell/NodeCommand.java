@@ -9,6 +9,8 @@ import io.ngrid.spi.view.TextOperations;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.apache.karaf.shell.api.action.Action;
@@ -81,8 +83,14 @@ abstract class NodeCommand implements Action {
     }
 
     /** The files in etc that do not count as they are, and why. */
-    final List<String> refusedFiles() {
-        return RefusedFiles.reasons(context);
+    final List<String> refusedFiles(NodeView node) {
+        List<String> reasons = new ArrayList<>(RefusedFiles.reasons(context));
+        reasons.addAll(node.refusedFiles());
+        String etc = context.getProperty("karaf.etc");
+        if (etc != null) {
+            reasons.addAll(DuplicateKeys.in(Path.of(etc)));
+        }
+        return reasons;
     }
 
     /** Elements and entries as text, also of a queue or map that was made elsewhere a moment ago. */

@@ -17,7 +17,7 @@ public final class StatusCommand extends NodeCommand {
     @Override
     void run(NodeView node, PrintStream out) {
         ShellTable table = Tables.status(node.statusNow());
-        refusedFiles().forEach(reason -> Tables.row(table, "Refused", reason));
+        refusedFiles(node).forEach(reason -> Tables.row(table, "Refused", reason));
         table.print(out, !noFormat);
     }
 

@@ -428,6 +428,13 @@ final class NettyTransport implements Transport {
     }
 
     @Override
+    public String refusedCredentials() {
+        Security known = security;
+        NodeTls tls = known == null ? null : known.tls();
+        return tls == null ? "" : tls.refusal();
+    }
+
+    @Override
     public long failedHandshakes() {
         Security known = security;
         return known == null ? 0 : known.callers().failures();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.management.ListenerNotFoundException;
 import javax.management.MBeanInfo;
 import javax.management.MBeanNotificationInfo;
@@ -112,7 +113,8 @@ final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationE
 
     @Override
     public List<String> getRefusedFiles() {
-        return refusedFiles.get();
+        return Stream.concat(refusedFiles.get().stream(), view.refusedFiles().stream())
+                .toList();
     }
 
     @Override

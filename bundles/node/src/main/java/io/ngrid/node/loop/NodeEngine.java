@@ -98,7 +98,7 @@ public final class NodeEngine implements LoopClient.Inbox {
 
     private @Nullable Storage storage;
     private final ForeignBodies bodies;
-    private @Nullable Transport transport;
+    private volatile @Nullable Transport transport;
     private @Nullable ReplicatedGroup group;
     private @Nullable ProxyLink link;
     private boolean retired;
@@ -939,6 +939,12 @@ public final class NodeEngine implements LoopClient.Inbox {
      */
     public String distrusted() {
         return distrusted;
+    }
+
+    /** Why the TLS files on disk are not in use; empty if they are. Any thread. */
+    public String refusedCredentials() {
+        Transport current = transport;
+        return current == null ? "" : current.refusedCredentials();
     }
 
     /**

@@ -76,6 +76,15 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
+     * Why the TLS files on disk were not reloaded. The next start would use them.
+     *
+     * @return the reason, or an empty string
+     */
+    default String refusedCredentials() {
+        return "";
+    }
+
+    /**
      * Drops every connection, so that handshakes run anew with what {@link TransportOptions#identity} says now. Resolved
      * addresses and refusals are told anew, too.
      */

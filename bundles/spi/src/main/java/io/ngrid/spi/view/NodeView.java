@@ -62,6 +62,15 @@ public interface NodeView {
     String upgrade(boolean withoutAbsent);
 
     /**
+     * Files that the running node has refused to reload, such as an expired certificate. Does not block.
+     *
+     * @return the reason for each
+     */
+    default List<String> refusedFiles() {
+        return List.of();
+    }
+
+    /**
      * Makes a learner a voter [M2], also in the place of the storage that its node had before [M4]. Returns when that is done. Only
      * at the leader.
      *

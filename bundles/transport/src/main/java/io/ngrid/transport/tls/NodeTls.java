@@ -36,6 +36,7 @@ public final class NodeTls {
     private TlsFiles files;
     private boolean acceptsItself;
     private String complaint = "";
+    private volatile String refusal = "";
     private Instant nextWarning = Instant.MIN;
     private volatile Credentials credentials;
 
@@ -94,6 +95,7 @@ public final class NodeTls {
                 reload(now);
             }
             complaint = "";
+            refusal = "";
             return changed;
         } catch (IOException e) {
             complain(Printable.message(e.getMessage()));
@@ -147,11 +149,17 @@ public final class NodeTls {
         }
     }
 
+    /** Why the files on disk are not in use; empty if they are. Any thread. */
+    public String refusal() {
+        return refusal;
+    }
+
     /** Once, and not at the first look: files that are being replaced one by one do not belong together for a moment. */
     private void complain(String message) {
         if (message.equals(complaint)) {
             LOG.warn("node={} keeps its present certificate and authorities: {}", node, message);
             complaint = message + '!';
+            refusal = message + "; the node keeps its current credentials until it restarts";
         } else if (!complaint.equals(message + '!')) {
             complaint = message;
         }

@@ -168,8 +168,12 @@ class OpensslFilesTest {
         assertThat(tls.refresh()).isFalse();
         assertThat(tls.reason(new SSLHandshakeException("Received fatal alert: unknown_ca")))
                 .contains("CN=ec ");
+        assertThat(tls.refusal()).as("the files may still be changing").isEmpty();
+        assertThat(tls.refresh()).isFalse();
+        assertThat(tls.refusal()).contains("tls.certificate", "keeps its current credentials");
         write(settings.certificate(), "renewed.crt");
         assertThat(tls.refresh()).isTrue();
+        assertThat(tls.refusal()).isEmpty();
     }
 
     @Test

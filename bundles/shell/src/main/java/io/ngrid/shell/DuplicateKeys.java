@@ -1,0 +1,49 @@
+package io.ngrid.shell;
+
+import io.ngrid.api.Printable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Finds files with two spellings of one key. Karaf does not deliver such a file, so the bundle that owns it cannot report it. */
+final class DuplicateKeys {
+    private DuplicateKeys() {}
+
+    /** One message for each duplicate in NGrid's files of a directory. */
+    static List<String> in(Path etc) {
+        List<String> found = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(etc, "io.ngrid.*.cfg")) {
+            for (Path file : files) {
+                check(file, found);
+            }
+        } catch (IOException e) {
+            found.add(Printable.message("the files in " + etc + " cannot be checked: " + e));
+        }
+        return found.stream().sorted().toList();
+    }
+
+    private static void check(Path file, List<String> found) throws IOException {
+        Properties properties = new Properties();
+        try (InputStream in = Files.newInputStream(file)) {
+            properties.load(in);
+        } catch (IllegalArgumentException e) {
+            return; // a malformed escape, which the owner of the file reports
+        }
+        Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String key : new TreeSet<>(properties.stringPropertyNames())) {
+            String other = spellings.put(key, key);
+            if (other != null) {
+                found.add(Printable.message(file.getFileName() + ": " + other + " and " + key
+                        + " are the same key; remove one. Karaf applies no change to this file until then"));
+            }
+        }
+    }
+}
