@@ -11,12 +11,20 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.election.CoreElectionFactory;
+import io.ngrid.replication.CoreReplicationFactory;
+import io.ngrid.spi.transport.LocalIdentity;
+import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.spi.view.MemberRole;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.testkit.Ports;
+import io.ngrid.transport.NettyTransportFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,13 +43,15 @@ class MembershipTest {
         return node.queue("q", Codecs.string());
     }
 
-    private static void useAlone(NGridConfig config, String element) {
-        NGridConfig alone = NGridConfig.builder()
+    private static NGridConfig.Builder alone(NGridConfig config) {
+        return NGridConfig.builder()
                 .nodeId(config.nodeId().value())
                 .port(config.port())
-                .dataDirectory(config.dataDirectory())
-                .build();
-        try (NGridNode node = NGridNodes.start(alone)) {
+                .dataDirectory(config.dataDirectory());
+    }
+
+    private static void useAlone(NGridConfig config, String element) {
+        try (NGridNode node = NGridNodes.start(alone(config).build())) {
             assertThat(queue(node).offer(element)).isTrue();
         }
     }
@@ -82,6 +92,59 @@ class MembershipTest {
             assertThat(nodes.all()).allMatch(node -> status(node).voters().size() == 1);
             assertThat(queue(nodes.node(1)).pollBatch(10)).containsExactly("first");
             assertThat(queue(nodes.node(2)).pollBatch(10)).containsExactly("second");
+        }
+    }
+
+    @Test
+    void aNodeWithDataOnlyInItsLogIsNeverProvisional() {
+        NGridConfig config = new Nodes(directory, 1).config(1);
+        useAlone(config, "kept");
+        AtomicReference<LocalIdentity> beforeReplay = new AtomicReference<>();
+        TransportFactory observed = (options, listener) -> {
+            beforeReplay.set(options.identity().get());
+            return new NettyTransportFactory().create(options, listener);
+        };
+        NGridNodes.start(
+                        config,
+                        observed,
+                        new CoreElectionFactory(),
+                        new CoreReplicationFactory(),
+                        new NqueueStorageFactory())
+                .close();
+        assertThat(beforeReplay.get().provisional()).isFalse();
+    }
+
+    @Test
+    void aNodeWithDataKeepsItWhenAnotherClusterHasAVoterWithItsId() {
+        try (Nodes nodes = new Nodes(directory, 3).start()) {
+            awaitThreeHealthyVoters(nodes);
+            nodes.node(2).close();
+            NGridConfig.Builder separate = alone(nodes.config(2)).dataDirectory(directory.resolve("separate"));
+            useAlone(separate.port(Ports.free(1)[0]).build(), "own");
+            separate.port(nodes.config(2).port())
+                    .peers(nodes.config(2).peers().stream()
+                            .map(Object::toString)
+                            .toArray(String[]::new));
+            try (NGridNode node = NGridNodes.start(separate.build())) {
+                await().atMost(SOON)
+                        .until(() -> status(node).quorums().warning().contains("another cluster answers"));
+                assertThat(queue(node).pollBatch(10)).containsExactly("own");
+            }
+        }
+    }
+
+    @Test
+    void anEmptyNodeWithoutPeersJoinsTheClusterThatHasAVoterWithItsId() {
+        try (Nodes nodes = new Nodes(directory, 3).start()) {
+            assertThat(queue(nodes.node(3)).offer("shared")).isTrue();
+            nodes.node(2).close();
+            try (NGridNode node = NGridNodes.start(alone(nodes.config(2))
+                    .dataDirectory(directory.resolve("empty"))
+                    .build())) {
+                await().atMost(SOON).until(() -> status(node).role() == MemberRole.LEARNER);
+                await().atMost(SOON).until(() -> status(node).reason().contains("ngrid:node-promote node-2"));
+                assertThat(queue(node).poll()).isEqualTo("shared");
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ngrid.node.loop;
 
 import io.ngrid.api.NGridConfig;
+import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.replication.Formation;
 import io.ngrid.spi.replication.FormationEffect;
@@ -21,12 +22,14 @@ final class Forming {
     private final NGridConfig config;
     private final NodeContext node;
     private final Consumer<LogEntry> adopt;
+    private List<PeerAddress> peers;
     private @Nullable Formation formation;
     private long nextTickNanos = Long.MAX_VALUE;
     private int admits;
 
     Forming(NGridConfig config, NodeContext node, Consumer<LogEntry> adopt) {
         this.config = config;
+        this.peers = config.peers();
         this.node = node;
         this.adopt = adopt;
     }
@@ -37,7 +40,7 @@ final class Forming {
                 .createFormation(
                         new FormationOptions(
                                 node.self(),
-                                config.peers(),
+                                peers,
                                 config.replicationQuorum(),
                                 seams.knownLevel(),
                                 formedBy,
@@ -46,6 +49,13 @@ final class Forming {
                         node.now());
         admits = 0;
         handle(new FormationEvent.Tick());
+    }
+
+    /** Keeps a node without peers from forming another cluster of one before it has joined the cluster that names it [M1]. */
+    void awaitClusterAt(String address) {
+        if (!MemberStart.namesOthers(config)) {
+            peers = List.of(PeerAddress.parse(address));
+        }
     }
 
     /** The cluster of this node takes learners in [M2]: at this feature level, or not at 0. */

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,11 +38,17 @@ import org.slf4j.LoggerFactory;
  * @param state its state
  * @param applied the configuration of its state; before anything is applied, the one that formed the cluster
  * @param configurations the configuration entries of its log behind that
+ * @param provisional whether it is a cluster of one whose log, including what is not yet applied, has never held data [M1]
  * @param dropsProvisional whether instead it drops its one-node cluster, which holds nothing, to join others [M1]; the
  *     group is closed then
  */
 record MemberStart(
-        Group group, GridState state, Configuration applied, List<LogEntry> configurations, boolean dropsProvisional) {
+        Group group,
+        GridState state,
+        Configuration applied,
+        List<LogEntry> configurations,
+        boolean provisional,
+        boolean dropsProvisional) {
     private static final Logger LOG = LoggerFactory.getLogger(MemberStart.class);
     private static final int SCAN_BYTES = 1 << 20;
     private static final Duration DEFAULT_DOWNTIME_MAX = Duration.ofDays(30);
@@ -51,7 +58,7 @@ record MemberStart(
 
     /** A member of a cluster that has just formed. */
     static MemberStart fresh(Group group, Configuration configuration) {
-        return new MemberStart(group, GridState.EMPTY, configuration, List.of(), false);
+        return new MemberStart(group, GridState.EMPTY, configuration, List.of(), true, false);
     }
 
     static MemberStart recover(Storage storage, NGridConfig config) {
@@ -61,9 +68,14 @@ record MemberStart(
             GridState state = state(group);
             List<LogEntry> configurations = configurations(group.log(), state.appliedIndex());
             Configuration applied = applied(state, configurations);
-            boolean drops = dropsProvisional(storage, group.log(), state, latest(applied, configurations), config);
+            Configuration latest = latest(applied, configurations);
+            Member self =
+                    new Member(storage.identity().node(), storage.identity().storage());
+            boolean provisional = latest.allVoters().equals(List.of(self))
+                    && replay(group.log(), state, GridState::isProvisional).isProvisional();
+            boolean drops = dropsProvisional(storage, group.log(), state, latest, config);
             opened = !drops;
-            return new MemberStart(group, state, applied, configurations, drops);
+            return new MemberStart(group, state, applied, configurations, provisional, drops);
         } finally {
             if (!opened) {
                 group.close();
@@ -126,7 +138,7 @@ record MemberStart(
             return false;
         }
         boolean takesOthersIn = configuration.level() >= FeatureLevel.MEMBERS; // they join as learners [M2]
-        GridState whole = isAlone ? replay(log, state) : state;
+        GridState whole = isAlone ? replay(log, state, any -> true) : state;
         if (isAlone && whole.isProvisional()) {
             return true;
         }
@@ -158,10 +170,10 @@ record MemberStart(
         return !ConfiguredPeers.otherThanOwn(config).isEmpty();
     }
 
-    /** In a one-node cluster all of the log is committed. */
-    private static GridState replay(ChangeLog log, GridState state) {
+    /** In a one-node cluster all of the log is committed. Applies it for as long as a condition holds. */
+    private static GridState replay(ChangeLog log, GridState state, Predicate<GridState> proceed) {
         GridState whole = state;
-        for (long index = state.appliedIndex() + 1; index <= log.last().index(); ) {
+        for (long index = state.appliedIndex() + 1; index <= log.last().index() && proceed.test(whole); ) {
             List<LogEntry> entries = log.entries(index, SCAN_BYTES);
             for (LogEntry entry : entries) {
                 whole = whole.apply(entry).state();

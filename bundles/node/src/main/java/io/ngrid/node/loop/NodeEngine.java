@@ -272,6 +272,7 @@ public final class NodeEngine implements LoopClient.Inbox {
     private void join(MemberStart start, long now) {
         GroupLanes.Factory lanes = GroupLanes.on(loop, seams.lanes(), this::failed);
         Member self = here.self();
+        identity.recovered(start.provisional());
         ReplicatedGroup joined;
         try {
             joined = new ReplicatedGroup(
@@ -755,6 +756,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                     config.nodeId(),
                     mine.cluster(),
                     refused.cluster());
+            forming.awaitClusterAt(refused.address());
             drop(storage);
         }
     }
@@ -814,7 +816,7 @@ public final class NodeEngine implements LoopClient.Inbox {
 
         @Override
         public void configured(Configuration configuration) {
-            identity.configured(configuration, here.self(), applied);
+            identity.configured(configuration, here.self());
             if (storage != null) {
                 storage.raise(configuration.level()); // a snapshot may have brought it
             }

@@ -13,6 +13,9 @@ final class OwnIdentity {
     private final int knownLevel;
     private volatile @Nullable LocalIdentity latest;
 
+    /** Decided from the whole log, because the applied state lacks acknowledged data until the log is replayed. */
+    private boolean provisional;
+
     OwnIdentity(int knownLevel) {
         this.knownLevel = knownLevel;
     }
@@ -23,14 +26,19 @@ final class OwnIdentity {
                 storage.storage(), storage.cluster(), List.of(), false, storage.level(), knownLevel, List.of());
     }
 
+    /** The log is open; {@link #configured} follows. */
+    void recovered(boolean isProvisional) {
+        provisional = isProvisional;
+    }
+
     /** The latest configuration in the log changed. */
-    void configured(Configuration configuration, Member self, @Nullable GridState state) {
-        boolean isAlone = configuration.allVoters().equals(List.of(self));
+    void configured(Configuration configuration, Member self) {
+        provisional &= configuration.allVoters().equals(List.of(self));
         latest = new LocalIdentity(
                 self.storage(),
                 configuration.cluster(),
                 configuration.allVoters(),
-                isAlone && (state == null || state.isProvisional()),
+                provisional,
                 configuration.level(),
                 knownLevel,
                 get().removed());
@@ -43,13 +51,13 @@ final class OwnIdentity {
         List<Member> removed = configuration == null || configuration.isJoint() // then they may be needed yet [M3]
                 ? before.removed()
                 : configuration.removed();
-        boolean isProvisional = before.provisional() && state.isProvisional();
-        if (isProvisional != before.provisional() || !removed.equals(before.removed())) {
+        provisional &= state.isProvisional();
+        if (provisional != before.provisional() || !removed.equals(before.removed())) {
             latest = new LocalIdentity(
                     before.storage(),
                     before.cluster(),
                     before.voters(),
-                    isProvisional,
+                    provisional,
                     before.level(),
                     knownLevel,
                     removed);

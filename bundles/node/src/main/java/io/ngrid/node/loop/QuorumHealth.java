@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) {
     private enum Condition {
         AWAY(" is away", " are away"),
+        NEW_DISK(" is a learner with a new disk", " are learners with new disks"),
         DEGRADED(" is degraded", " are degraded"),
         WEAK_DISK(" has a full or slow disk", " have full or slow disks"),
         HEALTHY("", "");
@@ -54,7 +55,8 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
     /** Names the voters that are not healthy, and the consequence; empty if there are none. */
     String describe() {
         List<String> problems = new ArrayList<>();
-        for (Condition condition : List.of(Condition.AWAY, Condition.DEGRADED, Condition.WEAK_DISK)) {
+        for (Condition condition :
+                List.of(Condition.AWAY, Condition.NEW_DISK, Condition.DEGRADED, Condition.WEAK_DISK)) {
             List<Member> voters = configuration.allVoters().stream()
                     .filter(voter -> condition(voter) == condition)
                     .toList();
@@ -63,7 +65,15 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
                         + (voters.size() == 1 ? condition.singular : condition.plural));
             }
         }
-        return problems.isEmpty() ? "" : String.join("; ", problems) + ": " + consequence();
+        return problems.isEmpty() ? "" : String.join("; ", problems) + ": " + consequence() + remedy();
+    }
+
+    private String remedy() {
+        String commands = configuration.voters().stream()
+                .filter(voter -> condition(voter) == Condition.NEW_DISK)
+                .map(voter -> "ngrid:node-promote " + voter.node())
+                .collect(Collectors.joining("; "));
+        return commands.isEmpty() || !isEnough() ? "" : ". If the old disk is lost, run at the leader: " + commands;
     }
 
     private String consequence() {
@@ -95,7 +105,10 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
     private Condition condition(Member voter) {
         DiskHealth disk = disks.get(voter);
         if (disk == null) {
-            return Condition.AWAY;
+            return disks.keySet().stream()
+                            .anyMatch(other -> other.node().equals(voter.node()) && !configuration.isVoter(other))
+                    ? Condition.NEW_DISK
+                    : Condition.AWAY;
         }
         return switch (disk) {
             case DAMAGED -> Condition.DEGRADED;
