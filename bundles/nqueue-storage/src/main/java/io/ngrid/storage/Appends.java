@@ -42,7 +42,7 @@ final class Appends {
         fileRoom.signalAll();
     }
 
-    /** The queue has ended or is suspended: whoever waits has to look again. */
+    /** The queue has ended or is suspended: waiting callers must check again. */
     void ended() {
         room.signalAll();
         fileRoom.signalAll();

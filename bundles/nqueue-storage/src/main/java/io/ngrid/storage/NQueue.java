@@ -31,7 +31,7 @@ import java.util.OptionalLong;
  *
  * <p>A call that lacks disk space or file descriptors throws {@link UnfinishedException}, and the queue works again once the
  * shortage is over [D3]. A poll that fails so has removed nothing; an append may have been stored. After any other {@link
- * StorageException}, such as a failed fsync, every call throws and nothing is tried again [D1]: close the queue and open it anew.
+ * StorageException}, such as a failed fsync, every call throws and nothing is tried again [D1]: close the queue and reopen it.
  */
 public final class NQueue implements AutoCloseable {
     /** Most bytes of one element. */

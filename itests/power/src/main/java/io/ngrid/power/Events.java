@@ -69,7 +69,7 @@ final class Events implements AutoCloseable {
     /**
      * Processes events until the condition holds.
      *
-     * @throws Violation if a node fails, or the time-out passes
+     * @throws Violation if a node fails, or the timeout passes
      */
     void await(String what, BooleanSupplier condition) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();

@@ -262,7 +262,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                 join(start, now);
             }
         } catch (CorruptionException e) {
-            if (!life.isOpen() && !MemberStart.namesOthers(config)) { // nobody to refill from [D2]
+            if (!life.isOpen() && !MemberStart.namesOthers(config)) { // no peer to refill from [D2]
                 throw new ConfigurationException(NodeLifecycle.reason(e, config), e);
             }
             degrade(e);

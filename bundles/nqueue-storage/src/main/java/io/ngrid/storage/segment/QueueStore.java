@@ -409,7 +409,7 @@ public final class QueueStore {
         return released;
     }
 
-    /** Marks the present end. All elements must be durable. */
+    /** Marks the current end. All elements must be durable. */
     public StoreMark mark() {
         RecordWriter out = writer;
         QueueSegment.End tail = out == null
@@ -543,7 +543,7 @@ public final class QueueStore {
     }
 
     /**
-     * Finishes the present segment and begins another one, whose elements have this sequence or higher ones. If the first step
+     * Finishes the current segment and begins another one, whose elements have this sequence or higher ones. If the first step
      * was done before, a failure changes nothing.
      */
     public RecordWriter roll(long sequence) throws IOException {

@@ -151,7 +151,7 @@ public final class NodeMain {
         }
     }
 
-    /** Polls, because no listener reports indexes. The controlling process enforces the time-out. */
+    /** Polls, because no listener reports indexes. The controlling process enforces the timeout. */
     private NodeStatus await(Predicate<NodeStatus> condition) {
         while (true) {
             NodeStatus status = ((NodeView) node()).status();
