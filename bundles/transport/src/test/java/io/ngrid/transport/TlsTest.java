@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -269,27 +270,25 @@ class TlsTest {
     void lookupsHandshakesAndReloadsResumeAfterAShortageOfThreads(@TempDir Path files) throws Exception {
         AtomicBoolean exhausted = new AtomicBoolean(true);
         Set<String> failed = ConcurrentHashMap.newKeySet();
-        ThreadFactory threads = task -> new Thread(task) {
-            @Override
-            public synchronized void start() {
-                if (exhausted.get()) {
-                    failed.add(getName());
-                    throw new OutOfMemoryError("unable to create native thread");
-                }
-                super.start();
+        // The factory fails, because from JDK 21 on an executor does not call an overridden Thread.start().
+        Function<String, ThreadFactory> threads = purpose -> task -> {
+            if (exhausted.get()) {
+                failed.add(purpose);
+                throw new OutOfMemoryError("unable to create native thread");
             }
+            return new Thread(task);
         };
         Tls expired = Certificates.copy(Certificates.HOME.resolve("expired"), files.resolve("renewed"));
-        Mate called = start(Mate.named("node-1").tls(own("node-1")).threads(threads));
+        Mate called = start(Mate.named("node-1").tls(own("node-1")).threads(threads.apply("handshake")));
         Mate caller = start(Mate.named("node-2").tls(own("node-2")).peer(called.port()));
-        Mate renewed =
-                start(Mate.named("node-3").tls(expired).threads(threads).electionTimeout(Duration.ofMillis(200)));
+        Mate renewed = start(Mate.named("node-3")
+                .tls(expired)
+                .threads(threads.apply("reload"))
+                .electionTimeout(Duration.ofMillis(200)));
         Mate plain = start(Mate.named("node-4"));
         Mate byName =
-                start(Mate.named("node-5").peer("localhost:" + plain.port()).threads(threads));
-        await().atMost(SOON)
-                .until(() ->
-                        failed.containsAll(List.of("ngrid-node-1-tls", "ngrid-node-3-tls", "ngrid-node-5-lookup")));
+                start(Mate.named("node-5").peer("localhost:" + plain.port()).threads(threads.apply("lookup")));
+        await().atMost(SOON).until(() -> failed.containsAll(List.of("handshake", "reload", "lookup")));
 
         exhausted.set(false);
 
