@@ -78,7 +78,8 @@
               <goal>build-classpath</goal>
             </goals>
             <configuration>
-              <includeScope>runtime</includeScope>
+              <!-- With the annotations, so that another NioDisk can be compiled against it. -->
+              <includeScope>test</includeScope>
               <outputFile>${project.build.directory}/classpath</outputFile>
             </configuration>
           </execution>
