@@ -553,5 +553,33 @@
         <ngrid.test.jvm>${ngrid.test.java}</ngrid.test.jvm>
       </properties>
     </profile>
+    <profile>
+      <!-- ./mvnw -Ddemo builds only the product, without tests and linters, and runs the demo. -->
+      <id>demo</id>
+      <activation>
+        <property>
+          <name>demo</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <bnd.baseline.skip>true</bnd.baseline.skip>
+      </properties>
+      <build>
+        <defaultGoal>package</defaultGoal>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.self="override"/>
+                <annotationProcessorPaths combine.self="override"/>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
   </profiles>
 </project>

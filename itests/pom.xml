@@ -16,16 +16,8 @@
   <description>Tests that need more than one bundle, and what they share</description>
 
   <modules>
+    <!-- Always built: Maven resolves the test dependencies of the bundles even when it skips their tests. -->
     <module>testkit</module>
-    <module>simulation</module>
-    <module>model</module>
-    <module>fuzz</module>
-    <module>power</module>
-    <module>benchmarks</module>
-    <module>architecture</module>
-    <module>felix</module>
-    <module>processes</module>
-    <module>karaf</module>
   </modules>
 
   <dependencies>
@@ -35,4 +27,26 @@
       <scope>provided</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!demo</name>
+        </property>
+      </activation>
+      <modules>
+        <module>simulation</module>
+        <module>model</module>
+        <module>fuzz</module>
+        <module>power</module>
+        <module>benchmarks</module>
+        <module>architecture</module>
+        <module>felix</module>
+        <module>processes</module>
+        <module>karaf</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

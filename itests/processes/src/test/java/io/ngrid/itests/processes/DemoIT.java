@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's second command, small: three Karaf processes, a leader killed, and a comparison that sees what is spoilt. */
+/** The README's demo, small: three Karaf processes, a leader killed, and a comparison that sees what is spoilt. */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
 class DemoIT {
     private static final Path SCRIPT = Path.of("../../karaf-assembly/target/assembly/bin/ngrid-demo");
