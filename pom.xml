@@ -5,7 +5,7 @@
 
   <groupId>io.ngrid</groupId>
   <artifactId>ngrid-parent</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
 
   <name>NGrid</name>
@@ -36,8 +36,8 @@
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- What consumer bundles import has versions of its own: a new api jar restarts every consumer. -->
-    <ngrid.api.version>1.2.0-SNAPSHOT</ngrid.api.version>
-    <ngrid.services.version>1.2.0-SNAPSHOT</ngrid.services.version>
+    <ngrid.api.version>1.3.0</ngrid.api.version>
+    <ngrid.services.version>1.3.0</ngrid.services.version>
 
     <!-- Runtime -->
     <karaf.version>4.4.10</karaf.version>
