@@ -23,6 +23,7 @@ public final class KarafInstance {
     private final String nodeId;
     private final int rmiRegistryPort;
     private final int rmiServerPort;
+    private final int sshPort;
     private Path javaHome = Path.of(System.getProperty("java.home"));
     private @Nullable Process process;
 
@@ -44,6 +45,7 @@ public final class KarafInstance {
         this.nodeId = nodeId;
         this.rmiRegistryPort = rmiRegistryPort;
         this.rmiServerPort = rmiServerPort;
+        this.sshPort = sshPort;
         if (!base.equals(home)) {
             copy(home.resolve("etc"), base.resolve("etc"));
         }
@@ -243,6 +245,15 @@ public final class KarafInstance {
      */
     public Path base() {
         return base;
+    }
+
+    /**
+     * The port of its remote shell.
+     *
+     * @return the port
+     */
+    public int sshPort() {
+        return sshPort;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.ngrid.itests.processes;
 
+import static org.awaitility.Awaitility.await;
+
 import io.ngrid.demo.KarafCluster;
 import io.ngrid.demo.KarafInstance;
 import io.ngrid.testkit.Ports;
@@ -8,6 +10,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +69,34 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         return instance;
     }
 
+    /** A Karaf as Apache ships it, with a login and without any Maven repository, so that all else must come from a KAR. */
+    KarafInstance stock(String id) throws IOException {
+        Path home = Path.of(System.getProperty("ngrid.stock.karaf")).toAbsolutePath();
+        int[] ports = Ports.free(3);
+        KarafInstance instance = add(new KarafInstance(home, directory.resolve(id), id, ports[0], ports[1], ports[2]));
+        Files.writeString(
+                instance.base().resolve("etc/users.properties"),
+                "karaf = karaf,_g_:admingroup\n_g_\\:admingroup = group,admin,manager,viewer,systembundles,ssh\n",
+                StandardOpenOption.APPEND);
+        instance.edit(
+                "org.ops4j.pax.url.mvn.cfg",
+                Map.of(
+                        "org.ops4j.pax.url.mvn.localRepository",
+                        directory.resolve("empty").toString(),
+                        "org.ops4j.pax.url.mvn.repositories",
+                        ""));
+        return instance;
+    }
+
+    /** Waits until the boot features are installed: the shell accepts logins before it has all commands. */
+    static void awaitBoot(KarafInstance instance) {
+        await(instance.nodeId() + " has booted")
+                .atMost(Duration.ofMinutes(5))
+                .until(
+                        () -> shell(instance, "kar:list; feature:list -i; service:list BootFinished"),
+                        output -> output.contains("[org.apache.karaf.features.BootFinished]"));
+    }
+
     /** The distribution as its users get it: unpacked, with its own directories. */
     KarafInstance unpacked() throws IOException {
         Path home = Files.createDirectory(directory.resolve("karaf"));
@@ -98,10 +130,10 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         process.onExit().join();
     }
 
-    /** What a shell command of a container prints; a container that is just starting has a minute. */
+    /** Returns the output of a shell command. Waits for a container that is still starting. */
     static String shell(KarafInstance instance, String command) {
         try {
-            String said = run(instance.script("client", "-u", "karaf", "-p", "karaf", "-r", "60", "-d", "1", command));
+            String said = KarafShell.run(instance.sshPort(), command);
             instance.mark(command + ": " + said);
             return said;
         } catch (IOException e) {

@@ -9,7 +9,6 @@ import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,9 +43,9 @@ class StockKarafsIT {
      */
     @Test
     void clustersOfOneBecomeOneClusterWhenTheirFilesSaySo() throws IOException {
-        ports = Ports.free(NODES * 4);
+        ports = Ports.free(NODES);
         for (int i = 0; i < NODES; i++) {
-            instances.add(stock(i));
+            instances.add(karafs.stock("node-" + (i + 1)));
         }
         for (KarafInstance instance : instances) {
             instance.start();
@@ -55,8 +54,8 @@ class StockKarafsIT {
         for (int i = 0; i < NODES; i++) {
             KarafInstance instance = instances.get(i);
             String install = "kar:install file:" + System.getProperty("ngrid.kar") + "; feature:install ngrid";
-            await().atMost(LONG) // the shell answers before it has all commands
-                    .until(() -> !KarafNodes.shell(instance, install).contains("not found"));
+            KarafNodes.awaitBoot(instance);
+            assertThat(KarafNodes.shell(instance, install)).isBlank();
             instance.edit(FILE, Map.of("port", "" + ports[i]));
             String alone = "127.0.0.1:" + ports[i];
             await().atMost(LONG)
@@ -126,30 +125,5 @@ class StockKarafsIT {
         String said = KarafNodes.run(maven.directory(project.toFile()));
         assertThat(project.resolve("target/greeter-1.0.0.jar")).as(said).exists();
         return project.resolve("target/greeter-1.0.0.jar");
-    }
-
-    private KarafInstance stock(int i) throws IOException {
-        Path home = Path.of(System.getProperty("ngrid.stock.karaf")).toAbsolutePath();
-        String id = "node-" + (i + 1);
-        KarafInstance instance = karafs.add(new KarafInstance(
-                home,
-                karafs.directory().resolve(id),
-                id,
-                ports[NODES + 3 * i],
-                ports[NODES + 3 * i + 1],
-                ports[NODES + 3 * i + 2]));
-        // No user is enabled in it. All that it does not ship has to be in the KAR.
-        Files.writeString(
-                instance.base().resolve("etc/users.properties"),
-                "karaf = karaf,_g_:admingroup\n_g_\\:admingroup = group,admin,manager,viewer,systembundles,ssh\n",
-                StandardOpenOption.APPEND);
-        instance.edit(
-                "org.ops4j.pax.url.mvn.cfg",
-                Map.of(
-                        LOCAL_REPOSITORY,
-                        karafs.directory().resolve("empty").toString(),
-                        "org.ops4j.pax.url.mvn.repositories",
-                        ""));
-        return instance;
     }
 }

@@ -1,0 +1,73 @@
+package io.ngrid.itests.processes;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import org.apache.sshd.client.SshClient;
+import org.apache.sshd.client.auth.password.UserAuthPasswordFactory;
+import org.apache.sshd.client.channel.ChannelExec;
+import org.apache.sshd.client.channel.ClientChannelEvent;
+import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
+import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
+import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
+
+/** Runs Karaf shell commands over SSH, as {@code bin/client} does, but without starting a JVM for each. */
+final class KarafShell {
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final SshClient CLIENT = startClient();
+
+    private KarafShell() {}
+
+    private static SshClient startClient() {
+        SshClient client = SshClient.setUpDefaultClient();
+        client.setServerKeyVerifier(AcceptAllServerKeyVerifier.INSTANCE);
+        // Ignore the SSH configuration and the keys of the user who runs the tests.
+        client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
+        client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
+        client.setUserAuthFactories(List.of(UserAuthPasswordFactory.INSTANCE));
+        client.start();
+        return client;
+    }
+
+    /** Waits until the container accepts a login, runs the command once, and returns both outputs without colours. */
+    static String run(int port, String command) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (ClientSession session = await("a login on port " + port)
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(250))
+                .atMost(TIMEOUT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> logIn(port), Objects::nonNull)) {
+            ChannelExec exec = session.createExecChannel(command);
+            exec.setOut(out);
+            exec.setErr(out);
+            exec.open().verify(TIMEOUT);
+            if (exec.waitFor(EnumSet.of(ClientChannelEvent.CLOSED), TIMEOUT).contains(ClientChannelEvent.TIMEOUT)) {
+                throw new AssertionError(command + " did not end within " + TIMEOUT + ": " + out);
+            }
+        }
+        return out.toString(StandardCharsets.UTF_8).replaceAll("\\u001b\\[[0-9;]*m", "");
+    }
+
+    private static ClientSession logIn(int port) throws IOException {
+        ClientSession session =
+                CLIENT.connect("karaf", "127.0.0.1", port).verify(TIMEOUT).getSession();
+        try {
+            session.addPasswordIdentity("karaf");
+            session.auth().verify(TIMEOUT);
+            return session;
+        } catch (IOException e) {
+            session.close();
+            throw e;
+        }
+    }
+}
