@@ -14,6 +14,14 @@ public interface NodeMXBean {
     String getNode();
 
     /**
+     * NGrid version of the node.
+     *
+     * @return a version such as 1.0.0
+     */
+    @Description("NGrid version of the node.")
+    String getVersion();
+
+    /**
      * Name of the cluster.
      *
      * @return its value

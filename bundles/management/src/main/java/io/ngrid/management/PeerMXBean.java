@@ -36,6 +36,15 @@ public interface PeerMXBean {
     boolean isTls();
 
     /**
+     * NGrid version of the peer.
+     *
+     * @return a version such as 1.0.0; {@code unknown} if the peer reports none; empty if it is not connected
+     */
+    @Description(
+            "Its NGrid version; unknown if it reports none, as releases before 1.0.0 do; empty if it is not connected.")
+    String getVersion();
+
+    /**
      * Whether it is a voter.
      *
      * @return its value

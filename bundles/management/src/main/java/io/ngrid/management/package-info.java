@@ -4,7 +4,7 @@
  * {@code type=Map,node=<id>,name=<map>}.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package io.ngrid.management;
 

@@ -59,9 +59,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node as its users hold it: getters read what the engine published last, operations go to its event loop. */
 final class RunningNode implements NGridNode, NodeView, ListenerHost {
+    private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
+
     /** How long an iteration waits for this node to catch up before it reads from the leader instead. */
     private static final long CATCH_UP_NANOS = 2_000_000_000L;
 
@@ -114,6 +118,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
             close();
             throw failure;
         }
+        LOG.info("started node={} version={}", config.nodeId(), status().version());
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.apache.karaf.shell.support.table.ShellTable;
 
 /** The command ngrid:status. */
 @Service
@@ -16,9 +15,7 @@ public final class StatusCommand extends NodeCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        ShellTable table = Tables.status(node.statusNow());
-        refusedFiles(node).forEach(reason -> Tables.row(table, "Refused", reason));
-        table.print(out, !noFormat);
+        Tables.status(node.statusNow(), refusedFiles(node)).print(out, !noFormat);
     }
 
     @Override

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class Tables {
     private Tables() {}
 
-    static ShellTable status(NodeStatus status) {
+    /** Scripts depend on the order of the rows, so new rows come last. */
+    static ShellTable status(NodeStatus status, List<String> refusedFiles) {
         ShellTable table = table("Property", "Value");
         row(table, "Node", status.node() + " at " + status.address());
         row(table, "Cluster", status.cluster() + (status.clusterId().isEmpty() ? "" : " " + status.clusterId()));
@@ -84,7 +85,18 @@ final class Tables {
                 "operations=" + status.activity().pendingOperations() + " proposals="
                         + status.activity().pendingProposals());
         row(table, "Uptime", status.activity().uptimeMillis() / 1000 + " s");
+        refusedFiles.forEach(reason -> row(table, "Refused", reason));
+        row(table, "Version", known(status.version()));
+        if (!status.peers().isEmpty()) {
+            row(table, "Peers", peerVersions(status));
+        }
         return table;
+    }
+
+    private static String peerVersions(NodeStatus status) {
+        return status.peers().stream()
+                .map(peer -> peer.node() + "=" + known(peer.version()))
+                .collect(Collectors.joining(" "));
     }
 
     /** What consumers could not handle, and nobody has put back yet. */
@@ -109,7 +121,8 @@ final class Tables {
                 "Lag bytes",
                 "Storage",
                 "Disk",
-                "TLS");
+                "TLS",
+                "Version");
         row(
                 table,
                 status.node() + " (here)",
@@ -124,7 +137,8 @@ final class Tables {
                 status.log().lagEntries() == 0 ? 0 : "-",
                 brief(status.storageId()),
                 known(status.disk().health()),
-                "-");
+                "-",
+                known(status.version()));
         for (NodeStatus.PeerView peer : status.peers()) {
             row(
                     table,
@@ -140,7 +154,8 @@ final class Tables {
                     known(peer.lagBytes()),
                     brief(peer.storageId()),
                     known(peer.disk()),
-                    peer.connected() ? peer.tls() : "-");
+                    peer.connected() ? peer.tls() : "-",
+                    known(peer.version()));
         }
         return table;
     }

@@ -61,7 +61,8 @@ class TablesTest {
                     6,
                     1,
                     42,
-                    true)),
+                    true,
+                    "1.1.0")),
             List.of(
                     new NodeStatus.QueueView(
                             "orders",
@@ -91,10 +92,16 @@ class TablesTest {
                             NodeStatus.DeliveryView.NONE,
                             0,
                             0)),
-            List.of(new NodeStatus.MapView("prices", "string", List.of(), "bytes", List.of(), 3, 40, 5, 2)));
+            List.of(new NodeStatus.MapView("prices", "string", List.of(), "bytes", List.of(), 3, 40, 5, 2)),
+            Duration.ZERO,
+            "1.0.0");
 
     /** The same node with other queues. */
     static NodeStatus status(List<NodeStatus.QueueView> queues) {
+        return status(STATUS.peers(), queues);
+    }
+
+    private static NodeStatus status(List<NodeStatus.PeerView> peers, List<NodeStatus.QueueView> queues) {
         return new NodeStatus(
                 STATUS.node(),
                 STATUS.address(),
@@ -113,9 +120,36 @@ class TablesTest {
                 STATUS.disk(),
                 STATUS.activity(),
                 STATUS.featureLevel(),
-                STATUS.peers(),
+                peers,
                 queues,
-                STATUS.maps());
+                STATUS.maps(),
+                STATUS.downtimeMax(),
+                STATUS.version());
+    }
+
+    private static NodeStatus.PeerView peer(String id, boolean connected, String version) {
+        return new NodeStatus.PeerView(
+                new NodeId(id),
+                "h:1",
+                connected,
+                true,
+                MemberRole.VOTER,
+                "",
+                DiskHealth.FINE,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                false,
+                version);
+    }
+
+    private static Stream<String> rows(ShellTable table) {
+        return print(table, false).lines().map(line -> line.strip().replaceAll(" *\t *", "|"));
     }
 
     private static String print(ShellTable table, boolean format) {
@@ -166,7 +200,7 @@ class TablesTest {
 
     @Test
     void status() {
-        assertThat(print(Tables.status(STATUS), true))
+        assertThat(print(Tables.status(STATUS, List.of()), true))
                 .contains("node-1 at 127.0.0.1:7401")
                 .contains("because")
                 .contains("replication=2 election=2 commit=1")
@@ -179,8 +213,22 @@ class TablesTest {
     }
 
     @Test
+    void versionsComeAfterAllOlderRowsAndColumns() {
+        NodeStatus mixed = status(
+                List.of(peer("node-2", true, "1.1.0"), peer("node-3", true, "unknown"), peer("node-4", false, "")),
+                List.of());
+        assertThat(rows(Tables.status(mixed, List.of("a.cfg"))))
+                .endsWith(
+                        "Uptime|60 s", "Refused|a.cfg", "Version|1.0.0", "Peers|node-2=1.1.0 node-3=unknown node-4=-");
+        assertThat(rows(Tables.nodes(mixed)))
+                .map(row -> row.substring(row.lastIndexOf('|') + 1))
+                .containsExactly("1.0.0", "1.1.0", "unknown", "-");
+        assertThat(rows(Tables.status(status(List.of(), List.of()), List.of()))).endsWith("Version|1.0.0");
+    }
+
+    @Test
     void noTwoRowsOfTheStatusHaveTheSameName() {
-        assertThat(print(Tables.status(STATUS), false).lines())
+        assertThat(print(Tables.status(STATUS, List.of()), false).lines())
                 .extracting(line -> line.split("\t")[0].strip())
                 .doesNotHaveDuplicates();
     }
@@ -216,7 +264,8 @@ class TablesTest {
                                 "-",
                                 "s",
                                 "slow",
-                                "-"),
+                                "-",
+                                "1.0.0"),
                         List.of(
                                 "node-2",
                                 "127.0.0.1:7402",
@@ -230,7 +279,8 @@ class TablesTest {
                                 "-",
                                 "0a1b2c3d",
                                 "-",
-                                "true"));
+                                "true",
+                                "1.1.0"));
     }
 
     @Test

@@ -97,6 +97,7 @@ final class Neighbour {
                 traffic.framesOut.sum(),
                 Math.max(0, traffic.connections.sum() - 1),
                 traffic.lastReceivedNanos(),
-                connection != null && connection.proof() != null);
+                connection != null && connection.proof() != null,
+                connection == null ? "" : connection.theirs().identity().version());
     }
 }

@@ -82,6 +82,11 @@ final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationE
     }
 
     @Override
+    public String getVersion() {
+        return status().version();
+    }
+
+    @Override
     public String getCluster() {
         return status().cluster();
     }

@@ -46,6 +46,11 @@ final class PeerBean extends DescribedMBean implements PeerMXBean {
     }
 
     @Override
+    public String getVersion() {
+        return peerView().version();
+    }
+
+    @Override
     public boolean isVoter() {
         return peerView().voter();
     }

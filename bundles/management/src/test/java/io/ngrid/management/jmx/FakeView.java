@@ -21,6 +21,7 @@ import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -58,7 +59,7 @@ final class FakeView implements NodeView {
         NodeId node = new NodeId(id);
         peers.removeIf(peer -> peer.node().equals(node));
         peers.add(new NodeStatus.PeerView(
-                node, "127.0.0.1:7402", true, true, role, storageId, disk, 9, 1, 300, 0, 5, 6, 1, 42, true));
+                node, "127.0.0.1:7402", true, true, role, storageId, disk, 9, 1, 300, 0, 5, 6, 1, 42, true, "1.1.0"));
     }
 
     void addQueue(String name, String codec) {
@@ -112,7 +113,9 @@ final class FakeView implements NodeView {
                 1,
                 List.copyOf(peers),
                 List.copyOf(queues),
-                List.copyOf(maps));
+                List.copyOf(maps),
+                Duration.ZERO,
+                "1.0.0");
     }
 
     @Override

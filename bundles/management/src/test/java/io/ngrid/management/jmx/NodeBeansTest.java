@@ -135,6 +135,7 @@ class NodeBeansTest {
         PeerMXBean peer = proxy("type=Peer,node=node-1,peer=node-2", PeerMXBean.class);
         assertThat(peer.getLagEntries()).isEqualTo(1);
         assertThat(peer.isConnected()).isTrue();
+        assertThat(List.of(node.getVersion(), peer.getVersion())).containsExactly("1.0.0", "1.1.0");
         assertThat(peer.getLagBytes()).isEqualTo(300);
         assertThat(List.of(peer.getMemberRole(), peer.getStorageId(), peer.getDisk()))
                 .containsExactly("learner", "s2", "fine");

@@ -23,7 +23,14 @@ final class OwnIdentity {
     /** The storage is open, or has begun anew; its log is not open yet, or it has none. */
     void opened(Identity storage) {
         latest = new LocalIdentity(
-                storage.storage(), storage.cluster(), List.of(), false, storage.level(), knownLevel, List.of());
+                storage.storage(),
+                storage.cluster(),
+                List.of(),
+                false,
+                storage.level(),
+                knownLevel,
+                List.of(),
+                NodeVersion.CURRENT);
     }
 
     /** The log is open; {@link #configured} follows. */
@@ -41,7 +48,8 @@ final class OwnIdentity {
                 provisional,
                 configuration.level(),
                 knownLevel,
-                get().removed());
+                get().removed(),
+                NodeVersion.CURRENT);
     }
 
     /** The state says whether the cluster may still be dropped [M1], and which nodes were removed [M5]. */
@@ -60,7 +68,8 @@ final class OwnIdentity {
                     provisional,
                     before.level(),
                     knownLevel,
-                    removed);
+                    removed,
+                    NodeVersion.CURRENT);
         }
     }
 

@@ -102,9 +102,14 @@ final class PeerBoard {
                     peer.bytesOut(),
                     peer.reconnects(),
                     silentMillis(now, peer.lastReceivedNanos()),
-                    peer.tls()));
+                    peer.tls(),
+                    version(peer)));
         }
         return views;
+    }
+
+    private static String version(PeerStatus peer) {
+        return peer.connected() && peer.version().isEmpty() ? NodeVersion.UNKNOWN : peer.version();
     }
 
     /** A frame may have come since this turn of the event loop began: that is no silence, and not an unknown one. */

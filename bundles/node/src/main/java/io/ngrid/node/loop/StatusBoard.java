@@ -218,7 +218,8 @@ final class StatusBoard {
                 peers.views(now, links, group == null ? List.of() : group.progress(), configuration, log),
                 group == null || state == null ? List.of() : queues(state.at(group.logTime()), proxy, now),
                 state == null ? List.of() : maps(state),
-                group == null ? Duration.ZERO : group.time.downtimeMax());
+                group == null ? Duration.ZERO : group.time.downtimeMax(),
+                identity.version());
     }
 
     private QuorumHealth health(Member self, NodeState state, ReplicatedGroup group, long now) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param level the {@link FeatureLevel} in its log, committed or not [U1]
  * @param knownLevel the highest one that it knows
  * @param removed nodes that were removed from its cluster [M5]
+ * @param version its NGrid version, for display only; empty if unknown
  */
 public record LocalIdentity(
         StorageId storage,
@@ -26,7 +27,30 @@ public record LocalIdentity(
         boolean provisional,
         int level,
         int knownLevel,
-        List<Member> removed) {
+        List<Member> removed,
+        String version) {
+    /**
+     * An identity without a version.
+     *
+     * @param storage see the record
+     * @param cluster see the record
+     * @param voters see the record
+     * @param provisional see the record
+     * @param level see the record
+     * @param knownLevel see the record
+     * @param removed see the record
+     */
+    public LocalIdentity(
+            StorageId storage,
+            @Nullable ClusterId cluster,
+            List<Member> voters,
+            boolean provisional,
+            int level,
+            int knownLevel,
+            List<Member> removed) {
+        this(storage, cluster, voters, provisional, level, knownLevel, removed, "");
+    }
+
     /**
      * An identity without removed nodes.
      *

@@ -15,6 +15,7 @@ import io.ngrid.api.NodeInfo;
  * @param reconnects connections made since start, but the first
  * @param lastReceivedNanos when the last frame came, by {@link System#nanoTime}; 0 if none
  * @param tls whether the open connection is protected by TLS
+ * @param version the NGrid version in the handshake of the open connection; empty if there is none
  */
 public record PeerStatus(
         NodeInfo node,
@@ -26,7 +27,47 @@ public record PeerStatus(
         long framesOut,
         long reconnects,
         long lastReceivedNanos,
-        boolean tls) {
+        boolean tls,
+        String version) {
+    /**
+     * A peer without a version.
+     *
+     * @param node see the record
+     * @param connected see the record
+     * @param outboundBytes see the record
+     * @param bytesIn see the record
+     * @param bytesOut see the record
+     * @param framesIn see the record
+     * @param framesOut see the record
+     * @param reconnects see the record
+     * @param lastReceivedNanos see the record
+     * @param tls see the record
+     */
+    public PeerStatus(
+            NodeInfo node,
+            boolean connected,
+            long outboundBytes,
+            long bytesIn,
+            long bytesOut,
+            long framesIn,
+            long framesOut,
+            long reconnects,
+            long lastReceivedNanos,
+            boolean tls) {
+        this(
+                node,
+                connected,
+                outboundBytes,
+                bytesIn,
+                bytesOut,
+                framesIn,
+                framesOut,
+                reconnects,
+                lastReceivedNanos,
+                tls,
+                "");
+    }
+
     /**
      * A peer without TLS.
      *

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param queues the queues
  * @param maps the maps
  * @param downtimeMax the value of {@code downtime.max} that applies if this node is elected [T4]
+ * @param version the NGrid version of this node, such as {@code 1.0.0}
  */
 public record NodeStatus(
         NodeId node,
@@ -56,7 +57,80 @@ public record NodeStatus(
         List<PeerView> peers,
         List<QueueView> queues,
         List<MapView> maps,
-        Duration downtimeMax) {
+        Duration downtimeMax,
+        String version) {
+    /**
+     * A status with an empty version.
+     *
+     * @param node see the record
+     * @param address see the record
+     * @param cluster see the record
+     * @param clusterId see the record
+     * @param storageId see the record
+     * @param state see the record
+     * @param reason see the record
+     * @param leader see the record
+     * @param epoch see the record
+     * @param voters see the record
+     * @param role see the record
+     * @param quorums see the record
+     * @param log see the record
+     * @param applied see the record
+     * @param disk see the record
+     * @param activity see the record
+     * @param featureLevel see the record
+     * @param peers see the record
+     * @param queues see the record
+     * @param maps see the record
+     * @param downtimeMax see the record
+     */
+    public NodeStatus(
+            NodeId node,
+            String address,
+            String cluster,
+            String clusterId,
+            String storageId,
+            NodeState state,
+            String reason,
+            @Nullable NodeId leader,
+            long epoch,
+            List<NodeId> voters,
+            MemberRole role,
+            QuorumView quorums,
+            LogView log,
+            AppliedView applied,
+            DiskView disk,
+            ActivityView activity,
+            int featureLevel,
+            List<PeerView> peers,
+            List<QueueView> queues,
+            List<MapView> maps,
+            Duration downtimeMax) {
+        this(
+                node,
+                address,
+                cluster,
+                clusterId,
+                storageId,
+                state,
+                reason,
+                leader,
+                epoch,
+                voters,
+                role,
+                quorums,
+                log,
+                applied,
+                disk,
+                activity,
+                featureLevel,
+                peers,
+                queues,
+                maps,
+                downtimeMax,
+                "");
+    }
+
     /**
      * A status in which no downtime counts.
      *
@@ -259,6 +333,8 @@ public record NodeStatus(
      * @param reconnects connections made to it since start, but the first
      * @param silentMillis time since it was last heard, in milliseconds; -1 if never
      * @param tls whether the open connection is protected by TLS
+     * @param version its NGrid version; {@code unknown} if it reports none, as releases before 1.0.0 do; empty if it is not
+     *     connected
      */
     public record PeerView(
             NodeId node,
@@ -276,7 +352,65 @@ public record NodeStatus(
             long bytesOut,
             long reconnects,
             long silentMillis,
-            boolean tls) {}
+            boolean tls,
+            String version) {
+        /**
+         * A peer with an empty version.
+         *
+         * @param node see the record
+         * @param address see the record
+         * @param connected see the record
+         * @param voter see the record
+         * @param role see the record
+         * @param storageId see the record
+         * @param disk see the record
+         * @param matchIndex see the record
+         * @param lagEntries see the record
+         * @param lagBytes see the record
+         * @param outboundBytes see the record
+         * @param bytesIn see the record
+         * @param bytesOut see the record
+         * @param reconnects see the record
+         * @param silentMillis see the record
+         * @param tls see the record
+         */
+        public PeerView(
+                NodeId node,
+                String address,
+                boolean connected,
+                boolean voter,
+                MemberRole role,
+                String storageId,
+                DiskHealth disk,
+                long matchIndex,
+                long lagEntries,
+                long lagBytes,
+                long outboundBytes,
+                long bytesIn,
+                long bytesOut,
+                long reconnects,
+                long silentMillis,
+                boolean tls) {
+            this(
+                    node,
+                    address,
+                    connected,
+                    voter,
+                    role,
+                    storageId,
+                    disk,
+                    matchIndex,
+                    lagEntries,
+                    lagBytes,
+                    outboundBytes,
+                    bytesIn,
+                    bytesOut,
+                    reconnects,
+                    silentMillis,
+                    tls,
+                    "");
+        }
+    }
 
     /**
      * A queue, as applied here.

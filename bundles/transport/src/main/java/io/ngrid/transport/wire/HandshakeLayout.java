@@ -7,14 +7,19 @@ import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.transport.LocalIdentity;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** Magic and the versions stand first in every version of the protocol, for ever; so do the fields that follow. */
 final class HandshakeLayout implements Layout<Handshake> {
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
     private static final int WITH_BULK = 2;
     private static final int WITH_LEVELS = 3;
+    private static final int WITH_NODE_VERSION = 4;
+    private static final int MAX_NODE_VERSION = 64;
+    private static final Pattern NOT_IN_A_VERSION = Pattern.compile("[^A-Za-z0-9._+-]");
 
     @Override
     public void write(Handshake value, BodyWriter out) {
@@ -32,7 +37,8 @@ final class HandshakeLayout implements Layout<Handshake> {
                 .addresses(value.peers())
                 .bool(value.bulk())
                 .u16(value.identity().level())
-                .u16(value.identity().knownLevel());
+                .u16(value.identity().knownLevel())
+                .string(value.identity().version());
     }
 
     @Override
@@ -56,15 +62,23 @@ final class HandshakeLayout implements Layout<Handshake> {
         boolean bulk = version >= WITH_BULK && in.bool();
         int level = version >= WITH_LEVELS ? in.u16() : FeatureLevel.FIRST;
         int knownLevel = version >= WITH_LEVELS ? in.u16() : FeatureLevel.FIRST;
+        String nodeVersion = version >= WITH_NODE_VERSION ? printable(in.bytes()) : "";
         return new Handshake(
                 minVersion,
                 maxVersion,
                 cluster,
                 node,
                 instance,
-                new LocalIdentity(storage, clusterId, List.of(), provisional, level, knownLevel),
+                new LocalIdentity(
+                        storage, clusterId, List.of(), provisional, level, knownLevel, List.of(), nodeVersion),
                 voterIds,
                 peers,
                 bulk);
+    }
+
+    /** The version is for display only, so a malformed one is sanitized and does not end the connection. */
+    private static String printable(byte[] version) {
+        String text = new String(version, 0, Math.min(version.length, MAX_NODE_VERSION), StandardCharsets.US_ASCII);
+        return NOT_IN_A_VERSION.matcher(text).replaceAll("?");
     }
 }

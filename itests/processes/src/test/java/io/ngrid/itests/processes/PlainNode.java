@@ -56,6 +56,7 @@ import java.util.function.Supplier;
  * stops                                       says "stops ..." of its apply lane, see WatchedLanes.Report
  * cpu                                         says "cpu NODE PROCESS WALL", nanoseconds since the JVM started
  * level                                       prints "level LEVEL", the feature level of the cluster
+ * versions                                    prints "versions OWN PEER=VERSION ..."; not in an old release
  * </pre>
  *
  * The ledgers are as the demo's. {@link Level5Commands} has more commands.
@@ -170,6 +171,7 @@ public final class PlainNode {
             case "count" -> work.count(command[1]);
             case "fill" -> work.fill(Integer.parseInt(command[1]));
             case "get" -> work.get(command[1]);
+            case "versions" -> say("versions " + StatusFigures.versions(node));
             case "answered" -> say("answered " + work.answered());
             case "slowest" -> say("slowest " + work.slowest());
             case "promote" -> change(view -> view.promote(new NodeId(command[1])));

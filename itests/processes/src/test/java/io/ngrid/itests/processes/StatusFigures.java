@@ -1,8 +1,10 @@
 package io.ngrid.itests.processes;
 
 import io.ngrid.api.NGridNode;
+import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Figures of a node's status by name, because an old release has them all in one record, and some under other names. */
 final class StatusFigures {
@@ -24,6 +26,15 @@ final class StatusFigures {
     /** The status as it is now. */
     static StatusFigures of(NGridNode node) {
         return new StatusFigures(((NodeView) node).status());
+    }
+
+    /** The node's own version, followed by {@code id=version} for each peer. Only the present release has versions. */
+    static String versions(NGridNode node) {
+        NodeStatus status = ((NodeView) node).status();
+        return status.version()
+                + status.peers().stream()
+                        .map(peer -> " " + peer.node() + "=" + peer.version())
+                        .collect(Collectors.joining());
     }
 
     /** The text of one, such as {@code log.lastIndex}. */
