@@ -337,10 +337,26 @@ class StorageFaultTest {
         }
         cluster.time().runFor(10 * SECOND);
         assertThat(full.disk().files()).doesNotContain("group-0/reserve");
-        assertThat(status(full).disk().note()).contains("the reserve is in use");
+        assertThat(status(full).disk().note()).contains("the log ran out of space, and no reserve is held");
         leave(full, 9 * segment / 2 + 10_000); // 5/4 of two segments, and two for the reserve
         cluster.time().runUntil(() -> status(full).disk().note().isEmpty(), 20 * SECOND);
         assertThat(full.disk().files()).contains("group-0/reserve");
+    }
+
+    /** [D3] The reserve is made only after the first checkpoint. */
+    @Test
+    void aNodeThatNeverHadAReserveDoesNotReportUsingIt() {
+        cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 10);
+        SimulatedNode leader = start();
+        SimulatedNode full = others(leader).get(0);
+        assertThat(full.disk().files()).doesNotContain("group-0/reserve");
+        leave(full, 1_000);
+        for (int i = 0; i < 200; i++) {
+            cluster.await(
+                    leader.client().write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
+        }
+        cluster.time().runFor(10 * SECOND);
+        assertThat(status(full).disk().note()).doesNotContain("in use").contains("no reserve is held");
     }
 
     /** [D3] No call fails but those that would take space, and those only while nobody with space leads. */

@@ -105,7 +105,7 @@ public final class SpaceWatch {
         if (low) {
             why = "storage full: " + Math.max(0, space.leftBytes() >> 20) + " MiB will be left on the disk after the"
                     + " next checkpoint, " + mibUp(wanted) + " MiB are needed to take more"
-                    + (space.isCritical() ? "; the reserve is in use" + reserveFailure : "")
+                    + (space.isCritical() ? "; the log ran out of space, and no reserve is held" + reserveFailure : "")
                     + ". Take elements, or make room";
         }
         reportFull(why);
