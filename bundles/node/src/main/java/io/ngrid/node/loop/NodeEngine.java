@@ -331,10 +331,16 @@ public final class NodeEngine implements LoopClient.Inbox {
         } catch (UnfinishedException e) { // it is as it was; the leader will send it again
             LOG.warn("state=snapshot_failed node={} reason=\"{}\"", config.nodeId(), e.getMessage());
         }
+        reconnect();
+        openMember(Objects.requireNonNull(storage), here.now());
+    }
+
+    /** Closes all connections, so that every handshake is repeated. */
+    private void reconnect() {
         if (transport != null) {
+            board.reconnecting(here.now());
             transport.reconnect();
         }
-        openMember(Objects.requireNonNull(storage), here.now());
     }
 
     private void adopt(LogEntry entry) {
@@ -358,7 +364,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         }
         join(MemberStart.fresh(formed, configuration), here.now());
         if (unverified) {
-            Objects.requireNonNull(transport).reconnect();
+            reconnect();
         }
     }
 
@@ -562,7 +568,7 @@ public final class NodeEngine implements LoopClient.Inbox {
             } catch (RuntimeException e) {
                 handleFailure(e);
             }
-            Objects.requireNonNull(transport).reconnect();
+            reconnect();
         }
     }
 
@@ -577,7 +583,7 @@ public final class NodeEngine implements LoopClient.Inbox {
             forming.begin(seams, formedBy());
         }
         // The new cores have missed the first messages of each connection.
-        Objects.requireNonNull(transport).reconnect();
+        reconnect();
     }
 
     private void degrade(Throwable e) {
@@ -695,8 +701,8 @@ public final class NodeEngine implements LoopClient.Inbox {
 
     /** What is in the log must not reach a node that does not know it: handshakes refuse it from now on [U1]. */
     private void dropOlderVersions() {
-        if (transport != null && upgrades.hasOlder(identity.get().level(), connections)) {
-            transport.reconnect();
+        if (upgrades.hasOlder(identity.get().level(), connections)) {
+            reconnect();
         }
     }
 
@@ -794,9 +800,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         opened.dropCluster();
         forgetCluster(opened);
         forming.begin(seams, null);
-        if (transport != null) {
-            transport.reconnect();
-        }
+        reconnect();
     }
 
     // ---- the group's surroundings

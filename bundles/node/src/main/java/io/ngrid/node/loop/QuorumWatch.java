@@ -8,17 +8,26 @@ import org.slf4j.LoggerFactory;
 final class QuorumWatch {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumWatch.class);
 
-    /** The number of election timeouts that nodes may take to connect after a start. */
-    private static final int START_TIMEOUTS = 10;
+    /** The number of election timeouts that nodes may take to connect. */
+    private static final int CONNECT_TIMEOUTS = 10;
 
     private final NodeId self;
+    private final long graceNanos;
     private final long graceEndsNanos;
+    private long reconnectEndsNanos;
     private boolean hadQuorum;
     private boolean lost;
 
     QuorumWatch(NodeId self, long electionTimeoutNanos, long nowNanos) {
         this.self = self;
-        this.graceEndsNanos = nowNanos + START_TIMEOUTS * electionTimeoutNanos;
+        this.graceNanos = CONNECT_TIMEOUTS * electionTimeoutNanos;
+        this.graceEndsNanos = nowNanos + graceNanos;
+        this.reconnectEndsNanos = nowNanos;
+    }
+
+    /** This node closes its connections on purpose, so missing voters are logged only if they do not come back in time. */
+    void reconnecting(long now) {
+        reconnectEndsNanos = now + graceNanos;
     }
 
     void update(QuorumHealth health, long now) {
@@ -29,7 +38,7 @@ final class QuorumWatch {
             }
             lost = false;
             hadQuorum = true;
-        } else if (!lost && (hadQuorum || now - graceEndsNanos >= 0)) {
+        } else if (!lost && now - reconnectEndsNanos >= 0 && (hadQuorum || now - graceEndsNanos >= 0)) {
             lost = true;
             LOG.warn("state=quorum_lost node={} reason=\"{}\"", self, health.describe());
         }

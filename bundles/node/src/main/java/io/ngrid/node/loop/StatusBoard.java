@@ -77,6 +77,11 @@ final class StatusBoard {
         failedHandshakes = failures;
     }
 
+    /** This node closes its connections on purpose. */
+    void reconnecting(long now) {
+        quorumWatch.reconnecting(now);
+    }
+
     /** When the next status is due at the latest. */
     long latestNanos() {
         return builtNanos + Math.max(LATEST_NANOS, pauseNanos);

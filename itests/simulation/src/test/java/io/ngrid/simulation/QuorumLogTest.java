@@ -1,0 +1,75 @@
+package io.ngrid.simulation;
+
+import static io.ngrid.simulation.SimulatedCluster.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.state.QueueAction;
+import io.ngrid.testkit.Loss;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node that closes its connections on purpose does not log that as a loss of the quorum. */
+@Timeout(300)
+@Isolated("replaces System.err")
+class QuorumLogTest {
+    private final PrintStream original = System.err;
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+    private final SimulatedCluster cluster = new SimulatedCluster(3, 0, 1);
+
+    @BeforeEach
+    void captureLog() {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    }
+
+    @AfterEach
+    void restoreLog() {
+        System.setErr(original);
+    }
+
+    private List<String> losses() {
+        return log.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.contains("state=quorum_lost node=node-1"))
+                .toList();
+    }
+
+    @ParameterizedTest(name = "as a learner: {0}")
+    @ValueSource(booleans = {true, false})
+    void installingASnapshotIsNoLossButAnOutageRightAfterItIs(boolean learner) {
+        cluster.nodes().forEach(node -> node.machine().segmentBytes = 16 << 10);
+        cluster.startAll();
+        GridClient client = cluster.awaitLeader().client();
+        cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
+        SimulatedNode away = cluster.node(1);
+        away.crash(Loss.NONE);
+        cluster.time().runFor(5 * SECOND);
+        for (int i = 0; i < 200; i++) {
+            cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
+        }
+        cluster.time().runFor(40 * SECOND);
+        if (learner) {
+            away.wipe();
+        }
+
+        away.start();
+        cluster.time().runUntil(() -> cluster.watch().logs.installs() > 0, 60 * SECOND);
+        cluster.time().runFor(3 * SECOND);
+        assertThat(losses()).isEmpty();
+
+        cluster.node(2).crash(Loss.NONE);
+        cluster.node(3).crash(Loss.NONE);
+        cluster.time().runFor(12 * SECOND);
+        assertThat(losses()).hasSize(1);
+    }
+}
