@@ -12,12 +12,12 @@
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Queue.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-queue</configfile>
     <configfile finalname="${karaf.etc}/jmx.acl.io.ngrid.Map.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/jmx-acl-map</configfile>
     <configfile finalname="${karaf.etc}/org.apache.karaf.command.acl.ngrid.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/command-acl</configfile>
-    <!-- Scripts are not the user's to edit: a new version replaces them. -->
-    <configfile finalname="${karaf.base}/bin/ngrid-env" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/env</configfile>
-    <configfile finalname="${karaf.base}/bin/ngrid-verify" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/verify</configfile>
-    <configfile finalname="${karaf.base}/bin/ngrid-export" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/export</configfile>
-    <configfile finalname="${karaf.base}/bin/ngrid-restore" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/restore</configfile>
-    <configfile finalname="${karaf.base}/bin/ngrid-tls-init" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/tls-init</configfile>
+    <!-- A new version replaces the scripts. Where bin is read-only, the system property ngrid.scripts names another directory. -->
+    <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-env" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/env</configfile>
+    <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-verify" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/verify</configfile>
+    <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-export" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/export</configfile>
+    <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-restore" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/restore</configfile>
+    <configfile finalname="${ngrid.scripts:-${karaf.base}/bin}/ngrid-tls-init" override="true">mvn:io.ngrid/ngrid-features/${project.version}/sh/tls-init</configfile>
     <conditional>
       <condition>shell</condition>
       <bundle>mvn:io.ngrid/ngrid-shell/${project.version}</bundle>

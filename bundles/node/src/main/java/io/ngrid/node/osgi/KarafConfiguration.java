@@ -40,6 +40,16 @@ final class KarafConfiguration {
         configured.forEach((key, value) -> framework.put(key.toString(), value.toString()));
     }
 
+    /** Applies the {@code -D} options among Karaf's JVM options. */
+    static void setSystemProperties(String[] options) {
+        for (String option : options) {
+            if (option.matches("-D[^=].*")) {
+                String[] property = option.substring(2).split("=", 2);
+                System.setProperty(property[0], property.length == 2 ? property[1] : "");
+            }
+        }
+    }
+
     @SuppressWarnings("JdkObsolete") // the plugins take a Dictionary
     Map<String, Object> read(String pid, Path file) throws IOException, ReflectiveOperationException {
         Hashtable<String, Object> properties = new Hashtable<>();

@@ -26,12 +26,7 @@ public final class ScriptSetting {
      * @param arguments the key, then Karaf's JVM options. These are arguments so that they start no agent and open no port here.
      */
     public static void main(String[] arguments) {
-        for (String option : arguments) {
-            if (option.matches("-D[^=].*")) {
-                String[] property = option.substring(2).split("=", 2);
-                System.setProperty(property[0], property.length == 2 ? property[1] : "");
-            }
-        }
+        KarafConfiguration.setSystemProperties(arguments);
         try {
             System.out.println("ngrid.setting=" + value(arguments[0], Path.of(System.getProperty("karaf.etc"))));
         } catch (ConfigurationException e) {

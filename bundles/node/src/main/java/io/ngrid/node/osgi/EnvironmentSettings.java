@@ -1,0 +1,145 @@
+package io.ngrid.node.osgi;
+
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.Printable;
+import io.ngrid.spi.settings.ConfigFile;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the {@code NGRID_} variables to the configuration files for {@code bin/ngrid-run}, and validates the result.
+ *
+ * <p>Karaf's own overrides, such as {@code IO_NGRID_NODE_PORT}, cannot declare a queue and ignore a mistyped name.
+ */
+public final class EnvironmentSettings {
+    private static final String PREFIX = "NGRID_";
+    private static final String NODE_FILE = NodeComponent.PID + ".cfg";
+    private static final Pattern DECLARATION = Pattern.compile(PREFIX + "(QUEUE|MAP)_([A-Z0-9]+)_([A-Z_]+)");
+    private static final int EX_CONFIG = 78;
+
+    private final Path etc;
+    private final List<Setting> written = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
+
+    private record Setting(String variable, Path file, String key) {}
+
+    private EnvironmentSettings(Path etc) {
+        this.etc = etc;
+    }
+
+    /**
+     * Applies the environment of this process, or prints the errors and exits with status 78.
+     *
+     * @param arguments {@code --check} to validate the values too, then Karaf's JVM options
+     * @throws IOException if a file cannot be read or written
+     * @throws ReflectiveOperationException if the class path lacks Karaf's parser or the services bundle
+     */
+    public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+        KarafConfiguration.setSystemProperties(arguments);
+        EnvironmentSettings settings = new EnvironmentSettings(Path.of(System.getProperty("karaf.etc")));
+        for (Map.Entry<String, String> variable : new TreeMap<>(System.getenv()).entrySet()) {
+            if (variable.getKey().startsWith(PREFIX)) {
+                settings.apply(variable.getKey(), variable.getValue());
+            }
+        }
+        if (List.of(arguments).contains("--check")) {
+            settings.check();
+        }
+        settings.errors.forEach(error -> System.err.println("ngrid-run: " + Printable.message(error)));
+        System.exit(settings.errors.isEmpty() ? 0 : EX_CONFIG);
+    }
+
+    private void apply(String variable, String value) throws IOException {
+        Matcher declaration = DECLARATION.matcher(variable);
+        if (declaration.matches()) {
+            String file = "io.ngrid." + key(declaration.group(1)) + "-" + key(declaration.group(2)) + ".cfg";
+            write(new Setting(variable, etc.resolve(file), key(declaration.group(3))), value);
+        } else if (isNodeVariable(variable)) {
+            write(new Setting(variable, etc.resolve(NODE_FILE), key(variable.substring(PREFIX.length()))), value);
+        } else {
+            // Without the value: it may be a password under a mistyped name.
+            errors.add(variable + " is not a known variable; correct its name or unset it (see docs/deployment.md)");
+        }
+    }
+
+    private static boolean isNodeVariable(String variable) {
+        return Arrays.stream(NodeKeys.class.getDeclaredMethods())
+                .anyMatch(key -> variable.equals(PREFIX + key.getName().toUpperCase(Locale.ROOT)));
+    }
+
+    private static String key(String name) {
+        return name.toLowerCase(Locale.ROOT).replace('_', '.');
+    }
+
+    /** Appends, because the last line for a key applies. Line breaks become spaces, so that a list may span lines. */
+    private void write(Setting setting, String value) throws IOException {
+        String text = value.strip().replace("\\", "\\\\").replaceAll("\\R", " ");
+        Files.writeString(
+                setting.file(),
+                "\n# " + setting.variable() + "\n" + setting.key() + " = " + text + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+        written.add(setting);
+    }
+
+    private void check() throws IOException, ReflectiveOperationException {
+        KarafConfiguration karaf = new KarafConfiguration(etc);
+        Path node = etc.resolve(NODE_FILE);
+        try {
+            NodeSettings.parse(new ConfigFile(karaf.read(NodeComponent.PID, node)));
+        } catch (ConfigurationException e) {
+            report(node, e);
+        }
+        checkDeclarations(karaf, "queue");
+        checkDeclarations(karaf, "map");
+    }
+
+    /** By reflection, because the services bundle exports nothing and this bundle must not depend on it. */
+    private void checkDeclarations(KarafConfiguration karaf, String kind)
+            throws IOException, ReflectiveOperationException {
+        Method parser = ClassLoader.getSystemClassLoader()
+                .loadClass("io.ngrid.services.SettingsFile")
+                .getDeclaredMethod(kind, ConfigFile.class);
+        parser.setAccessible(true);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(etc, "io.ngrid." + kind + "-*.cfg")) {
+            for (Path file : files) {
+                String pid = file.getFileName().toString().replaceFirst("-(.*)\\.cfg$", "~$1");
+                try {
+                    parser.invoke(null, new ConfigFile(karaf.read(pid, file)));
+                } catch (InvocationTargetException e) {
+                    if (!(e.getCause() instanceof ConfigurationException refusal)) {
+                        throw e;
+                    }
+                    report(file, refusal);
+                }
+            }
+        }
+    }
+
+    /** Names the variables of the keys in the message, or else all variables that were written to the file. */
+    private void report(Path file, ConfigurationException refusal) {
+        String message = String.valueOf(refusal.getMessage());
+        List<Setting> ofFile =
+                written.stream().filter(setting -> setting.file().equals(file)).toList();
+        List<Setting> named = ofFile.stream()
+                .filter(setting -> message.contains(" " + setting.key() + " = "))
+                .toList();
+        String variables =
+                (named.isEmpty() ? ofFile : named).stream().map(Setting::variable).collect(Collectors.joining(", "));
+        errors.add(variables.isEmpty() ? message : message + "; check " + variables);
+    }
+}
