@@ -1,0 +1,23 @@
+# Build in the directory of the unpacked distribution:
+#
+#   docker build -f deployment/Dockerfile -t ngrid .
+#
+FROM eclipse-temurin:17-jre-noble
+
+# Group 0 may write the volume, so that the image also runs with an arbitrary user ID.
+RUN useradd --uid 10001 --gid 0 --no-create-home --home-dir /var/lib/ngrid --shell /usr/sbin/nologin ngrid \
+ && install -d -o 10001 -g 0 -m 0770 /var/lib/ngrid \
+ && mkdir -p /opt/ngrid/deploy
+
+COPY bin /opt/ngrid/bin
+COPY etc /opt/ngrid/etc
+COPY lib /opt/ngrid/lib
+COPY system /opt/ngrid/system
+
+ENV KARAF_BASE=/var/lib/ngrid
+ENV PATH=/opt/ngrid/bin:$PATH
+USER 10001
+WORKDIR /var/lib/ngrid
+VOLUME /var/lib/ngrid
+EXPOSE 7400
+ENTRYPOINT ["/opt/ngrid/bin/ngrid-run"]

@@ -1,0 +1,138 @@
+# Three nodes with TLS. Create the secret ngrid-tls and set the image first: see docs/deployment.md.
+apiVersion: v1
+kind: Service
+metadata:
+  name: ngrid
+spec:
+  clusterIP: None
+  # No node is ready until the cluster has formed, and it forms through these names.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: ngrid
+  ports:
+    - name: ngrid
+      port: 7400
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: ngrid
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: ngrid
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: ngrid
+spec:
+  serviceName: ngrid
+  replicas: 3
+  # The cluster forms only when all its nodes run.
+  podManagementPolicy: Parallel
+  # Time for a restarted node to catch up before an update stops the next one.
+  minReadySeconds: 30
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: ngrid
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: ngrid
+    spec:
+      # Workers finish their elements, and the leader hands over, within this time.
+      terminationGracePeriodSeconds: 60
+      # A service named ngrid-x would add variables such as NGRID_X_PORT, which the entry point refuses.
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/name: ngrid
+      containers:
+        - name: ngrid
+          image: registry.example.com/ngrid:VERSION
+          env:
+            - name: POD
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: DOMAIN
+              value: ngrid.$(NAMESPACE).svc.cluster.local
+            - name: NGRID_NODE_ID
+              value: $(POD)
+            # The pod's full name is in its /etc/hosts, so the node can listen before DNS has the name.
+            - name: NGRID_HOST
+              value: $(POD).$(DOMAIN)
+            - name: NGRID_PEERS
+              value: ngrid-0.$(DOMAIN):7400, ngrid-1.$(DOMAIN):7400, ngrid-2.$(DOMAIN):7400
+            - name: NGRID_TLS_CERTIFICATE
+              value: /etc/ngrid/tls/tls.crt
+            - name: NGRID_TLS_KEY
+              value: /etc/ngrid/tls/tls.key
+            - name: NGRID_TLS_TRUSTED
+              value: /etc/ngrid/tls/ca.crt
+            - name: NGRID_QUEUE_ORDERS_NAME
+              value: orders
+            - name: NGRID_JAVA_OPTS
+              value: -Xmx1g -XX:+ExitOnOutOfMemoryError
+          ports:
+            - name: ngrid
+              containerPort: 7400
+          # Only the state: dead letters or the failure of another node must not make this pod unready.
+          # There is no liveness probe, because a restart does not help a node that waits for a quorum.
+          readinessProbe:
+            exec:
+              command: [ngrid-check, state]
+            initialDelaySeconds: 15
+            periodSeconds: 20
+            timeoutSeconds: 15
+            failureThreshold: 2
+          resources:
+            requests:
+              cpu: "1"
+              memory: 2Gi
+            limits:
+              memory: 2Gi
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/ngrid
+            # Without subPath, so that the node sees a renewed certificate.
+            - name: tls
+              mountPath: /etc/ngrid/tls
+              readOnly: true
+      volumes:
+        - name: tls
+          secret:
+            secretName: ngrid-tls
+            defaultMode: 288 # 0440
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 10Gi
