@@ -138,8 +138,8 @@ public final class EnvironmentSettings {
         List<Setting> named = ofFile.stream()
                 .filter(setting -> message.contains(" " + setting.key() + " = "))
                 .toList();
-        String variables =
-                (named.isEmpty() ? ofFile : named).stream().map(Setting::variable).collect(Collectors.joining(", "));
+        String variables = (named.isEmpty() ? ofFile : named)
+                .stream().map(Setting::variable).collect(Collectors.joining(", "));
         errors.add(variables.isEmpty() ? message : message + "; check " + variables);
     }
 }

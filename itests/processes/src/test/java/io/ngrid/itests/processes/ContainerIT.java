@@ -95,8 +95,8 @@ class ContainerIT {
         assertThat(leader.script("ngrid-run").exits(1)).contains("stop the node that uses this directory");
 
         await().atMost(LONG)
-                .untilAsserted(() -> assertThat(leader.script("ngrid-check").exits(0))
-                        .contains("OK   state LEADER"));
+                .untilAsserted(
+                        () -> assertThat(leader.script("ngrid-check").exits(0)).contains("OK   state LEADER"));
         leader.stop();
         await().atMost(LONG)
                 .until(() -> (client.run.output() + withPassword.run.output())
@@ -238,7 +238,8 @@ class ContainerIT {
     }
 
     private Run check(Map<String, String> variables) throws IOException {
-        Map<String, String> all = new HashMap<>(Map.of("KARAF_BASE", volume("node").toString()));
+        Map<String, String> all =
+                new HashMap<>(Map.of("KARAF_BASE", volume("node").toString()));
         all.putAll(variables);
         return installation.start(all, "ngrid-run", "--check");
     }
@@ -308,7 +309,8 @@ class ContainerIT {
             hosts = installation.directory().resolve(name + ".hosts");
             variables = new DeploymentFiles(installation.home()).pod(name, "test");
             String secret = installation.directory().resolve("secret").toString();
-            variables.replaceAll((key, value) -> value.replace(":7400", ":" + port).replace("/etc/ngrid/tls", secret));
+            variables.replaceAll(
+                    (key, value) -> value.replace(":7400", ":" + port).replace("/etc/ngrid/tls", secret));
             variables.merge("NGRID_JAVA_OPTS", " " + FAST_START + " -Djdk.net.hosts.file=" + hosts, String::concat);
             variables.putAll(Map.of(
                     "KARAF_BASE", volume.toString(),
@@ -332,7 +334,8 @@ class ContainerIT {
 
         void resolve(List<Pod> pods) throws IOException {
             List<String> lines = new ArrayList<>();
-            lines.add("127.0.0.1 localhost " + Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
+            lines.add("127.0.0.1 localhost "
+                    + Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
             pods.forEach(pod -> lines.add(pod.address + " " + pod.host()));
             Path next = Files.write(hosts.resolveSibling("next.hosts"), lines);
             installation.shareWithGroup(next);

@@ -26,7 +26,8 @@ final class DeploymentFiles {
     Map<String, String> pod(String name, String namespace) throws IOException {
         Map<String, String> fields = Map.of("metadata.name", name, "metadata.namespace", namespace);
         Map<String, String> variables = new HashMap<>();
-        Matcher entry = Pattern.compile("- name: ([A-Z_]+)\\s+(?:value: (.*)|valueFrom:\\s+fieldRef:\\s+fieldPath: (.*))")
+        Matcher entry = Pattern.compile(
+                        "- name: ([A-Z_]+)\\s+(?:value: (.*)|valueFrom:\\s+fieldRef:\\s+fieldPath: (.*))")
                 .matcher(text("kubernetes.yaml"));
         while (entry.find()) {
             String value = entry.group(2) == null
