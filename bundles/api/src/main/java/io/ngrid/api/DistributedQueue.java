@@ -356,8 +356,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Closes a consumer when its bundle stops. Has no effect outside OSGi. {@link QueueConsumer#start} calls this method;
-     * applications do not need to.
+     * Registers a consumer, so that it is drained before its node closes, and closed when its bundle stops. {@link QueueConsumer#start}
+     * calls this method; applications do not need to, but a wrapper must forward the call.
      *
      * @param consumer a consumer of this queue
      * @param listener the class of its listener, which identifies the bundle if this queue was not obtained as a service

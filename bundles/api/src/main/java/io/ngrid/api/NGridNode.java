@@ -271,7 +271,9 @@ public interface NGridNode extends AutoCloseable {
     void removeListener(NGridListener listener);
 
     /**
-     * Stops the node: no new calls; those that cannot have taken effect end with {@link NodeClosedException}, the other
+     * Stops the node. First closes the {@link QueueConsumer}s of its queues, all at the same time, so that listeners that finish within
+     * ten seconds are acknowledged. Then it accepts no new calls; those
+     * that cannot have taken effect end with {@link NodeClosedException}, the other
      * writes have two seconds to be answered (none if the calling thread is interrupted) and then end with {@link
      * OutcomeUnknownException}; everything is flushed and released. Returns when all of the node's threads have ended.
      * Completions and listeners that are still running after a second are interrupted; those that ignore the interrupt are logged

@@ -4,7 +4,7 @@
  * <p>Everything here is stable: the package version changes only when the API does.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package io.ngrid.api;
 

@@ -13,8 +13,8 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationId;
-import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Backups;
 import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.client.AtomicSteps;
@@ -43,13 +43,9 @@ import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.spi.view.Transferred;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -85,8 +81,8 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     private final CallbackExecutor callbacks;
     private final ListenerThreads listenerThreads;
 
-    /** The listener class of each worker. Weak keys: a running worker is reachable from its threads. */
-    private final Map<QueueConsumer, Class<?>> workers = Collections.synchronizedMap(new WeakHashMap<>());
+    /** The owner of a worker is the class of its listener. */
+    private final Workers<Class<?>> workers = new Workers<>();
 
     private final NodeListeners listeners;
 
@@ -290,7 +286,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     @Override
     public <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec) {
         return new ClusterQueue<>(
-                settings, codec, client, config.operationTimeout().toNanos(), workers::put);
+                settings, codec, client, config.operationTimeout().toNanos(), workers::add);
     }
 
     @Override
@@ -362,17 +358,17 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     @Override
     public void closeListeners(Predicate<Class<?>> selected) {
         listenerThreads.closeIf(selected);
-        for (QueueConsumer worker : new ArrayList<>(workers.keySet())) {
-            Class<?> listener = workers.get(worker);
-            if (listener != null && selected.test(listener)) {
-                workers.remove(worker);
-                worker.close();
-            }
-        }
+        workers.close(selected);
+    }
+
+    @Override
+    public Workers<Class<?>> workers() {
+        return workers;
     }
 
     @Override
     public void close() {
+        workers.closeAll();
         engine.close();
         callbacks.close();
         listenerThreads.close();

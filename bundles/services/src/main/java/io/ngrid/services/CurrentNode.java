@@ -3,6 +3,7 @@ package io.ngrid.services;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.consumer.Workers;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.time.Duration;
 import java.util.Collections;
@@ -38,6 +39,7 @@ final class CurrentNode implements AutoCloseable {
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final ScheduledThreadPoolExecutor timer;
     private final CallbackExecutor callbacks = new CallbackExecutor("ngrid-services-callback");
+    private final Workers<Target> workers = new Workers<>();
     private volatile @Nullable NGridNode node;
     private volatile long operationTimeoutNanos = DEFAULT_TIMEOUT_NANOS;
     private volatile boolean closed;
@@ -61,6 +63,11 @@ final class CurrentNode implements AutoCloseable {
     @Nullable
     NGridNode get() {
         return node;
+    }
+
+    /** The workers on all queue services, each owned by the queue as its bundle sees it. */
+    Workers<Target> workers() {
+        return workers;
     }
 
     void bind(NGridNode arrived, @Nullable Duration operationTimeout) {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -33,6 +34,9 @@ public final class GridServices {
     /** Service property of a node: its {@code operation.timeout} in milliseconds. */
     static final String OPERATION_TIMEOUT = "ngrid.operation.timeout";
 
+    /** Service property of a node: set when it is about to close. The node stays open until the service event has been handled. */
+    static final String DRAINING = "ngrid.draining";
+
     private final CurrentNode nodes = new CurrentNode();
     private final Proposals proposals = new Proposals();
     private final AtomicBoolean refreshPending = new AtomicBoolean();
@@ -41,6 +45,7 @@ public final class GridServices {
     private final GridObjects<MapSettings> maps;
     private final BundleContext context;
     private final ThreadPoolExecutor registrar;
+    private final ServiceRegistration<?> hook;
 
     /** Starts without a node. */
     @Activate
@@ -55,6 +60,7 @@ public final class GridServices {
             return thread;
         });
         registrar.setRejectedExecutionHandler((task, pool) -> {}); // stopped
+        hook = StoppingBundles.register(context, nodes.workers());
     }
 
     GridObjects<QueueSettings> queues() {
@@ -74,14 +80,31 @@ public final class GridServices {
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
+            policyOption = ReferencePolicyOption.GREEDY,
+            updated = "updatedNode")
     void bindNode(NGridNode node, Map<String, ?> properties) {
         nodes.bind(node, operationTimeout(properties));
+        if (!properties.containsKey(DRAINING)) {
+            nodes.workers().resume();
+        }
         node.addListener(listener);
         refresh();
     }
 
+    void updatedNode(NGridNode node, Map<String, ?> properties) {
+        if (properties.containsKey(DRAINING)) {
+            drain(node);
+        }
+    }
+
+    private void drain(NGridNode closing) {
+        if (closing == nodes.get()) {
+            nodes.workers().drain();
+        }
+    }
+
     void unbindNode(NGridNode node) {
+        drain(node);
         nodes.unbind(node);
         node.removeListener(listener);
         refresh();
@@ -104,6 +127,8 @@ public final class GridServices {
 
     @Deactivate
     void deactivate() throws InterruptedException {
+        nodes.workers().closeAll();
+        hook.unregister();
         nodes.close(); // also frees a consumer that waits within its registration
         proposals.close();
         registrar.shutdownNow();

@@ -2,6 +2,8 @@ package io.ngrid.services;
 
 import io.ngrid.api.NGridNode;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleReference;
 
 /**
  * A queue or map as one consumer sees it, opened on the node of the moment.
@@ -40,6 +42,10 @@ final class OpenObject<S> implements Target {
     @Override
     public boolean learn(NGridNode node) {
         return grid.learn(node);
+    }
+
+    boolean isUsedBy(Bundle bundle) {
+        return consumer.loader() instanceof BundleReference owner && bundle.equals(owner.getBundle());
     }
 
     /** Lets go of a node that went away, and of its classes. */

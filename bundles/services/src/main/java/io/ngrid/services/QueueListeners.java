@@ -5,7 +5,6 @@ import io.ngrid.api.DeliveryListener;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -61,25 +60,9 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
         listeners.open();
     }
 
-    /** Ends all at once: one after the other, hung listeners would hold the container's stop up for minutes. */
     @Deactivate
     void deactivate() {
-        List<Thread> stopping = listeners.getTracked().values().stream()
-                .map(running -> new Thread(() -> stop(running), "ngrid-services-stop"))
-                .toList();
-        stopping.forEach(Thread::start);
-        boolean interrupted = false;
-        for (Thread thread : stopping) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true; // close() below waits for it
-            }
-        }
         listeners.close();
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     @Override

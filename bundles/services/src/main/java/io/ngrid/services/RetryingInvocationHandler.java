@@ -14,13 +14,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -59,11 +57,6 @@ final class RetryingInvocationHandler implements InvocationHandler {
     private final boolean view;
     private final Map<String, Object> views = new ConcurrentHashMap<>();
     private final Set<LastingSubscription> subscriptions = ConcurrentHashMap.newKeySet();
-
-    /** Held weakly: a worker's threads keep it reachable for as long as it runs. */
-    private final Set<QueueConsumer> workers =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
     private volatile boolean released;
 
     RetryingInvocationHandler(Target target, CurrentNode nodes) {
@@ -92,7 +85,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
         if (args.length == 2
                 && args[0] instanceof QueueConsumer worker
                 && method.getName().equals("closeOnBundleStop")) {
-            workers.add(worker);
+            nodes.workers().add(worker, target);
             if (released) {
                 worker.close();
             }
@@ -201,14 +194,14 @@ final class RetryingInvocationHandler implements InvocationHandler {
     }
 
     boolean hasListeners() {
-        return !subscriptions.isEmpty() || !workers.isEmpty();
+        return !subscriptions.isEmpty() || nodes.workers().hasAny(target);
     }
 
     /** Closes the subscriptions and workers of a bundle that no longer uses the service. */
     void release() {
         released = true;
         subscriptions.forEach(MapSubscription::close);
-        List.copyOf(workers).forEach(QueueConsumer::close);
+        nodes.workers().close(target::equals);
     }
 
     /** Deliveries outlive the node too. */

@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.UUID;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import javax.management.MBeanServer;
@@ -29,6 +31,7 @@ import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.launch.Framework;
 import org.osgi.framework.launch.FrameworkFactory;
+import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
 
 /** A bare Felix with Declarative Services, Configuration Admin, the JMX whiteboard and NGrid's bundles. */
@@ -60,6 +63,7 @@ final class Container implements AutoCloseable {
         settings.put(Constants.FRAMEWORK_STORAGE, cache.toString());
         settings.put(Constants.FRAMEWORK_STORAGE_CLEAN, Constants.FRAMEWORK_STORAGE_CLEAN_ONFIRSTINIT);
         settings.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, slf4j.substring(1));
+        settings.put(Constants.FRAMEWORK_BEGINNING_STARTLEVEL, "2");
         settings.put("felix.cm.dir", cache.resolve("cm").toString());
         framework = ServiceLoader.load(FrameworkFactory.class).iterator().next().newFramework(settings);
         framework.init();
@@ -101,9 +105,33 @@ final class Container implements AutoCloseable {
     }
 
     Bundle install(byte[] jar) throws BundleException {
-        Bundle bundle = framework.getBundleContext().installBundle("test:desk", new ByteArrayInputStream(jar));
+        Bundle bundle =
+                framework.getBundleContext().installBundle("test:" + UUID.randomUUID(), new ByteArrayInputStream(jar));
         bundle.start();
         return bundle;
+    }
+
+    /** Updates a bundle from the class path with the jar that it was installed from. */
+    void update(Bundle bundle) throws Exception {
+        Path jar = Path.of(URI.create(bundle.getLocation().substring("reference:".length())));
+        try (InputStream contents = Files.newInputStream(jar)) {
+            update(bundle, contents);
+        }
+    }
+
+    /** Stops the framework, beginning with the given bundle, and starts it again. */
+    void restart(Bundle first) throws BundleException, InterruptedException {
+        String name = first.getSymbolicName();
+        setStartLevel(first, 2);
+        close();
+        framework.start();
+        setStartLevel(bundle(name), 1);
+    }
+
+    private static void setStartLevel(Bundle bundle, int level) {
+        BundleStartLevel startLevel = bundle.adapt(BundleStartLevel.class);
+        startLevel.setStartLevel(level);
+        Awaitility.await().atMost(PATIENCE).until(() -> startLevel.getStartLevel() == level);
     }
 
     /** As {@code bundle:update} and {@code bundle:refresh}: new contents, and nobody keeps a class of the old. */
@@ -154,6 +182,10 @@ final class Container implements AutoCloseable {
 
     Object service(String filter) {
         return framework.getBundleContext().getService(reference(filter));
+    }
+
+    boolean has(String filter) throws InvalidSyntaxException {
+        return find(filter) != null;
     }
 
     private ServiceReference<?>[] find(String filter) throws InvalidSyntaxException {

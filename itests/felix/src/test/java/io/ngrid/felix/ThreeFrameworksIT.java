@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.testkit.DeskBundle;
 import java.io.ByteArrayInputStream;
-import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,11 +113,6 @@ class ThreeFrameworksIT {
         return (Function<String, String>) container(number).service(DeskBundle.SERVICE);
     }
 
-    /** The jar that a bundle was installed from. */
-    private static InputStream contents(Bundle bundle) throws Exception {
-        return Files.newInputStream(Path.of(URI.create(bundle.getLocation().substring("reference:".length()))));
-    }
-
     @Test
     void everyNodeRegistersAServiceForAQueueThatOneFileNames() {
         for (int number = 1; number <= 3; number++) {
@@ -161,9 +154,7 @@ class ThreeFrameworksIT {
         caller.setDaemon(true);
         caller.start();
         Awaitility.await().atMost(Container.PATIENCE).until(() -> caller.getState() == Thread.State.TIMED_WAITING);
-        try (InputStream contents = contents(node)) {
-            container(2).update(node, contents);
-        }
+        container(2).update(node);
         node.start();
 
         assertThat(poll.get(60, TimeUnit.SECONDS)).isEqualTo("cat:1");
@@ -175,9 +166,7 @@ class ThreeFrameworksIT {
     void H50_replacingAPartRestartsTheNodeAndNotTheConsumer() throws Exception {
         Function<String, String> desk = desk(3);
         Bundle storage = container(3).bundle("io.ngrid.nqueue-storage");
-        try (InputStream contents = contents(storage)) {
-            container(3).update(storage, contents);
-        }
+        container(3).update(storage);
 
         assertThat(desk.apply("offer dan 1")).isEqualTo("true");
         assertThat(desk(3)).isSameAs(desk);

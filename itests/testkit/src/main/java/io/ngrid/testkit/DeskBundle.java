@@ -2,15 +2,9 @@ package io.ngrid.testkit;
 
 import io.ngrid.testkit.desk.Desk;
 import io.ngrid.testkit.desk.Order;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.jar.Attributes;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
+import java.util.Map;
 
 /** A consumer bundle, as a jar in memory: a component that is given the queue {@code orders}, and a class of its own. */
 public final class DeskBundle {
@@ -33,26 +27,6 @@ public final class DeskBundle {
      * @return its bytes
      */
     public static byte[] jar() throws IOException {
-        Manifest manifest = new Manifest();
-        Attributes headers = manifest.getMainAttributes();
-        headers.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        headers.putValue("Bundle-ManifestVersion", "2");
-        headers.putValue("Bundle-SymbolicName", "desk");
-        headers.putValue("Bundle-Version", "1.0.0");
-        headers.putValue("Import-Package", "io.ngrid.api;version=\"[1.0,2)\"");
-        headers.putValue("Service-Component", "OSGI-INF/desk.xml");
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JarOutputStream jar = new JarOutputStream(bytes, manifest)) {
-            for (Class<?> type : List.of(Desk.class, Order.class)) {
-                String entry = type.getName().replace('.', '/') + ".class";
-                try (InputStream in = type.getClassLoader().getResourceAsStream(entry)) {
-                    jar.putNextEntry(new JarEntry(entry));
-                    in.transferTo(jar);
-                }
-            }
-            jar.putNextEntry(new JarEntry("OSGI-INF/desk.xml"));
-            jar.write(COMPONENT.getBytes(StandardCharsets.UTF_8));
-        }
-        return bytes.toByteArray();
+        return ComponentJar.of("desk", List.of(Desk.class, Order.class), Map.of("desk", COMPONENT));
     }
 }

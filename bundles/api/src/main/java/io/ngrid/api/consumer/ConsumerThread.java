@@ -3,6 +3,7 @@ package io.ngrid.api.consumer;
 import io.ngrid.api.DistributedQueue;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class ConsumerThread {
     private Abort abort = Abort.NONE;
     private boolean timed;
     private long sinceNanos;
+    private boolean busy;
     private volatile boolean retired;
 
     ConsumerThread(String name, @Nullable ClassLoader loader, Consumer<ConsumerThread> task) {
@@ -32,6 +34,19 @@ final class ConsumerThread {
 
     Thread thread() {
         return thread;
+    }
+
+    /** A thread is busy from before a call until the elements of that call are settled or passed on. */
+    synchronized void setBusy(boolean value) {
+        busy = value;
+        notifyAll();
+    }
+
+    /** Waits until the thread is not busy; does not wait for the current thread or for one that is known to hang. */
+    synchronized void awaitIdle(long endNanos) throws InterruptedException {
+        while (busy && !retired && thread != Thread.currentThread() && endNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+        }
     }
 
     /** Begins a call, without any state that the previous one left on the thread; {@code subject} identifies it in the log. */

@@ -13,7 +13,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +26,7 @@ public final class Consumption<E> implements QueueConsumer {
     private static final Logger LOG = LoggerFactory.getLogger(Consumption.class);
 
     /**
-     * How long {@link #close} waits.
+     * How long {@link #close} and {@link #awaitDrained} wait.
      *
      * @param work for listeners to end by themselves
      * @param rest then, for interrupted ones to end and for the cluster to take elements back
@@ -43,11 +42,14 @@ public final class Consumption<E> implements QueueConsumer {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch givenUp = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final AtomicBoolean closeCalled = new AtomicBoolean();
+    private final CompletableFuture<@Nullable Void> terminated = new CompletableFuture<>();
     private final Supervisor<E> supervisor;
 
     /** The thread of this consumer that closed it, if any; it outlives {@link #close}. */
     private volatile @Nullable ConsumerThread closer;
+
+    /** When the grace time of running listeners ends. It begins at a pause or at the close, whichever comes first. */
+    private volatile long graceEndNanos;
 
     private Consumption(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<E> listener, Patience patience) {
@@ -99,6 +101,7 @@ public final class Consumption<E> implements QueueConsumer {
             timer.start();
         } catch (RuntimeException | Error e) { // the caller gets no handle to stop the threads that did start
             consumer.close();
+            consumer.terminated.complete(null);
             throw e;
         }
         return consumer;
@@ -108,6 +111,7 @@ public final class Consumption<E> implements QueueConsumer {
         while (true) {
             try {
                 if (!awaitTick()) {
+                    terminated.complete(null);
                     return;
                 }
                 long now = System.nanoTime();
@@ -138,45 +142,139 @@ public final class Consumption<E> implements QueueConsumer {
         return closing.getCount() > 0 && room.isSuspended();
     }
 
-    @Override
-    public void close() {
-        closing.countDown();
-        room.close();
-        supervisor.stop();
-        List<ConsumerThread> others = supervisor.threads();
-        ConsumerThread own = others.stream()
-                .filter(thread -> thread.thread() == Thread.currentThread())
-                .findAny()
-                .orElse(null);
-        others.remove(own);
-        if (closeCalled.compareAndSet(false, true)) {
-            closer = own;
-            try {
-                shutDown(others);
-            } finally {
-                closed.countDown();
+    /** Runs an action when the consumer is closed and manages no element any more. */
+    void onTermination(Runnable action) {
+        var unused = terminated.thenRun(action);
+    }
+
+    /** Stops receiving and releases the elements that no listener has started. Running listeners continue. */
+    void pause() {
+        synchronized (this) {
+            if (room.isStopped()) {
+                return;
             }
-        } else if (own == null) { // the first call waits for this consumer's threads, so they must not wait for it
-            awaitClosed();
+            graceEndNanos = System.nanoTime() + patience.work().toNanos();
+            room.pause();
+        }
+        supervisor.interruptReceive();
+        releaseWaiting();
+    }
+
+    synchronized void resume() {
+        room.resume();
+    }
+
+    /** Waits until paused consumers have settled their elements, or their grace times have ended. Interrupts no listener. */
+    static void awaitDrained(List<Consumption<?>> consumers) throws InterruptedException {
+        for (Consumption<?> consumer : consumers) {
+            for (ConsumerThread worker : consumer.supervisor.workers()) {
+                worker.awaitIdle(consumer.graceEndNanos);
+            }
+        }
+        long start = System.nanoTime();
+        for (Consumption<?> consumer : consumers) {
+            long end = start + consumer.patience.rest().toNanos();
+            for (ConsumerThread receiver : consumer.supervisor.receivers()) {
+                receiver.awaitIdle(end);
+            }
+            consumer.awaitReleases(end);
         }
     }
 
-    private void shutDown(List<ConsumerThread> threads) {
+    @Override
+    public void close() {
+        closeAll(List.of(this));
+    }
+
+    /** Closes consumers phase by phase, so that their waits overlap. */
+    static void closeAll(List<Consumption<?>> consumers) {
         boolean interrupted = Thread.interrupted();
+        boolean byListener = consumers.stream().anyMatch(consumer -> consumer.currentThread() != null);
+        List<Consumption<?>> first = new ArrayList<>();
+        List<Consumption<?>> repeated = new ArrayList<>();
+        for (Consumption<?> consumer : consumers) {
+            (consumer.beginClose() ? first : repeated).add(consumer);
+        }
+        try {
+            interrupted |= !shutDown(first);
+        } finally {
+            first.forEach(consumer -> consumer.closed.countDown());
+        }
+        if (!byListener) { // the first call waits for the listeners, so they must not wait for it
+            repeated.forEach(Consumption::awaitFirstClose);
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private @Nullable ConsumerThread currentThread() {
+        return supervisor.threads().stream()
+                .filter(thread -> thread.thread() == Thread.currentThread())
+                .findAny()
+                .orElse(null);
+    }
+
+    /** Returns false if it was closed before. */
+    private synchronized boolean beginClose() {
+        if (closing.getCount() == 0) {
+            return false;
+        }
+        if (!room.isStopped()) {
+            graceEndNanos = System.nanoTime() + patience.work().toNanos();
+        }
+        closer = currentThread();
+        closing.countDown();
+        room.close();
+        supervisor.stop();
+        return true;
+    }
+
+    /** Returns false if a wait was interrupted. */
+    private static boolean shutDown(List<Consumption<?>> consumers) {
+        consumers.forEach(Consumption::releaseWaiting);
+        boolean waited = true;
+        for (Consumption<?> consumer : consumers) {
+            waited = waited && join(consumer.otherThreads(), consumer.graceEndNanos);
+        }
+        List<Object> aborted = new ArrayList<>();
+        consumers.forEach(consumer -> aborted.addAll(consumer.abortCalls()));
+        long start = System.nanoTime();
+        for (Consumption<?> consumer : consumers) {
+            waited &= consumer.finishClose(
+                    aborted, start + consumer.patience.rest().toNanos());
+        }
+        return waited;
+    }
+
+    private void releaseWaiting() {
         leases.release(leases.all());
-        interrupted |= !join(threads, System.nanoTime() + patience.work().toNanos());
+    }
+
+    private List<ConsumerThread> otherThreads() {
+        List<ConsumerThread> threads = supervisor.threads();
+        threads.remove(closer);
+        return threads;
+    }
+
+    /** Interrupts the calls that still run, and returns their subjects. */
+    private List<Object> abortCalls() {
         givenUp.countDown();
         List<Object> aborted = new ArrayList<>();
-        for (ConsumerThread thread : threads) {
+        for (ConsumerThread thread : otherThreads()) {
             ConsumerThread.Aborted call = thread.abort(ConsumerThread.Abort.CLOSE);
             if (call != null) {
                 aborted.add(call.subject());
                 LOG.warn("queue={} {}: its listener is interrupted, since the consumer closes", queue, call.subject());
             }
         }
-        long end = System.nanoTime() + patience.rest().toNanos();
-        interrupted |= !join(threads, end);
-        await(leases.releases(), end);
+        return aborted;
+    }
+
+    private boolean finishClose(List<Object> aborted, long endNanos) {
+        List<ConsumerThread> threads = otherThreads();
+        boolean waited = join(threads, endNanos);
+        awaitReleases(endNanos);
         leases.all().stream().filter(aborted::contains).forEach(leases::remove);
         for (ConsumerThread thread : threads) {
             if (thread.thread().isAlive()) {
@@ -187,8 +285,20 @@ public final class Consumption<E> implements QueueConsumer {
                         thread.stack());
             }
         }
-        if (interrupted) {
+        return waited;
+    }
+
+    /**
+     * Waits for the threads instead of the first call where possible: that call may also be closing another consumer, and waiting for the
+     * current thread as that consumer's listener.
+     */
+    private void awaitFirstClose() {
+        if (!join(supervisor.threads(), graceEndNanos)) {
             Thread.currentThread().interrupt();
+        } else if (otherThreads().stream().anyMatch(thread -> thread.thread().isAlive())) {
+            awaitClosed();
+        } else if (closed.getCount() > 0) {
+            awaitReleases(System.nanoTime() + patience.rest().toNanos());
         }
     }
 
@@ -215,9 +325,9 @@ public final class Consumption<E> implements QueueConsumer {
     }
 
     /** What the cluster does not take back in time comes back by the end of its lease. */
-    private void await(CompletableFuture<Void> givenBack, long endNanos) {
+    private void awaitReleases(long endNanos) {
         try {
-            givenBack.get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            leases.releases().get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn(
                     "queue={}: the cluster has not taken all elements back that the consumer had; their leases end by"

@@ -52,7 +52,12 @@ final class Receiver<E> {
                 if (wanted == 0) {
                     return;
                 }
-                receive(thread, wanted);
+                thread.setBusy(true);
+                try {
+                    receive(thread, wanted);
+                } finally {
+                    thread.setBusy(false);
+                }
                 trouble.isOver();
                 failures = 0;
             } catch (InterruptedException e) {
@@ -68,8 +73,8 @@ final class Receiver<E> {
         List<Delivery<E>> received;
         boolean aborted;
         thread.enter("call=receive");
-        try { // a close before enter() had no call to interrupt
-            received = closing.getCount() == 0 ? List.of() : queue.receive(order.limit(wanted), WAIT, settings.lease());
+        try { // a pause or close before enter() had no call to interrupt
+            received = room.isStopped() ? List.of() : queue.receive(order.limit(wanted), WAIT, settings.lease());
         } finally {
             aborted = thread.exit() != ConsumerThread.Abort.NONE;
         }

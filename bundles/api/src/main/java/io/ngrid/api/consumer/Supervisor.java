@@ -133,7 +133,19 @@ final class Supervisor<E> {
     /** Starts no more threads, and interrupts the current receive. */
     synchronized void stop() {
         stopped = true;
+        interruptReceive();
+    }
+
+    synchronized void interruptReceive() {
         receivers.forEach(thread -> thread.abort(ConsumerThread.Abort.CLOSE));
+    }
+
+    synchronized List<ConsumerThread> workers() {
+        return List.copyOf(workers);
+    }
+
+    synchronized List<ConsumerThread> receivers() {
+        return List.copyOf(receivers);
     }
 
     synchronized List<ConsumerThread> threads() {

@@ -17,6 +17,7 @@ final class WaitingRoom<T> {
     private final ArrayDeque<T> waiting = new ArrayDeque<>();
     private int idle;
     private boolean suspended;
+    private boolean paused;
     private boolean closed;
 
     /**
@@ -39,12 +40,12 @@ final class WaitingRoom<T> {
     }
 
     private int demand() {
-        return suspended ? 0 : idle + prefetch - waiting.size();
+        return suspended || paused ? 0 : idle + prefetch - waiting.size();
     }
 
-    /** Leaves elements; false, and they stay the caller's, if it is closed or suspended. */
+    /** Leaves elements; false, and they stay the caller's, if it is closed, suspended or paused. */
     synchronized boolean add(List<T> arrived) {
-        if (closed || suspended) {
+        if (closed || suspended || paused) {
             return false;
         }
         waiting.addAll(arrived);
@@ -80,6 +81,22 @@ final class WaitingRoom<T> {
             suspended = value;
             notifyAll();
         }
+    }
+
+    /** Whether it is paused or closed. */
+    synchronized boolean isStopped() {
+        return paused || closed;
+    }
+
+    /** Forgets the waiting elements, and neither requests nor accepts others until {@link #resume}. */
+    synchronized void pause() {
+        paused = true;
+        drain();
+    }
+
+    synchronized void resume() {
+        paused = false;
+        notifyAll();
     }
 
     /** Ends all waits, and forgets the waiting elements. */

@@ -41,10 +41,12 @@ final class Worker<E> {
             if (next == null) {
                 return;
             }
+            thread.setBusy(true);
             try {
                 handle(thread, next);
             } finally {
                 leases.remove(next);
+                thread.setBusy(false);
             }
         }
     }

@@ -1,5 +1,12 @@
-/** What runs a {@link io.ngrid.api.QueueListener}. Not exported: {@link io.ngrid.api.QueueConsumer} is the way in. */
+/**
+ * Runs {@link io.ngrid.api.QueueListener}s. Exported only for NGrid's own bundles, and not part of the API: applications use {@link
+ * io.ngrid.api.QueueConsumer}.
+ */
+@Export
+@Version("1.0.0")
 @NullMarked
 package io.ngrid.api.consumer;
 
 import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.versioning.Version;

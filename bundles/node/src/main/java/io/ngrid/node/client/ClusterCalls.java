@@ -58,6 +58,14 @@ final class ClusterCalls {
         return levelNow();
     }
 
+    /** The same for a call that an interrupt ends. */
+    int levelInterruptibly(Query any) throws InterruptedException {
+        if (client.level() == GridClient.UNKNOWN) {
+            waiting(awaited(client, any.bytes(), timeoutNanos, left -> client.read(any, left)), 0);
+        }
+        return levelNow();
+    }
+
     /** The same for an asynchronous call, which must not wait. */
     int levelNow() {
         return Math.max(FeatureLevel.FIRST, client.level());

@@ -86,7 +86,7 @@ final class Deliveries<E> {
         }
         long leaseNanos = DeliveryLimits.lease(lease);
         long waitNanos = ClusterQueue.nanos(wait);
-        requireLevel(client, door.level(new Query.QueueSize(queue)), "deliveries");
+        requireLevel(client, door.levelInterruptibly(new Query.QueueSize(queue)), "deliveries");
         long end = System.nanoTime() + Math.max(0, waitNanos);
         long left = waitNanos;
         while (true) {

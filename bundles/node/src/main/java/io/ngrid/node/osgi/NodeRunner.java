@@ -4,7 +4,9 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.Printable;
+import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.node.client.ListenerHost;
 import io.ngrid.spi.election.ElectionFactory;
 import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.settings.ConfigFile;
@@ -195,12 +197,16 @@ public final class NodeRunner {
         QuorumCheck check = new QuorumCheck(source, config.replicationQuorum(), LOG::warn);
         node.addListener(check);
         check.changed(node);
+        String[] types = {NGridNode.class.getName(), NodeView.class.getName()};
+        return new Running(config, node, bundle.registerService(types, node, properties(config, node)));
+    }
+
+    private static Hashtable<String, Object> properties(NGridConfig config, NGridNode node) {
         Hashtable<String, Object> properties = new Hashtable<>();
         properties.put("ngrid.node", node.id().value());
         properties.put("ngrid.cluster", node.cluster());
         properties.put("ngrid.operation.timeout", config.operationTimeout().toMillis());
-        String[] types = {NGridNode.class.getName(), NodeView.class.getName()};
-        return new Running(config, node, bundle.registerService(types, node, properties));
+        return properties;
     }
 
     @Deactivate
@@ -215,8 +221,19 @@ public final class NodeRunner {
         Running present = running;
         running = null;
         if (present != null) {
+            drain(present);
             present.registration().unregister(); // callers wait from now on
             present.node().close();
         }
+    }
+
+    /** Precedes the unregistration, which deactivates components in any order, while running listeners may still need them. */
+    private static void drain(Running closing) {
+        Workers<Class<?>> workers = ((ListenerHost) closing.node()).workers();
+        workers.pause();
+        Hashtable<String, Object> properties = properties(closing.config(), closing.node());
+        properties.put("ngrid.draining", true);
+        closing.registration().setProperties(properties); // returns when the bundle services has drained its workers
+        workers.closeAll();
     }
 }

@@ -4,8 +4,10 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.node.client.ListenerHost;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
+import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.annotations.Activate;
@@ -41,12 +43,15 @@ public final class StoppedBundles implements SynchronousBundleListener {
 
     @Override
     public void bundleChanged(BundleEvent event) {
-        if (event.getType() != BundleEvent.STOPPED) {
-            return;
-        }
+        Bundle bundle = event.getBundle();
         for (NGridNode node : nodes) {
-            if (node instanceof ListenerHost host) {
-                host.closeListeners(type -> event.getBundle().equals(FrameworkUtil.getBundle(type)));
+            if (!(node instanceof ListenerHost host)) {
+                continue;
+            }
+            if (event.getType() == BundleEvent.STOPPED) {
+                host.closeListeners(type -> bundle.equals(FrameworkUtil.getBundle(type)));
+            } else if (event.getType() == BundleEvent.STOPPING && bundle.getBundleId() == Constants.SYSTEM_BUNDLE_ID) {
+                host.workers().closeAll(); // together, instead of bundle by bundle
             }
         }
     }

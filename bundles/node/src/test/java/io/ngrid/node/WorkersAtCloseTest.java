@@ -1,0 +1,107 @@
+package io.ngrid.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.ConsumerSettings;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueConsumer;
+import io.ngrid.testkit.Ports;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@link NGridNode#close} in plain Java, with consumers that the application has left open. */
+@Timeout(120)
+class WorkersAtCloseTest {
+    private static final Duration LONG = Duration.ofSeconds(60);
+
+    @TempDir
+    Path directory;
+
+    private NGridConfig.Builder config() {
+        return NGridConfig.builder().port(0).dataDirectory(directory);
+    }
+
+    private static List<DistributedQueue<String>> queues(NGridNode node) {
+        return List.of(node.queue("drained-a", Codecs.string()), node.queue("drained-b", Codecs.string()));
+    }
+
+    private static List<Thread> threads(String prefix) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("ngrid-consumer-" + prefix))
+                .toList();
+    }
+
+    @Test
+    void runningListenersFinishTogetherAndAreAcknowledged() throws Exception {
+        try (NGridNode node = NGridNodes.start(config().build())) {
+            List<DistributedQueue<String>> queues = queues(node);
+            CountDownLatch busy = new CountDownLatch(queues.size());
+            for (DistributedQueue<String> queue : queues) {
+                queue.add("running");
+                QueueConsumer.start(queue, ConsumerSettings.DEFAULT.withPrefetch(1), element -> {
+                    queue.add("prefetched");
+                    await().atMost(LONG).until(queue::isEmpty);
+                    busy.countDown();
+                    await("both consumers have released their prefetched element")
+                            .atMost(LONG)
+                            .until(() -> queues.stream().noneMatch(DistributedQueue::isEmpty));
+                });
+            }
+            busy.await();
+        }
+        await().atMost(LONG).until(() -> threads("drained-"), List::isEmpty);
+
+        try (NGridNode node = NGridNodes.start(config().build())) {
+            for (DistributedQueue<String> queue : queues(node)) {
+                var delivery = queue.receive(Duration.ZERO, LONG).orElseThrow();
+                assertThat(delivery.element()).isEqualTo("prefetched");
+                assertThat(delivery.attempt()).isEqualTo(1);
+                delivery.ack();
+                node.deleteQueue(queue.name(), false); // refused while an element is in flight
+            }
+        }
+    }
+
+    @Test
+    void aListenerMayCloseItsNode() throws Exception {
+        NGridNode node = NGridNodes.start(config().build());
+        DistributedQueue<String> queue = node.queue("closing", Codecs.string());
+        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+        queue.add("stop");
+        QueueConsumer.start(queue, ConsumerSettings.DEFAULT, element -> {
+            node.close();
+            interrupted.complete(Thread.interrupted());
+        });
+        assertThat(interrupted.get()).isFalse();
+        await().atMost(LONG).until(() -> threads("closing-"), List::isEmpty);
+    }
+
+    @Test
+    void aConsumerThatWaitsForTheClusterToFormEndsAtClose() {
+        int[] ports = Ports.free(2);
+        NGridConfig forming = config().port(ports[0])
+                .peers("127.0.0.1:" + ports[0], "127.0.0.1:" + ports[1])
+                .operationTimeout(Duration.ofMinutes(10))
+                .build();
+        try (NGridNode node = NGridNodes.start(forming)) {
+            QueueConsumer consumer = QueueConsumer.start(
+                    node.queue("forming", Codecs.string()), ConsumerSettings.DEFAULT, element -> {});
+            Thread receiver = threads("forming-receive").get(0);
+            await().atMost(LONG)
+                    .until(() -> Arrays.toString(receiver.getStackTrace()).contains("ClusterCalls.result"));
+            consumer.close();
+            assertThat(receiver.isAlive()).isFalse();
+        }
+    }
+}
