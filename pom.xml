@@ -38,14 +38,12 @@
     <!-- What consumer bundles import has versions of its own: a new api jar restarts every consumer. -->
     <ngrid.api.version>1.3.0</ngrid.api.version>
     <ngrid.services.version>1.3.0</ngrid.services.version>
+    <ngrid.kryo.version>5.6.2</ngrid.kryo.version>
 
     <!-- Runtime -->
     <karaf.version>4.4.10</karaf.version>
     <netty.version>4.2.20.Final</netty.version>
     <kryo.version>5.6.2</kryo.version>
-    <reflectasm.version>1.11.9</reflectasm.version>
-    <minlog.version>1.3.1</minlog.version>
-    <objenesis.version>3.4</objenesis.version>
     <vavr.version>0.10.7</vavr.version>
     <slf4j.version>2.0.17</slf4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -98,7 +96,12 @@
         <scope>import</scope>
       </dependency>
 
-      <!-- NGrid -->
+      <!-- NGrid. The parent's version, because some modules have a version of their own. -->
+      <dependency>
+        <groupId>io.ngrid</groupId>
+        <artifactId>ngrid-kryo</artifactId>
+        <version>${ngrid.kryo.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-api</artifactId>
@@ -107,32 +110,32 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-spi</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-transport</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-election</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-replication</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-nqueue-storage</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-node</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
@@ -142,42 +145,42 @@
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-management</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-shell</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-example-producer</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-example-consumer</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-demo</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-testkit</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-simulation</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
       </dependency>
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-simulation</artifactId>
-        <version>${project.version}</version>
+        <version>${project.parent.version}</version>
         <type>test-jar</type>
       </dependency>
 
@@ -458,18 +461,22 @@
           <version>${bnd.version}</version>
         </plugin>
         <plugin>
-          <groupId>biz.aQute.bnd</groupId>
-          <artifactId>bnd-baseline-maven-plugin</artifactId>
-          <version>${bnd.version}</version>
+          <!-- Published POMs have no parent, so that a bundle whose version stays keeps its POM. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.8.0</version>
           <configuration>
-            <!-- There is nothing to compare with until the first release. -->
-            <failOnMissing>false</failOnMissing>
+            <flattenMode>oss</flattenMode>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+            <flattenedPomFilename>flattened.pom</flattenedPomFilename>
+            <updatePomFile>false</updatePomFile>
           </configuration>
           <executions>
             <execution>
-              <id>baseline</id>
+              <id>published-pom</id>
+              <phase>prepare-package</phase>
               <goals>
-                <goal>baseline</goal>
+                <goal>flatten</goal>
               </goals>
             </execution>
           </executions>
@@ -563,7 +570,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <bnd.baseline.skip>true</bnd.baseline.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
       <build>
         <defaultGoal>package</defaultGoal>

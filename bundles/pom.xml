@@ -16,6 +16,7 @@
   <description>What all bundles share: annotations, test libraries, OSGi metadata</description>
 
   <modules>
+    <module>kryo</module>
     <module>api</module>
     <module>spi</module>
     <module>transport</module>
@@ -92,6 +93,8 @@
         <configuration>
           <archive>
             <manifestFile>${project.build.outputDirectory}/META-INF/MANIFEST.MF</manifestFile>
+            <!-- It names the parent's version, which would change the bundles whose own version stays. -->
+            <addMavenDescriptor>false</addMavenDescriptor>
           </archive>
         </configuration>
       </plugin>
@@ -109,16 +112,68 @@
               <bnd><![CDATA[
 Bundle-SymbolicName: ${replace;${project.artifactId};^ngrid-;io.ngrid.}
 Bundle-License: Apache-2.0;link="https://www.apache.org/licenses/LICENSE-2.0.txt"
-Import-Package: \
+# The SPI changes with any minor release, so NGrid's bundles resolve only with the spi bundle of their own one.
+ngrid-imports: \
   !org.jspecify.annotations,\
-  io.netty.*;version="[4.2,4.3)",\
-  org.slf4j.*;version="[1.7,3)",\
-  *
+  io.ngrid.spi.*;bundle-version="${range;[==,=+);${project.version}}",\
+  org.slf4j.*;version="[1.7,3)"
+Import-Package: ${ngrid-imports}, *
+-includeresource.license: META-INF/LICENSE=${maven.multiModuleProjectDirectory}/LICENSE
 -snapshot: SNAPSHOT
 -reproducible: true
 -noextraheaders: true
 -fixupmessages: "Unused Import-Package instructions*";is:=ignore
 ]]></bnd>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.4.0</version>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+            <configuration>
+              <archive>
+                <addMavenDescriptor>false</addMavenDescriptor>
+              </archive>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.12.0</version>
+        <executions>
+          <execution>
+            <id>javadoc</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <!-- Only what users program against. -->
+              <sourceFileIncludes>
+                <include>io/ngrid/api/*.java</include>
+                <include>io/ngrid/management/*.java</include>
+                <include>io/ngrid/node/*.java</include>
+                <include>io/ngrid/spi/view/*.java</include>
+                <include>io/ngrid/storage/*.java</include>
+              </sourceFileIncludes>
+              <doclint>all,-missing</doclint>
+              <quiet>true</quiet>
+              <detectJavaApiLink>false</detectJavaApiLink>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </configuration>
           </execution>
         </executions>

@@ -13,10 +13,14 @@
   <packaging>feature</packaging>
 
   <name>NGrid :: Features</name>
-  <description>The Karaf feature repository, the files of etc and bin, and the KAR</description>
+  <description>The Karaf feature repository, the files of etc and bin, the KAR and the Maven repository</description>
 
   <dependencies>
     <!-- Only for the order of the build: src/main/feature/feature.xml names what is installed. -->
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid-kryo</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-api</artifactId>
@@ -64,6 +68,11 @@
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-example-consumer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ngrid</groupId>
+      <artifactId>ngrid</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <!-- The verify goal starts from it. -->
     <dependency>
@@ -174,7 +183,7 @@
             </goals>
             <configuration>
               <featuresFile>${project.build.directory}/feature/feature.xml</featuresFile>
-              <!-- Netty and Kryo are dependencies; without them the KAR installs only where Maven Central is reachable. -->
+              <!-- Kryo and SCR are dependencies; without them the KAR installs only where Maven Central is reachable. -->
               <ignoreDependencyFlag>true</ignoreDependencyFlag>
               <archive>
                 <manifestEntries>
@@ -210,6 +219,37 @@
               </features>
               <verifyTransitive>false</verifyTransitive>
               <fail>end</fail>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <!-- They only order this build: a user's assembly resolves what the feature file names. -->
+          <pomElements>
+            <dependencies>remove</dependencies>
+          </pomElements>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>repository</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="src/build/repository.xml">
+                  <property name="root" location="${project.basedir}/.."/>
+                </ant>
+              </target>
             </configuration>
           </execution>
         </executions>

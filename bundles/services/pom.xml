@@ -29,42 +29,36 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- This bundle has a version of its own, the others have their parent's. bnd.bnd says what is taken of this one. -->
+    <!-- bnd.bnd says what is taken of this one. -->
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-spi</artifactId>
-      <version>${project.parent.version}</version>
       <scope>provided</scope>
     </dependency>
     <!-- A real node behind the services. -->
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-node</artifactId>
-      <version>${project.parent.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-transport</artifactId>
-      <version>${project.parent.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-election</artifactId>
-      <version>${project.parent.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-replication</artifactId>
-      <version>${project.parent.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-nqueue-storage</artifactId>
-      <version>${project.parent.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -77,8 +71,14 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>biz.aQute.bnd</groupId>
-        <artifactId>bnd-baseline-maven-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <!-- They name the release, which would change this POM while its version stays. Nothing compiles against this bundle. -->
+          <pomElements>
+            <dependencies>remove</dependencies>
+          </pomElements>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -15,15 +15,15 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- An unpacked NGrid distribution. -->
-    <ngrid.home>${project.basedir}/../../../karaf-assembly/target/assembly</ngrid.home>
+    <!-- The Maven repository that the build of NGrid produces. -->
+    <ngrid.repository>${project.basedir}/../../../features/target/repository</ngrid.repository>
   </properties>
 
   <repositories>
     <repository>
-      <!-- The distribution is a Maven repository too. Not needed once NGrid is in one that your Maven knows. -->
+      <!-- Not needed once NGrid is in a repository that your Maven knows. -->
       <id>ngrid</id>
-      <url>file://${ngrid.home}/system</url>
+      <url>file://${ngrid.repository}</url>
     </repository>
   </repositories>
 

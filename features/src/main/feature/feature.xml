@@ -28,9 +28,8 @@
     <feature>scr</feature>
     <!-- The MBean server as a service, and the JMX whiteboard. -->
     <feature>management</feature>
-    <feature version="${netty.version}">ngrid-netty</feature>
-    <feature version="${kryo.version}">ngrid-kryo</feature>
-    <bundle dependency="true">mvn:io.vavr/vavr/${vavr.version}</bundle>
+    <!-- A dependency, so that NGrid and its consumers agree on one Kryo if the container has another. -->
+    <bundle dependency="true">mvn:io.ngrid/ngrid-kryo/${ngrid.kryo.version}</bundle>
     <bundle>mvn:io.ngrid/ngrid-api/${ngrid.api.version}</bundle>
     <bundle>mvn:io.ngrid/ngrid-spi/${project.version}</bundle>
     <bundle>mvn:io.ngrid/ngrid-transport/${project.version}</bundle>
@@ -61,22 +60,5 @@
     <bundle dependency="true">mvn:org.apache.karaf.scr/org.apache.karaf.scr.state/${karaf.version}</bundle>
     <bundle dependency="true">mvn:org.apache.felix/org.apache.felix.inventory/1.1.0</bundle>
     <bundle dependency="true">mvn:org.apache.felix/org.apache.felix.webconsole.plugins.ds/2.2.0</bundle>
-  </feature>
-
-  <feature name="ngrid-netty" version="${netty.version}" description="Netty, as much of it as NGrid needs" hidden="true">
-    <bundle dependency="true">mvn:io.netty/netty-common/${netty.version}</bundle>
-    <bundle dependency="true">mvn:io.netty/netty-buffer/${netty.version}</bundle>
-    <bundle dependency="true">mvn:io.netty/netty-resolver/${netty.version}</bundle>
-    <bundle dependency="true">mvn:io.netty/netty-transport/${netty.version}</bundle>
-    <bundle dependency="true">mvn:io.netty/netty-transport-native-unix-common/${netty.version}</bundle>
-    <bundle dependency="true">mvn:io.netty/netty-codec-base/${netty.version}</bundle>
-    <bundle dependency="true">mvn:io.netty/netty-handler/${netty.version}</bundle>
-  </feature>
-
-  <feature name="ngrid-kryo" version="${kryo.version}" description="Kryo, for the codec of that name" hidden="true">
-    <bundle dependency="true">mvn:com.esotericsoftware/kryo/${kryo.version}</bundle>
-    <bundle dependency="true">mvn:com.esotericsoftware/reflectasm/${reflectasm.version}</bundle>
-    <bundle dependency="true">mvn:com.esotericsoftware/minlog/${minlog.version}</bundle>
-    <bundle dependency="true">mvn:org.objenesis/objenesis/${objenesis.version}</bundle>
   </feature>
 </features>

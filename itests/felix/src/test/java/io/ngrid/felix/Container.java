@@ -41,10 +41,6 @@ final class Container implements AutoCloseable {
     /** Symbolic names of what is installed from the class path. */
     private static final List<String> INSTALLED = List.of(
             "io.ngrid.",
-            "io.netty.",
-            "io.vavr",
-            "com.esotericsoftware.",
-            "org.objenesis",
             "org.apache.felix.scr",
             "org.apache.felix.configadmin",
             "org.osgi.service.component",

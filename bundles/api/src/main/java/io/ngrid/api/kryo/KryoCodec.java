@@ -57,6 +57,7 @@ public final class KryoCodec<T> implements Codec<T> {
             if (!seen.add(type)) {
                 throw new ConfigurationException("classes names " + type.getName() + " twice: allowed is once");
             }
+            KryoLinkage.warnIfWiredToAnotherKryo(type);
         }
         level0 = pool(() -> Level0Kryo.create(loader, this.classes));
         level1 = pool(() -> new Level1Kryo(loader, this.classes, false));

@@ -7,10 +7,8 @@ import com.esotericsoftware.kryo.SerializerFactory;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.serializers.EnumNameSerializer;
 import com.esotericsoftware.kryo.util.DefaultClassResolver;
-import com.esotericsoftware.kryo.util.DefaultInstantiatorStrategy;
 import io.ngrid.api.ConfigurationException;
 import java.util.List;
-import org.objenesis.strategy.StdInstantiatorStrategy;
 
 /**
  * Kryo for the first format, which every version of NGrid understands. Its settings are the format: none may change.
@@ -24,7 +22,7 @@ final class Level0Kryo {
                 new NoNames(), null); // no references: bytes depend on the value, not on which parts are the same
         kryo.setClassLoader(loader);
         kryo.setRegistrationRequired(true);
-        kryo.setInstantiatorStrategy(new DefaultInstantiatorStrategy(new StdInstantiatorStrategy()));
+        KryoLinkage.allowAnyConstructor(kryo);
         kryo.setDefaultSerializer(new SerializerFactory.BaseSerializerFactory<Level0Fields>() {
             @Override
             @SuppressWarnings("rawtypes") // as declared there

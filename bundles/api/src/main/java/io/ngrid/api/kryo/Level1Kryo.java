@@ -5,7 +5,6 @@ import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.KryoSerializable;
 import com.esotericsoftware.kryo.Registration;
 import com.esotericsoftware.kryo.Serializer;
-import com.esotericsoftware.kryo.util.DefaultInstantiatorStrategy;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +15,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.objenesis.strategy.StdInstantiatorStrategy;
 
 /**
  * Kryo for the format that feature level 1 understands. Each value says its class, by number; objects of the consumer's
@@ -44,7 +42,7 @@ final class Level1Kryo extends Kryo {
         setRegistrationRequired(true);
         setOptimizedGenerics(false);
         setMaxDepth(MAX_DEPTH);
-        setInstantiatorStrategy(new DefaultInstantiatorStrategy(new StdInstantiatorStrategy()));
+        KryoLinkage.allowAnyConstructor(this);
         JdkTypes.register(this);
         KnownClasses known = (KnownClasses) getClassResolver();
         for (int i = 0; i < classes.size(); i++) {

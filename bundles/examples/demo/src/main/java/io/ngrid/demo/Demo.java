@@ -82,7 +82,7 @@ public final class Demo {
     }
 
     private static Options options(String[] args) {
-        long messages = 20_000;
+        long messages = 5_000;
         List<Plant> plants = new ArrayList<>();
         Path keep = null;
         for (int i = 0; i < args.length; i += 2) {

@@ -3,10 +3,8 @@
  * that it keeps running when this bundle is replaced.
  */
 @Export(substitution = Export.Substitution.NOIMPORT)
-@Version("0.1.0")
 @NullMarked
 package io.ngrid.spi.callback;
 
 import org.jspecify.annotations.NullMarked;
 import org.osgi.annotation.bundle.Export;
-import org.osgi.annotation.versioning.Version;

@@ -4,10 +4,8 @@
  * <p>Numbers such as [E6] are the rules of docs/protocol.md.
  */
 @Export
-@Version("0.1.0")
 @NullMarked
 package io.ngrid.spi.message;
 
 import org.jspecify.annotations.NullMarked;
 import org.osgi.annotation.bundle.Export;
-import org.osgi.annotation.versioning.Version;

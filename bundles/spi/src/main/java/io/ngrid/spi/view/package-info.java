@@ -4,7 +4,7 @@
  * <p>Numbers such as [U1] are the rules of docs/protocol.md.
  */
 @Export
-@Version("0.1.0")
+@Version("0.2.0")
 @NullMarked
 package io.ngrid.spi.view;
 

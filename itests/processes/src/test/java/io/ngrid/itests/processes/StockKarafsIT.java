@@ -114,8 +114,8 @@ class StockKarafsIT {
                 Path.of("../../mvnw").toRealPath().toString(),
                 "-q",
                 "package",
-                "-Dngrid.home="
-                        + Path.of("../../karaf-assembly/target/assembly").toRealPath(),
+                "-Dngrid.repository="
+                        + Path.of("../../features/target/repository").toRealPath(),
                 // Only so that the test needs no network, and leaves the user's repository alone.
                 "-o",
                 "-Daether.offline.protocols=file",

@@ -1,0 +1,57 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!--
+  Lays out this build as a Maven repository. The deploy plugin cannot do it: it refuses to run offline, and only after an install.
+  Run by features/pom.xml, which provides the properties.
+-->
+<project default="repository">
+  <macrodef name="publish">
+    <attribute name="module"/>
+    <attribute name="artifact" default="ngrid-@{module}"/>
+    <attribute name="version" default="${project.version}"/>
+    <sequential>
+      <copy todir="${repository}/io/ngrid/@{artifact}/@{version}">
+        <fileset dir="${root}/bundles/@{module}/target" includes="@{artifact}-@{version}*.jar"/>
+      </copy>
+      <copy file="${root}/bundles/@{module}/target/flattened.pom"
+            tofile="${repository}/io/ngrid/@{artifact}/@{version}/@{artifact}-@{version}.pom"/>
+    </sequential>
+  </macrodef>
+
+  <target name="repository">
+    <property name="repository" location="${project.build.directory}/repository"/>
+    <property name="features" location="${repository}/io/ngrid/ngrid-features/${project.version}/ngrid-features-${project.version}"/>
+    <delete dir="${repository}"/>
+
+    <publish module="kryo" version="${ngrid.kryo.version}"/>
+    <publish module="api" version="${ngrid.api.version}"/>
+    <publish module="services" version="${ngrid.services.version}"/>
+    <publish module="spi"/>
+    <publish module="transport"/>
+    <publish module="election"/>
+    <publish module="replication"/>
+    <publish module="nqueue-storage"/>
+    <publish module="node"/>
+    <publish module="management"/>
+    <publish module="shell"/>
+    <publish module="ngrid" artifact="ngrid"/>
+    <publish module="examples/producer" artifact="ngrid-example-producer"/>
+    <publish module="examples/consumer" artifact="ngrid-example-consumer"/>
+
+    <!-- The KAR has the feature file and every file that it names, already in this layout. -->
+    <copy file="${project.build.directory}/ngrid-features-${project.version}.kar" tofile="${features}.kar"/>
+    <copy file="${project.build.directory}/flattened.pom" tofile="${features}.pom"/>
+    <unzip src="${features}.kar" dest="${project.build.directory}">
+      <patternset includes="repository/io/ngrid/ngrid-features/*/ngrid-features-*"/>
+    </unzip>
+
+    <checksum algorithm="SHA-1" fileext=".sha1">
+      <fileset dir="${repository}"/>
+    </checksum>
+    <copy file="${root}/LICENSE" todir="${repository}"/>
+    <concat destfile="${repository}/THIRD-PARTY-NOTICES.txt">
+      <sort>
+        <fileset dir="${root}/bundles" includes="*/src/main/resources/META-INF/THIRD-PARTY-NOTICES.txt"/>
+      </sort>
+    </concat>
+  </target>
+</project>
