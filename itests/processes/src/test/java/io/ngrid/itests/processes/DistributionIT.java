@@ -52,7 +52,6 @@ class DistributionIT {
         awaitShell("ngrid:queue-browse default", "kept");
         assertThat(cleaned).doesNotExist();
         assertThat(advice()).isEqualTo(advice);
-        stop();
     }
 
     @Test
@@ -105,7 +104,12 @@ class DistributionIT {
     }
 
     private void awaitShell(String command, String answer) {
-        await(command).atMost(LONG).until(() -> KarafNodes.shell(karaf, command).contains(answer));
+        // Each attempt is an SSH login, which takes processor time from the booting container.
+        await(command)
+                .atMost(LONG)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> KarafNodes.shell(karaf, command).contains(answer));
     }
 
     private String script(String name, String... arguments) throws IOException {
