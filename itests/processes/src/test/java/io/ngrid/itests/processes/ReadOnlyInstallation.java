@@ -2,7 +2,6 @@ package io.ngrid.itests.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.security.auth.module.UnixSystem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,8 +38,8 @@ final class ReadOnlyInstallation implements BeforeEachCallback, AfterEachCallbac
         }
     }
 
-    private static boolean isRoot() {
-        return new UnixSystem().getUid() == 0;
+    private static boolean isRoot() throws IOException {
+        return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
     }
 
     @Override
