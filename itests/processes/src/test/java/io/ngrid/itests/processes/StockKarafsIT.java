@@ -7,7 +7,6 @@ import io.ngrid.demo.KarafInstance;
 import io.ngrid.demo.NodeProbe;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,9 +26,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
 class StockKarafsIT {
     private static final int NODES = 3;
-    private static final Duration LONG = Duration.ofSeconds(120);
+    private static final Duration LONG = Duration.ofMinutes(2);
     private static final String FILE = "io.ngrid.node.cfg";
-    private static final String LOCAL_REPOSITORY = "org.ops4j.pax.url.mvn.localRepository";
 
     @RegisterExtension
     final KarafNodes karafs = new KarafNodes();
@@ -50,7 +48,8 @@ class StockKarafsIT {
         for (KarafInstance instance : instances) {
             instance.start();
         }
-        Path greeter = buildGreeter();
+        Path greeter = UserProject.build(Path.of("../../bundles/examples/greeter"), karafs.directory(), "package")
+                .resolve("target/greeter-1.0.0.jar");
         for (int i = 0; i < NODES; i++) {
             KarafInstance instance = instances.get(i);
             String install = "kar:install file:" + System.getProperty("ngrid.kar") + "; feature:install ngrid";
@@ -100,30 +99,5 @@ class StockKarafsIT {
                 new ProcessBuilder("sh", base.resolve("bin/ngrid-verify").toString());
         verify.environment().put("KARAF_HOME", System.getProperty("ngrid.stock.karaf"));
         assertThat(KarafNodes.run(verify)).contains("Reading " + base.resolve("ngrid"));
-    }
-
-    /** The example as a user's own project: copied out of the tree, and built with nothing of NGrid but the distribution. */
-    private Path buildGreeter() throws IOException {
-        Path project = karafs.directory().resolve("greeter");
-        Path example = Path.of("../../bundles/examples/greeter");
-        for (String file : List.of("pom.xml", "src/main/java/com/example/greeter/Greeter.java")) {
-            Files.createDirectories(project.resolve(file).getParent());
-            Files.copy(example.resolve(file), project.resolve(file));
-        }
-        ProcessBuilder maven = new ProcessBuilder(
-                Path.of("../../mvnw").toRealPath().toString(),
-                "-q",
-                "package",
-                "-Dngrid.repository="
-                        + Path.of("../../features/target/repository").toRealPath(),
-                // Only so that the test needs no network, and leaves the user's repository alone.
-                "-o",
-                "-Daether.offline.protocols=file",
-                "-Dmaven.repo.local=" + karafs.directory().resolve("repository"),
-                "-Dmaven.repo.local.tail=" + System.getProperty(LOCAL_REPOSITORY));
-        maven.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
-        String said = KarafNodes.run(maven.directory(project.toFile()));
-        assertThat(project.resolve("target/greeter-1.0.0.jar")).as(said).exists();
-        return project.resolve("target/greeter-1.0.0.jar");
     }
 }

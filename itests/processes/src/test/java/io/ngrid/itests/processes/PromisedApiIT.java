@@ -1,0 +1,77 @@
+package io.ngrid.itests.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.model.JApiClass;
+import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Programs that were compiled against an earlier release link with this one. Compares the jars with japicmp. */
+class PromisedApiIT {
+    private static final String PROMISED = "io\\.ngrid\\.(api\\.[^.]+|management\\.[^.]+|spi\\.view\\.[^.]+"
+            + "|node\\.NGrid(Nodes|Backups)|storage\\.NQueue[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
+
+    @Test
+    void thisBuildIsBinaryCompatibleWithEa0598a1() throws IOException {
+        assertThat(breaks(jars(Release.LEVEL_5), present(), PROMISED)).isEmpty();
+    }
+
+    /** In d84c0a2, NodeStatus served only NGrid's own bundles. Its components were regrouped before NodeView was documented. */
+    @Test
+    void thisBuildIsBinaryCompatibleWithD84c0a2() throws IOException {
+        assertThat(breaks(jars(Release.FORMAT_1), present(), "(?!.*\\.NodeStatus\\b)" + PROMISED))
+                .isEmpty();
+    }
+
+    @Test
+    void theComparisonFindsRemovedTypesAndMethods() throws IOException {
+        assertThat(breaks(jars(Release.LEVEL_5), jars(Release.FORMAT_1), PROMISED))
+                .contains("io.ngrid.api.QueueListener", "io.ngrid.node.NGridBackups", "io.ngrid.api.DistributedQueue");
+    }
+
+    private static String breaks(List<Path> older, List<Path> newer, String typePattern) {
+        JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+        List<JApiClass> promised = new JarArchiveComparator(options)
+                .compare(archives(older), archives(newer)).stream()
+                        .filter(type -> type.getFullyQualifiedName().matches(typePattern))
+                        .toList();
+        assertThat(promised).hasSizeGreaterThan(30);
+        List<JApiClass> broken = new ArrayList<>(promised);
+        broken.removeIf(JApiClass::isBinaryCompatible);
+        if (broken.isEmpty()) {
+            return "";
+        }
+        Options report = Options.newDefault();
+        report.setOutputOnlyBinaryIncompatibleModifications(true);
+        return new StdoutOutputGenerator(report, broken).generate();
+    }
+
+    private static List<JApiCmpArchive> archives(List<Path> jars) {
+        return jars.stream().map(jar -> new JApiCmpArchive(jar.toFile(), "")).toList();
+    }
+
+    private static List<Path> jars(Release release) throws IOException {
+        try (Stream<Path> jars = Files.walk(release.sources())) {
+            return jars.filter(jar -> jar.toString().endsWith(".jar")).toList();
+        }
+    }
+
+    private static List<Path> present() throws IOException {
+        List<Path> jars = new ArrayList<>();
+        for (String artifact : RepositoryIT.bundles()) {
+            jars.add(RepositoryIT.jar(artifact));
+        }
+        return jars;
+    }
+}

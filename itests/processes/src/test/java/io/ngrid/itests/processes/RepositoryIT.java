@@ -1,0 +1,117 @@
+package io.ngrid.itests.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aQute.bnd.header.Parameters;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The Maven repository that the build produces, and the bundles in it. */
+class RepositoryIT {
+    private static final Path GROUP = UserProject.REPOSITORY.resolve("io/ngrid");
+
+    /** The main jar of an artifact. */
+    static Path jar(String artifact) throws IOException {
+        try (Stream<Path> versions = Files.list(GROUP.resolve(artifact))) {
+            Path version = versions.findFirst().orElseThrow();
+            return version.resolve(artifact + "-" + version.getFileName() + ".jar");
+        }
+    }
+
+    private static Path sibling(Path jar, String ending) {
+        return Path.of(jar.toString().replaceFirst("\\.jar$", ending));
+    }
+
+    static List<String> bundles() throws IOException {
+        try (Stream<Path> artifacts = Files.list(GROUP)) {
+            return artifacts
+                    .map(artifact -> artifact.getFileName().toString())
+                    .filter(artifact -> !List.of("ngrid", "ngrid-features").contains(artifact))
+                    .toList();
+        }
+    }
+
+    @Test
+    void hasEverythingThatTheFeaturesName() throws IOException {
+        try (JarFile kar = new JarFile(System.getProperty("ngrid.kar"))) {
+            assertThat(kar.stream()
+                            .map(entry -> entry.getName())
+                            .filter(name ->
+                                    name.startsWith("repository/io/ngrid/") && !name.contains("maven-metadata")))
+                    .isNotEmpty()
+                    .allSatisfy(name -> assertThat(UserProject.REPOSITORY.resolveSibling(name))
+                            .exists());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("bundles")
+    void aBundleHasItsPomSourcesAndLicences(String artifact) throws IOException {
+        Path jar = jar(artifact);
+        assertThat(sibling(jar, ".pom")).content().doesNotContain("SNAPSHOT", "<parent>");
+        assertThat(sibling(jar, "-sources.jar")).exists();
+        String notices = Files.readString(UserProject.REPOSITORY.resolve("THIRD-PARTY-NOTICES.txt"));
+        try (JarFile file = new JarFile(jar.toFile())) {
+            assertThat(file.getEntry("META-INF/LICENSE")).isNotNull();
+            file.stream()
+                    .map(entry -> entry.getName())
+                    .filter(name -> name.endsWith(".jar"))
+                    .forEach(name -> assertThat(notices).contains(name.replaceAll("^lib/|\\.jar$", "")));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ngrid-api", "ngrid-node", "ngrid-spi", "ngrid-nqueue-storage", "ngrid-management"})
+    void aBundleWithPublicClassesHasJavadoc(String artifact) throws IOException {
+        assertThat(sibling(jar(artifact), "-javadoc.jar")).exists();
+    }
+
+    /** A library that is imported or exported lets NGrid and other features refresh each other. */
+    @ParameterizedTest
+    @MethodSource("bundles")
+    void aBundleSharesNoLibraryButKryo(String artifact) throws IOException {
+        try (JarFile file = new JarFile(jar(artifact).toFile())) {
+            Attributes headers = file.getManifest().getMainAttributes();
+            assertThat(new Parameters(headers.getValue("Import-Package")).keySet())
+                    .allMatch(name -> name.matches("(io\\.ngrid|java|javax|jdk|sun|org\\.osgi|org\\.slf4j"
+                            + "|org\\.apache\\.karaf|com\\.esotericsoftware\\.kryo)\\b.*"));
+            new Parameters(headers.getValue("Export-Package"))
+                    .forEach((name, attributes) -> assertThat(
+                                    name.matches("(io\\.ngrid|com\\.esotericsoftware\\.kryo)\\b.*")
+                                            || attributes.containsKey("mandatory:"))
+                            .as("export of " + name)
+                            .isTrue());
+        }
+    }
+
+    @Test
+    void aPlainJavaProjectBuildsWithoutWarningsAndRuns(@TempDir Path directory) throws IOException {
+        Path project = UserProject.build(
+                Path.of("src/test/resources/plain-project"),
+                directory,
+                "-Dngrid.version=" + jar("ngrid").getParent().getFileName(),
+                "-Dmdep.outputFile=classpath.txt",
+                "compile",
+                "dependency:build-classpath");
+        String classPath = Files.readString(project.resolve("classpath.txt"));
+        assertThat(classPath).contains("netty-handler", "vavr", "objenesis").doesNotContain("ngrid-kryo");
+
+        ProcessBuilder java = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                "target/classes" + File.pathSeparator + classPath,
+                "com.example.plain.Main");
+        assertThat(KarafNodes.run(java.directory(project.toFile()))).endsWith("Order[item=one]\n");
+    }
+}

@@ -1,0 +1,48 @@
+package io.ngrid.itests.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Builds a Maven project as a user does: outside this build, with nothing of NGrid but the repository that the build has produced. */
+final class UserProject {
+    static final Path REPOSITORY =
+            Path.of("../../features/target/repository").toAbsolutePath().normalize();
+
+    private UserProject() {}
+
+    /** Copies the project into the directory, builds the copy, and fails on any warning. Returns the copy. */
+    static Path build(Path source, Path directory, String... arguments) throws IOException {
+        Path project = directory.resolve(source.getFileName().toString());
+        try (Stream<Path> sources = Files.walk(source.resolve("src"))) {
+            for (Path file : Stream.concat(Stream.of(source.resolve("pom.xml")), sources.filter(Files::isRegularFile))
+                    .toList()) {
+                Path copy = project.resolve(source.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy);
+            }
+        }
+        List<String> command = new ArrayList<>(List.of(
+                Path.of("../../mvnw").toRealPath().toString(),
+                "--batch-mode",
+                "--strict-checksums",
+                "-Dngrid.repository=" + REPOSITORY,
+                // So that the test needs no network, and leaves the user's repository alone.
+                "--offline",
+                "-Daether.offline.protocols=file",
+                "-Dmaven.repo.local=" + directory.resolve("repository"),
+                "-Dmaven.repo.local.tail=" + System.getProperty("org.ops4j.pax.url.mvn.localRepository")));
+        command.addAll(List.of(arguments));
+        ProcessBuilder maven = new ProcessBuilder(command).directory(project.toFile());
+        maven.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
+        maven.environment().put("MAVEN_BASEDIR", project.toString()); // not this build's .mvn
+        maven.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        assertThat(KarafNodes.run(maven)).contains("BUILD SUCCESS").doesNotContain("WARNING");
+        return project;
+    }
+}
