@@ -19,9 +19,6 @@ abstract class MapSettingsCommand extends NodeCommand {
     @Option(name = "--value-classes", description = "For value codec kryo: class names, separated by commas")
     private @Nullable String valueClasses;
 
-    @Option(name = CodecNames.CUSTOM_OPTION, description = CodecNames.CUSTOM_DESCRIPTION)
-    private boolean customCodec;
-
     @Option(
             name = "--ttl",
             description = "A value that is put without a time to live goes after so long, such as 1h; none for never")
@@ -31,9 +28,9 @@ abstract class MapSettingsCommand extends NodeCommand {
     final MapSettings changed(MapSettings present) {
         return new MapSettings(
                 present.name(),
-                CodecNames.read("--key-codec", keyCodec, present.keyCodec(), customCodec),
+                keyCodec == null ? present.keyCodec() : keyCodec,
                 QueueSettingsCommand.classes(keyClasses, present.keyClasses(), keyCodec, present.keyCodec()),
-                CodecNames.read("--value-codec", valueCodec, present.valueCodec(), customCodec),
+                valueCodec == null ? present.valueCodec() : valueCodec,
                 QueueSettingsCommand.classes(valueClasses, present.valueClasses(), valueCodec, present.valueCodec()),
                 ttl == null ? present.ttl() : QueueSettingsCommand.bound("--ttl", Value.DURATION, ttl));
     }

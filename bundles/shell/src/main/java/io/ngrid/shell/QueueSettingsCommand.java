@@ -18,9 +18,6 @@ abstract class QueueSettingsCommand extends NodeCommand {
     @Option(name = "--codec", description = "How elements become bytes: string, bytes or kryo")
     private @Nullable String codec;
 
-    @Option(name = CodecNames.CUSTOM_OPTION, description = CodecNames.CUSTOM_DESCRIPTION)
-    private boolean customCodec;
-
     @Option(name = "--classes", description = "For codec kryo: class names, separated by commas")
     private @Nullable String classes;
 
@@ -63,7 +60,7 @@ abstract class QueueSettingsCommand extends NodeCommand {
         }
         return new QueueSettings(
                 present.name(),
-                CodecNames.read("--codec", codec, present.codec(), customCodec),
+                codec == null ? present.codec() : codec,
                 classes(classes, present.classes(), codec, present.codec()),
                 capacity == null ? present.capacity() : capacity,
                 fullPolicy == null ? present.fullPolicy() : policy(fullPolicy),
