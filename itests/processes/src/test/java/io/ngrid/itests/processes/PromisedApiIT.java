@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Programs that were compiled against an earlier release link with this one. Compares the jars with japicmp. */
 class PromisedApiIT {
     private static final String PROMISED = "io\\.ngrid\\.(api\\.[^.]+|management\\.[^.]+|spi\\.view\\.[^.]+"
-            + "|node\\.NGrid(Nodes|Backups)|storage\\.NQueue[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
+            + "|node\\.NGrid(Nodes|Backups)|storage\\.(NQueue|QueueFull|QueueReport|Element\\b)[^.]*|spi\\.storage\\.Storage(Report|Exception)[^.]*)";
 
     @Test
     void thisBuildIsBinaryCompatibleWithEa0598a1() throws IOException {
