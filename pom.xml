@@ -80,6 +80,10 @@
     -->
     <ngrid.test.jvm>${java.home}/bin/java</ngrid.test.jvm>
     <ngrid.test.jvmOptions>-Xmx512m</ngrid.test.jvmOptions>
+    <ngrid.test.timeout>10m</ngrid.test.timeout>
+    <!-- Surefire and Failsafe read these two. Tests with the tag "full" run only with -Pfull. -->
+    <excludedGroups>full</excludedGroups>
+    <forkCount>2</forkCount>
     <!-- Left empty for an agent such as JaCoCo, which sets it in an earlier phase. -->
     <argLine/>
 
@@ -426,7 +430,10 @@
             <argLine>@{argLine} ${ngrid.test.jvmOptions}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
+              <!-- Only ends a test that hangs. -->
+              <junit.jupiter.execution.timeout.default>${ngrid.test.timeout}</junit.jupiter.execution.timeout.default>
+              <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
+              <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
             </systemPropertyVariables>
@@ -441,7 +448,10 @@
             <argLine>@{argLine} ${ngrid.test.jvmOptions}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
-              <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
+              <!-- Only ends a test that hangs. -->
+              <junit.jupiter.execution.timeout.default>${ngrid.test.timeout}</junit.jupiter.execution.timeout.default>
+              <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
+              <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
             </systemPropertyVariables>
@@ -532,6 +542,50 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Adds mutants, model checking, soak tests and benchmark smoke tests. -->
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+        <ngrid.test.timeout>60m</ngrid.test.timeout>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Runs the tests that depend on the JDK once more, on the JDK in this directory. -->
+      <id>second-jdk</id>
+      <activation>
+        <property>
+          <name>ngrid.test.secondJdk</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>second-jdk</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <jvm>${ngrid.test.secondJdk}/bin/java</jvm>
+                  <reportsDirectory>${project.build.directory}/second-jdk-reports</reportsDirectory>
+                  <includes>
+                    <include>io/ngrid/api/CodecsTest.java</include>
+                    <include>io/ngrid/api/kryo/*Test.java</include>
+                    <include>io/ngrid/storage/NQueueTest.java</include>
+                    <include>io/ngrid/storage/file/*Test.java</include>
+                    <include>io/ngrid/transport/tls/*Test.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>test-java-home</id>
       <activation>

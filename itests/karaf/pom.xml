@@ -14,6 +14,12 @@
   <name>NGrid :: Integration tests :: Karaf</name>
   <description>NGrid in real Karaf containers</description>
 
+  <properties>
+    <!-- Pax Exam runs on JUnit 4, which has no tags. It picks its own ports, so its containers run one at a time. -->
+    <excludedGroups/>
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -234,4 +234,41 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>second-jdk</id>
+      <activation>
+        <property>
+          <name>ngrid.test.secondJdk</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>second-jdk</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <jvm>${ngrid.test.secondJdk}/bin/java</jvm>
+                  <reportsDirectory>${project.build.directory}/second-jdk-reports</reportsDirectory>
+                  <summaryFile>${project.build.directory}/second-jdk-reports/failsafe-summary.xml</summaryFile>
+                  <includes>
+                    <include>**/PlainNodesIT.java</include>
+                    <include>**/TlsIT.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

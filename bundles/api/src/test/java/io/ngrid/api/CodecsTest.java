@@ -23,13 +23,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class CodecsTest {
     private static final ClassLoader LOADER = CodecsTest.class.getClassLoader();
 
@@ -256,7 +253,7 @@ class CodecsTest {
                     return true;
                 });
             }
-            for (Future<Boolean> result : threads.invokeAll(tasks, 50, TimeUnit.SECONDS)) {
+            for (Future<Boolean> result : threads.invokeAll(tasks)) {
                 assertThat(result.get()).isTrue();
             }
         } finally {

@@ -32,6 +32,7 @@ import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -40,17 +41,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** H20: what fails within a lane ends the node's service, and nobody waits for it. */
-@Timeout(value = 60, unit = TimeUnit.SECONDS)
 class ApplyErrorTest {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -69,7 +67,7 @@ class ApplyErrorTest {
 
     @Test
     void H20_aLeaderThatThrowsAnErrorInApplySaysSoAndTheOthersGoOnWithWhatItHadCommitted() throws Exception {
-        Nodes nodes = new Nodes(directory, 3, Duration.ofSeconds(5)).start();
+        Nodes nodes = new Nodes(directory, 3).start();
         NGridNode leader = leaderOf(nodes);
         List<NGridNode> others =
                 nodes.all().stream().filter(node -> node != leader).toList();
@@ -81,8 +79,9 @@ class ApplyErrorTest {
 
         await().atMost(SOON).until(() -> leader.state() == NodeState.DEGRADED);
         assertThat(leader.reason()).contains("OutOfMemoryError");
-        assertThat(elsewhere.get(30, TimeUnit.SECONDS)).isTrue();
-        assertThatThrownBy(() -> atTheLeader.get(30, TimeUnit.SECONDS))
+        assertThat(elsewhere.get()).isTrue();
+        nodes.expireCalls(leader);
+        assertThatThrownBy(() -> atTheLeader.get())
                 .as("it was in the log")
                 .hasCauseInstanceOf(OutcomeUnknownException.class)
                 .hasMessageContaining("OutOfMemoryError");
@@ -97,7 +96,7 @@ class ApplyErrorTest {
     /** Its replication core has the entry, its log does not: that core can be asked nothing more. */
     @Test
     void H20_aLeaderThatThrowsAnErrorOnTheEventLoopBeforeAnEntryIsInItsLogGivesWayToAnother() throws Exception {
-        Nodes nodes = new Nodes(directory, 3, Duration.ofSeconds(5)).start();
+        Nodes nodes = new Nodes(directory, 3).start();
         NGridNode leader = leaderOf(nodes);
         NGridNode other =
                 nodes.all().stream().filter(node -> node != leader).findFirst().orElseThrow();
@@ -108,19 +107,19 @@ class ApplyErrorTest {
 
         await().atMost(SOON).until(() -> leader.state() == NodeState.DEGRADED);
         assertThat(leader.reason()).contains("OutOfMemoryError");
-        assertThatThrownBy(() -> atTheLeader.get(30, TimeUnit.SECONDS))
+        nodes.expireCalls(leader);
+        assertThatThrownBy(() -> atTheLeader.get())
                 .hasCauseInstanceOf(OutcomeUnknownException.class)
                 .hasMessageContaining("OutOfMemoryError");
-        assertThat(queue(other).offerAsync("c").get(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(queue(other).offerAsync("c").get()).isTrue();
         assertThat(queue(other).pollBatch(10)).containsExactly("a", "c");
         assertThat(CompletableFuture.runAsync(nodes::close)).succeedsWithin(SOON);
     }
 
     private NGridConfig alone() {
-        return NGridConfig.builder()
+        return Timeouts.config()
                 .port(Ports.free(1)[0])
                 .dataDirectory(directory.resolve("alone"))
-                .operationTimeout(Duration.ofSeconds(2))
                 .build();
     }
 
@@ -138,16 +137,13 @@ class ApplyErrorTest {
                         return method.invoke(real, arguments);
                     });
         };
-        NGridNode node = NGridNodes.start(
-                alone(),
-                new NettyTransportFactory(),
-                failing,
-                new CoreReplicationFactory(),
-                new NqueueStorageFactory());
+        SkippingLanes lanes = new SkippingLanes(alone().nodeId());
+        NGridNode node = Nodes.start(alone(), lanes, failing, new NqueueStorageFactory());
         queue(node).put("a");
         fails.set(true);
-        assertThatThrownBy(() -> queue(node).offerAsync("b").get(20, TimeUnit.SECONDS))
-                .isInstanceOf(ExecutionException.class);
+        CompletableFuture<Boolean> offer = queue(node).offerAsync("b");
+        lanes.expireCalls();
+        assertThatThrownBy(offer::get).isInstanceOf(ExecutionException.class);
         assertThat(CompletableFuture.runAsync(node::close)).succeedsWithin(SOON);
     }
 

@@ -11,27 +11,24 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Producers on all nodes go on while each node writes a backup; each backup is one instant, and starts a new cluster. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class BackupUnderLoadTest {
     private static final int PRODUCERS = 6;
 
@@ -100,8 +97,7 @@ class BackupUnderLoadTest {
         ExecutorService threads = Executors.newFixedThreadPool(PRODUCERS);
         List<long[]> before = new ArrayList<>();
         try (Nodes nodes = new Nodes(directory, 3).start()) {
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> nodes.node(1).leader().isPresent());
+            await().atMost(Timeouts.HANG).until(() -> nodes.node(1).leader().isPresent());
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < PRODUCERS; i++) {
                 int producer = i;
@@ -117,7 +113,7 @@ class BackupUnderLoadTest {
             }
             stopped.set(true);
             for (Future<?> one : running) {
-                one.get(60, TimeUnit.SECONDS);
+                one.get();
             }
             ((NodeView) nodes.node(2))
                     .restore(directory.resolve("backup-1"), new Selection("numbers", null, "old"), false, line -> {});
@@ -132,7 +128,7 @@ class BackupUnderLoadTest {
         assertTheLogBehindTheCheckpointIsExportedWithANote();
         for (int number = 1; number <= 3; number++) {
             Path data = directory.resolve("new-" + number);
-            NGridConfig config = NGridConfig.builder()
+            NGridConfig config = Timeouts.config()
                     .nodeId("node-9")
                     .port(Ports.free(1)[0])
                     .dataDirectory(data)

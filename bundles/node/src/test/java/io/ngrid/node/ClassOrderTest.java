@@ -9,11 +9,9 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A class list takes effect on every node as soon as its queue or map exists, even on a follower that has not applied it. */
-@Timeout(120)
 class ClassOrderTest {
     record Debit(long cents) {}
 

@@ -19,6 +19,7 @@ import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.storage.NqueueStorageFactory;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -28,15 +29,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Log time across restarts, backups and restores, on real disks and threads. Only the wall clock is injected. */
-@Timeout(120)
 class DowntimeTest {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Timeouts.HANG;
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration WEEKEND = Duration.ofHours(60);
 
@@ -47,10 +46,9 @@ class DowntimeTest {
     private int knownLevel = FeatureLevel.LATEST;
 
     private RunningNode start(String data, Duration later) {
-        NGridConfig config = NGridConfig.builder()
+        NGridConfig config = Timeouts.config()
                 .port(0)
                 .dataDirectory(directory.resolve(data))
-                .operationTimeout(SOON)
                 .upgradeSettle(Duration.ZERO)
                 .build();
         NodeDependencies dependencies = new NodeDependencies(
@@ -138,7 +136,9 @@ class DowntimeTest {
         Recovery.want(storage, directory.resolve("data"), new LogPosition(99, 99), 99);
         for (String data : new String[] {"from-backup", "from-directory", "data"}) {
             try (RunningNode node = start(data, WEEKEND)) {
-                assertThat(age(node)).as(data).isBetween(quiet, HOUR);
+                assertThat(await().until(() -> age(node), age -> !age.isZero()))
+                        .as(data)
+                        .isBetween(quiet, HOUR);
             }
         }
     }
@@ -169,7 +169,7 @@ class DowntimeTest {
         "downtime, 1d, allowed: downtime.max"
     })
     void anInvalidOptionIsRefused(String key, String value, String advice) {
-        NGridConfig config = NGridConfig.builder().option(key, value).build();
+        NGridConfig config = Timeouts.config().option(key, value).build();
         assertThatThrownBy(() -> NGridNodes.check(config))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(advice);

@@ -5,24 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
-import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup that would take a minute ends at once when its caller or the node does, and leaves nothing behind. */
-@Timeout(value = 40, unit = TimeUnit.SECONDS)
 class EndedBackupTest {
     @TempDir
     private Path directory;
@@ -34,7 +31,7 @@ class EndedBackupTest {
     @BeforeEach
     void start() {
         backup = directory.resolve("backup");
-        node = NGridNodes.start(NGridConfig.builder()
+        node = NGridNodes.start(Timeouts.config()
                 .nodeId("node-1")
                 .port(Ports.free(1)[0])
                 .dataDirectory(directory.resolve("data"))
@@ -70,7 +67,7 @@ class EndedBackupTest {
                 .hasMessage("a backup is being written already: try later");
         assertThat(node.queue("q", Codecs.bytes()).offer(new byte[1])).isTrue();
         caller.interrupt();
-        assertThat(ended.get(10, TimeUnit.SECONDS))
+        assertThat(ended.get())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("interrupted; nothing was left of the backup");
         assertThat(backup).doesNotExist();
@@ -80,7 +77,7 @@ class EndedBackupTest {
     void theEndOfTheNodeEndsIt() throws Exception {
         backUp();
         node.close();
-        assertThat(ended.get(10, TimeUnit.SECONDS)).isInstanceOf(NodeClosedException.class);
+        assertThat(ended.get()).isInstanceOf(NodeClosedException.class);
         assertThat(backup).doesNotExist();
     }
 

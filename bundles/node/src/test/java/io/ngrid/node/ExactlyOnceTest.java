@@ -15,20 +15,18 @@ import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.Versioned;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workers on three nodes, whose leader stops in the middle of their work. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class ExactlyOnceTest {
     private static final Duration LEASE = Duration.ofSeconds(2);
     private static final int ORDERS = 300;
@@ -42,7 +40,7 @@ class ExactlyOnceTest {
     @BeforeEach
     void start() {
         nodes = new Nodes(directory, 3).start();
-        await().atMost(Duration.ofSeconds(60))
+        await().atMost(Timeouts.HANG)
                 .until(() -> nodes.all().stream()
                         .allMatch(node -> ((NodeView) node).status().featureLevel() >= FeatureLevel.DELIVERIES));
     }
@@ -108,8 +106,7 @@ class ExactlyOnceTest {
         await().until(() -> queue(customer, "invoices").size() >= ORDERS / 10);
         leader.close();
 
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> queue(customer, "invoices").size() >= ORDERS);
+        await().atMost(Timeouts.HANG).until(() -> queue(customer, "invoices").size() >= ORDERS);
         assertThat(queue(customer, "invoices"))
                 .containsExactlyInAnyOrderElementsOf(
                         orders.stream().map(order -> "invoice " + order).toList());

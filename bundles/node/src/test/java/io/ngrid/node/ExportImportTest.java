@@ -16,6 +16,7 @@ import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,17 +26,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Queues and maps of every codec go out of one cluster and into another, by each of the ways there are. */
-@Timeout(value = 60, unit = TimeUnit.SECONDS)
 class ExportImportTest {
     /** An element. */
     record Order(int number, String text) {}
@@ -53,7 +51,7 @@ class ExportImportTest {
     private Path directory;
 
     private NGridConfig config(String name) {
-        return NGridConfig.builder()
+        return Timeouts.config()
                 .nodeId(name)
                 .port(Ports.free(1)[0])
                 .dataDirectory(directory.resolve(name))

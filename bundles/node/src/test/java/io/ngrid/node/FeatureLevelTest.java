@@ -19,6 +19,7 @@ import io.ngrid.replication.CoreReplicationFactory;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,21 +32,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes go from one feature level to the next [U1]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class FeatureLevelTest {
     private static final int OLD = FeatureLevel.FIRST;
     private static final int NEW = FeatureLevel.LATEST;
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -76,7 +74,7 @@ class FeatureLevelTest {
         if (before != null) {
             before.close();
         }
-        NGridConfig config = NGridConfig.builder()
+        NGridConfig config = Timeouts.config()
                 .nodeId("node-" + number)
                 .port(ports[number - 1])
                 .peers(Arrays.stream(ports)
@@ -85,7 +83,7 @@ class FeatureLevelTest {
                         .toArray(String[]::new))
                 .dataDirectory(data(number))
                 .heartbeat(Duration.ofMillis(50))
-                .electionTimeout(Duration.ofMillis(500))
+                .handbackDelay(Duration.ofMillis(500))
                 .upgradeSettle(settle)
                 .build();
         NqueueStorageFactory storage = new NqueueStorageFactory();
@@ -222,6 +220,7 @@ class FeatureLevelTest {
         }
         offerOn(1, "one");
         assertThat(level(1)).isEqualTo(NEW);
+        await().until(() -> node(3).state() == NodeState.LEADER);
         assertThat(engine(3).operations().upgrade(false).join()).contains("the latest that this version knows");
     }
 

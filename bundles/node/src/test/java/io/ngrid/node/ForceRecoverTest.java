@@ -12,6 +12,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,17 +21,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three disks are gone, and the third node goes on alone [M7]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class ForceRecoverTest {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -48,18 +46,17 @@ class ForceRecoverTest {
     }
 
     private void start(int number, String data) {
-        nodes.put(
-                number,
-                NGridNodes.start(NGridConfig.builder()
-                        .nodeId("node-" + number)
-                        .port(ports[number - 1])
-                        .peers(Arrays.stream(ports)
-                                .mapToObj(port -> "127.0.0.1:" + port)
-                                .toArray(String[]::new))
-                        .dataDirectory(directory.resolve(data))
-                        .heartbeat(Duration.ofMillis(50))
-                        .electionTimeout(Duration.ofMillis(500))
-                        .build()));
+        NGridConfig config = Timeouts.config()
+                .nodeId("node-" + number)
+                .port(ports[number - 1])
+                .peers(Arrays.stream(ports)
+                        .mapToObj(port -> "127.0.0.1:" + port)
+                        .toArray(String[]::new))
+                .dataDirectory(directory.resolve(data))
+                .heartbeat(Duration.ofMillis(50))
+                .electionTimeout(Duration.ofMillis(500)) // a forced recovery waits for ten of them
+                .build();
+        nodes.put(number, NGridNodes.start(config));
     }
 
     private void stop(int number) {
@@ -97,10 +94,9 @@ class ForceRecoverTest {
         for (String element : elements) {
             assertThat(queue(3).offer(element)).isTrue();
         }
-        await().atMost(SOON).until(() -> state(3) == NodeState.LEADER);
-        assertThatThrownBy(() -> view(3).forceRecover(true))
+        await().untilAsserted(() -> assertThatThrownBy(() -> view(3).forceRecover(true))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("the cluster has a leader, node-3: there is no need");
+                .hasMessageContaining("the cluster has a leader, node-3: there is no need"));
         String before = view(3).status().clusterId();
 
         stop(1);
@@ -157,7 +153,8 @@ class ForceRecoverTest {
         await().atMost(SOON).until(() -> state(3) == NodeState.LEADER);
         String cluster = view(3).status().clusterId();
         assertThat(queue(3).offer("two")).isTrue();
-        assertThatThrownBy(() -> view(2).forceRecover(false)).hasMessageContaining("the cluster has a leader");
+        await().untilAsserted(() ->
+                assertThatThrownBy(() -> view(2).forceRecover(false)).hasMessageContaining("the cluster has a leader"));
 
         stop(3);
         start(3);

@@ -13,6 +13,7 @@ import io.ngrid.api.NodeState;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Transferred;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,22 +23,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** [E6] on real sockets and disks, with callers on other nodes all the time. */
-@Timeout(value = 180, unit = TimeUnit.SECONDS)
 class HandBackTest {
     private static final Logger LOG = LoggerFactory.getLogger(HandBackTest.class);
     private static final int ROUNDS = 4;
-
-    /** Without a hand-over, a leader that is gone is missed for at least one of these. */
-    private static final Duration LONG_HEARTBEAT = Duration.ofMillis(900);
 
     @TempDir
     Path directory;
@@ -45,21 +40,17 @@ class HandBackTest {
     private final List<NGridConfig> configs = new ArrayList<>();
     private final List<NGridNode> nodes = new ArrayList<>();
 
-    private void start(Duration heartbeat) {
+    private void start() {
         int[] ports = Ports.free(3);
         String[] peers =
                 Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new);
         for (int i = 0; i < 3; i++) {
-            configs.add(NGridConfig.builder()
+            configs.add(Timeouts.config()
                     .nodeId("node-" + (i + 1))
                     .port(ports[i])
                     .peers(peers)
                     .dataDirectory(directory.resolve("node-" + (i + 1)))
-                    .heartbeat(heartbeat)
-                    .electionTimeout(heartbeat.multipliedBy(10))
-                    .sessionTimeout(heartbeat.multipliedBy(1_000))
                     .handbackDelay(Duration.ofMillis(500))
-                    .operationTimeout(Duration.ofSeconds(30))
                     .build());
         }
         configs.forEach(config -> nodes.add(NGridNodes.start(config)));
@@ -97,27 +88,27 @@ class HandBackTest {
 
     @Test
     void H26_H27_fourHandBacksUnderLoadFailNoCallAndLoseNothing() throws Exception {
-        start(Duration.ofMillis(100));
+        start();
         ExecutorService callers = Executors.newFixedThreadPool(2);
         AtomicBoolean done = new AtomicBoolean();
         List<long[]> handBacks = new ArrayList<>();
         try {
-            await().atMost(Duration.ofSeconds(60)).until(() -> state(3) == NodeState.LEADER);
+            await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
             List<Future<Offered>> offered = List.of(callers.submit(offers(1, done)), callers.submit(offers(2, done)));
             for (int round = 0; round < ROUNDS; round++) {
                 nodes.get(2).close();
-                await().atMost(Duration.ofSeconds(30)).until(() -> state(2) == NodeState.LEADER);
+                await().atMost(Timeouts.HANG).until(() -> state(2) == NodeState.LEADER);
                 nodes.set(2, NGridNodes.start(configs.get(2)));
                 long epoch = nodes.get(1).epoch();
-                await().atMost(Duration.ofSeconds(30)).until(() -> state(3) == NodeState.FOLLOWER);
+                await().until(() -> state(3) == NodeState.FOLLOWER || state(3) == NodeState.LEADER);
                 long from = System.nanoTime();
-                await().atMost(Duration.ofSeconds(30)).until(() -> state(3) == NodeState.LEADER);
+                await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
                 assertThat(nodes.get(2).epoch()).as("one epoch a hand-back").isEqualTo(epoch + 1);
                 handBacks.add(new long[] {from, System.nanoTime()});
             }
             done.set(true);
             for (int caller = 1; caller <= 2; caller++) {
-                Offered seen = offered.get(caller - 1).get(60, TimeUnit.SECONDS);
+                Offered seen = offered.get(caller - 1).get();
                 for (long[] handBack : handBacks) {
                     LOG.info(
                             "caller on node-{}: longest time without an answer around a hand-back {} ms",
@@ -133,14 +124,14 @@ class HandBackTest {
         }
     }
 
-    /** As before and during maintenance. */
+    /** As before and during maintenance. {@code LeaderCloseTest} checks the length of the pause, in virtual time. */
     @Test
-    void transfersAndACloseUnderLoadFailNoCallAndNeedNoTimeout() throws Exception {
-        start(LONG_HEARTBEAT);
+    void transfersAndACloseUnderLoadFailNoCall() throws Exception {
+        start();
         ExecutorService callers = Executors.newFixedThreadPool(2);
         AtomicBoolean done = new AtomicBoolean();
         try {
-            await().atMost(Duration.ofSeconds(60))
+            await().atMost(Timeouts.HANG)
                     .until(() -> id(3).equals(nodes.get(0).leader().orElse(null)));
             List<Future<Offered>> offered = List.of(callers.submit(offers(1, done)), callers.submit(offers(2, done)));
             assertThatThrownBy(() -> transfer(1, id(2))).hasMessage("node-3 leads: do it there");
@@ -148,22 +139,22 @@ class HandBackTest {
             long from = System.nanoTime();
             assertThat(transfer(3, id(2)).leader()).isEqualTo(id(2));
             assertThat(transfer(2, id(3)).leader()).isEqualTo(id(3));
-            await().atMost(Duration.ofSeconds(30)).until(() -> state(3) == NodeState.LEADER);
+            await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
             long epoch = nodes.get(2).epoch(); // what the others publish may be older
 
             nodes.get(2).close();
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> state(2) == NodeState.LEADER);
+            await().atMost(Timeouts.HANG).until(() -> state(2) == NodeState.LEADER);
             assertThat(nodes.get(1).epoch()).isEqualTo(epoch + 1);
             long to = System.nanoTime();
             nodes.set(2, NGridNodes.start(configs.get(2)));
-            await().atMost(Duration.ofSeconds(60)).until(() -> state(3) == NodeState.LEADER);
+            await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
             done.set(true);
             for (int caller = 1; caller <= 2; caller++) {
-                Offered seen = offered.get(caller - 1).get(60, TimeUnit.SECONDS);
+                Offered seen = offered.get(caller - 1).get();
                 long gap = seen.longestGapMillis(from, to);
                 LOG.info("caller on node-{}: longest time without an answer {} ms", caller, gap);
-                assertThat(gap).isLessThan(LONG_HEARTBEAT.toMillis());
+
                 assertAllThereInOrder(caller, seen.answeredNanos().size());
             }
         } finally {

@@ -14,11 +14,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The use of {@link OperationId} that the user guide describes. */
-@Timeout(120)
 class IdempotentProducerTest {
     @TempDir
     Path directory;

@@ -12,16 +12,13 @@ import io.ngrid.api.StorageFullException;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Maps lie in memory, and take no more of it than is configured. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class MapsMemoryTest {
     private static final int MAX = 100_000;
     private static final byte[] VALUE = new byte[1_000];
@@ -43,10 +40,9 @@ class MapsMemoryTest {
 
     @Test
     void whatWouldMakeThemLargerThanTheBoundIsRefusedAndTheRestGoesOn() throws IOException {
-        NGridConfig config = NGridConfig.builder()
+        NGridConfig config = Timeouts.config()
                 .port(Ports.free(1)[0])
                 .dataDirectory(directory.resolve("data"))
-                .operationTimeout(Duration.ofSeconds(20))
                 .mapsMemoryMax(MAX)
                 .build();
         try (NGridNode node = NGridNodes.start(config)) {
@@ -54,7 +50,7 @@ class MapsMemoryTest {
             assertThat(fill(map))
                     .hasMessageContaining("not executed: maps are full")
                     .hasMessageContaining("maps.memory.max = " + MAX);
-            await().atMost(Duration.ofSeconds(20)) // it is shown once a second
+            await().atMost(Timeouts.HANG) // it is shown once a second
                     .until(
                             () -> status(node).applied().mapsBytes(),
                             bytes -> bytes >= MAX && bytes < MAX + 2 * VALUE.length);

@@ -21,19 +21,26 @@ import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** First peers [M2] and removals [M5] on real sockets and disks. */
 class MembershipTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration SOON = Timeouts.HANG;
 
     @TempDir
     Path directory;
+
+    /** Nodes wait for an election timeout before they start alone or disconnect a removed node. */
+    private Nodes threeNodes() {
+        return new Nodes(directory, 3, Timeouts.SHORT_ELECTION, Timeouts.HANG);
+    }
 
     private static NodeStatus status(NGridNode node) {
         return ((NodeView) node).status();
@@ -44,7 +51,8 @@ class MembershipTest {
     }
 
     private static NGridConfig.Builder alone(NGridConfig config) {
-        return NGridConfig.builder()
+        return Timeouts.config()
+                .electionTimeout(Timeouts.SHORT_ELECTION)
                 .nodeId(config.nodeId().value())
                 .port(config.port())
                 .dataDirectory(config.dataDirectory());
@@ -68,7 +76,7 @@ class MembershipTest {
 
     @Test
     void aNodeThatWasTriedAloneBecomesAClusterOfThreeVoters() {
-        try (Nodes nodes = new Nodes(directory, 3)) {
+        try (Nodes nodes = threeNodes()) {
             useAlone(nodes.config(1), "hello");
             awaitThreeHealthyVoters(nodes.start());
             nodes.node(1).close();
@@ -78,7 +86,7 @@ class MembershipTest {
 
     @Test
     void twoClustersWithDataAreKeptApartAndEveryNodeReportsIt() {
-        try (Nodes nodes = new Nodes(directory, 3)) {
+        try (Nodes nodes = threeNodes()) {
             useAlone(nodes.config(1), "first");
             useAlone(nodes.config(2), "second");
             nodes.start();
@@ -116,7 +124,7 @@ class MembershipTest {
 
     @Test
     void aNodeWithDataKeepsItWhenAnotherClusterHasAVoterWithItsId() {
-        try (Nodes nodes = new Nodes(directory, 3).start()) {
+        try (Nodes nodes = threeNodes().start()) {
             awaitThreeHealthyVoters(nodes);
             nodes.node(2).close();
             NGridConfig.Builder separate = alone(nodes.config(2)).dataDirectory(directory.resolve("separate"));
@@ -135,7 +143,7 @@ class MembershipTest {
 
     @Test
     void anEmptyNodeWithoutPeersJoinsTheClusterThatHasAVoterWithItsId() {
-        try (Nodes nodes = new Nodes(directory, 3).start()) {
+        try (Nodes nodes = threeNodes().start()) {
             assertThat(queue(nodes.node(3)).offer("shared")).isTrue();
             nodes.node(2).close();
             try (NGridNode node = NGridNodes.start(alone(nodes.config(2))
@@ -150,7 +158,7 @@ class MembershipTest {
 
     @Test
     void aRemovedNodeServesNoCallAndIsDisconnected() {
-        try (Nodes nodes = new Nodes(directory, 3).start()) {
+        try (Nodes nodes = threeNodes().start()) {
             NGridNode removed = nodes.node(1);
             NGridNode leader = nodes.node(3);
             DistributedQueue<String> queue = queue(removed);
@@ -158,9 +166,8 @@ class MembershipTest {
             assertThat(queue.offer("kept")).isTrue();
             map.put("key", "value");
             awaitThreeHealthyVoters(nodes);
-            await().atMost(SOON).until(() -> leader.state() == NodeState.LEADER);
-
-            ((NodeView) leader).remove(removed.id());
+            await().ignoreExceptionsMatching(e -> leader.state() != NodeState.LEADER) // an election may intervene
+                    .until(() -> ((NodeView) leader).remove(removed.id()), Objects::nonNull);
             await().atMost(SOON).until(() -> status(removed).role() == MemberRole.REMOVED);
             await().atMost(SOON)
                     .until(() -> status(removed).peers().stream().noneMatch(NodeStatus.PeerView::connected));

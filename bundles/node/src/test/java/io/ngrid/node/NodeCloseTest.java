@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeState;
+import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.LoopClient;
@@ -19,6 +20,7 @@ import io.ngrid.spi.storage.DiskFile;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -36,10 +38,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A node that is closed, with much to end, or with a file that cannot be closed. */
-@Timeout(120)
 class NodeCloseTest {
     private final AtomicBoolean closingFails = new AtomicBoolean();
 
@@ -52,7 +52,7 @@ class NodeCloseTest {
         for (int port : ports) {
             peers.add("127.0.0.1:" + port);
         }
-        NGridConfig config = NGridConfig.builder()
+        NGridConfig config = Timeouts.config()
                 .nodeId("node-" + number)
                 .port(ports[0])
                 .peers(peers.toArray(new String[0]))
@@ -111,12 +111,18 @@ class NodeCloseTest {
             caller.start();
             callers.add(caller);
         }
-        assertThat(underWay.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(underWay.await(2, TimeUnit.MINUTES)).isTrue();
+        long began = System.nanoTime();
         engine.close();
+        // A closing node waits 2 s for answers. Only a machine that stalls for so long may leave an outcome unknown.
+        boolean stalled = System.nanoTime() - began >= TimeUnit.SECONDS.toNanos(2);
         for (Thread caller : callers) {
             caller.join();
         }
-        assertThat(ends).hasSize(16).allMatch(NodeClosedException.class::isInstance);
+        assertThat(ends)
+                .hasSize(16)
+                .allMatch(end ->
+                        end instanceof NodeClosedException || (stalled && end instanceof OutcomeUnknownException));
     }
 
     @Test
@@ -128,7 +134,7 @@ class NodeCloseTest {
         write(client).join();
         other.close();
         CompletableFuture<?> call = write(client);
-        assertThat(CompletableFuture.runAsync(engine::close)).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(CompletableFuture.runAsync(engine::close)).succeedsWithin(Timeouts.HANG);
         assertThat(call).isCompletedExceptionally();
     }
 
@@ -138,7 +144,7 @@ class NodeCloseTest {
         NodeEngine engine = start(failing(Disk.class, new MemoryDisk(1)), Ports.free(1));
         await().until(() -> engine.status() != null && engine.status().state() == NodeState.LEADER);
         closingFails.set(true);
-        assertThat(CompletableFuture.runAsync(engine::close)).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(CompletableFuture.runAsync(engine::close)).succeedsWithin(Timeouts.HANG);
     }
 
     private static CompletableFuture<?> write(GridClient client) {

@@ -14,23 +14,22 @@ import io.ngrid.spi.storage.FileCheck;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.storage.file.NioDisk;
 import io.ngrid.storage.node.DirectoryCheck;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node on a real directory that other programs also change. */
-@Timeout(120)
 @Isolated("changes the default locale")
 class NodeDirectoryTest {
     @TempDir
@@ -41,7 +40,7 @@ class NodeDirectoryTest {
     }
 
     private NGridConfig.Builder config() {
-        return NGridConfig.builder().port(0).dataDirectory(data());
+        return Timeouts.config().port(0).dataDirectory(data());
     }
 
     /** The backup forces a checkpoint, which writes a queue segment. */
@@ -135,13 +134,17 @@ class NodeDirectoryTest {
     @ParameterizedTest
     @EnumSource(Durability.class)
     void aNodeThatLostItsDirectoryAcknowledgesNothing(Durability durability) throws IOException {
-        try (NGridNode node = NGridNodes.start(config().durability(durability).build())) {
+        NGridConfig config = config().durability(durability).build();
+        SkippingLanes lanes = new SkippingLanes(config.nodeId());
+        try (NGridNode node = NGridNodes.start(config, lanes)) {
             var queue = node.queue("q", Codecs.string());
             queue.offer("stored");
             Files.move(data(), directory.resolve("trash")); // atomic, so it cannot race with files being created
 
-            assertThatThrownBy(() -> queue.offer("lost")).isInstanceOf(NGridException.class);
-            await().atMost(Duration.ofSeconds(60)).until(() -> node.state() == NodeState.DEGRADED);
+            CompletableFuture<Boolean> lost = queue.offerAsync("lost");
+            await().atMost(Timeouts.HANG).until(() -> node.state() == NodeState.DEGRADED);
+            lanes.expireCalls();
+            assertThatThrownBy(lost::get).hasCauseInstanceOf(NGridException.class);
             assertThat(node.reason()).contains(data().toString());
             assertThat(data()).doesNotExist();
         }

@@ -4,8 +4,13 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.election.CoreElectionFactory;
+import io.ngrid.node.loop.NodeDependencies;
+import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.replication.CoreReplicationFactory;
+import io.ngrid.spi.election.ElectionFactory;
+import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.NettyTransportFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,27 +20,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 
 /** Some nodes of one cluster in this JVM, with real sockets, threads and disks. */
 final class Nodes implements AutoCloseable {
     private final List<NGridConfig> configs = new ArrayList<>();
     private final List<NGridNode> nodes = new ArrayList<>();
     private final Map<NodeId, RottenMemory> memories = new HashMap<>();
+    private final Map<NodeId, SkippingLanes> lanes = new HashMap<>();
 
     Nodes(Path directory, int count) {
-        this(directory, count, Duration.ofSeconds(30));
+        this(directory, count, Timeouts.ELECTION, Timeouts.HANG);
     }
 
-    Nodes(Path directory, int count, Duration operationTimeout) {
+    Nodes(Path directory, int count, Duration electionTimeout, Duration operationTimeout) {
         int[] ports = Ports.free(count);
         String[] peers =
                 Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new);
         for (int i = 0; i < count; i++) {
-            configs.add(NGridConfig.builder()
+            configs.add(Timeouts.config()
                     .nodeId("node-" + (i + 1))
                     .port(ports[i])
                     .peers(count == 1 ? new String[0] : peers)
                     .dataDirectory(directory.resolve("node-" + (i + 1)))
+                    .electionTimeout(electionTimeout)
                     .operationTimeout(operationTimeout)
                     .build());
         }
@@ -45,14 +53,31 @@ final class Nodes implements AutoCloseable {
         for (NGridConfig config : configs) {
             RottenMemory memory = new RottenMemory();
             memories.put(config.nodeId(), memory);
-            nodes.add(NGridNodes.start(
-                    config,
-                    new NettyTransportFactory(),
-                    new CoreElectionFactory(),
-                    new CoreReplicationFactory(),
-                    memory));
+            SkippingLanes own = new SkippingLanes(config.nodeId());
+            lanes.put(config.nodeId(), own);
+            nodes.add(start(config, own, new CoreElectionFactory(), memory));
         }
         return this;
+    }
+
+    static NGridNode start(NGridConfig config, SkippingLanes lanes, ElectionFactory election, StorageFactory storage) {
+        Random random = new Random();
+        NodeDependencies dependencies = new NodeDependencies(
+                new NettyTransportFactory(),
+                election,
+                new CoreReplicationFactory(),
+                storage,
+                () -> storage.disk(config.dataDirectory()),
+                lanes,
+                random);
+        RunningNode node = new RunningNode(config, storage, listener -> new NodeEngine(config, dependencies, listener));
+        node.start();
+        return node;
+    }
+
+    /** See {@link SkippingLanes#expireCalls}. */
+    void expireCalls(NGridNode node) {
+        Objects.requireNonNull(lanes.get(node.id())).expireCalls();
     }
 
     List<NGridNode> all() {

@@ -9,6 +9,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeState;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A data directory is put back from a backup, or copied [M8]. */
 class OldCopiesTest {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -42,11 +43,11 @@ class OldCopiesTest {
     }
 
     private NGridConfig.Builder config(int number) {
-        return NGridConfig.builder()
+        return Timeouts.config()
+                .electionTimeout(Timeouts.SHORT_ELECTION)
                 .nodeId("node-" + number)
                 .port(ports[number - 1])
                 .peers("127.0.0.1:" + ports[0], "127.0.0.1:" + ports[1], "127.0.0.1:" + ports[2])
-                .operationTimeout(SOON)
                 .dataDirectory(directory.resolve("node-" + number));
     }
 
@@ -106,7 +107,7 @@ class OldCopiesTest {
         await().atMost(SOON).until(() -> nodes[2].state() == NodeState.DEGRADED);
         assertThat(nodes[2].reason()).contains("node-1", "had acknowledged", "may be the last log");
         await().atMost(SOON).until(() -> nodes[1].leader().isEmpty());
-        assertThat(nodes[1].reason()).contains("without a vote: node-3");
+        await().untilAsserted(() -> assertThat(nodes[1].reason()).contains("without a vote: node-3"));
     }
 
     @Test
@@ -124,7 +125,7 @@ class OldCopiesTest {
                 NGridNodes.start(config(1).port(ports[3]).dataDirectory(copied).build())) {
             await().atMost(SOON).until(() -> second.reason().contains("two nodes are called node-1"));
             assertThat(second.leader()).isEmpty();
-            assertThat(nodes[0].state()).isEqualTo(NodeState.FOLLOWER);
+            await().until(() -> nodes[0].state() == NodeState.FOLLOWER);
             assertThat(queue(nodes[0]).pollBatch(2)).isEqualTo(List.of("a"));
         }
     }

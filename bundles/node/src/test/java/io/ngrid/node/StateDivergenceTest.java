@@ -2,30 +2,31 @@ package io.ngrid.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedMap;
+import io.ngrid.api.NGridException;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NoQuorumException;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** H06, H43: a node whose state is not what the log says is found, and serves nobody [R6]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class StateDivergenceTest {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -103,26 +104,35 @@ class StateDivergenceTest {
         }
     }
 
+    /** A call gets the reason at its timeout, so that is short here, and a call that a busy machine delays is repeated. */
     @Test
     void H43_withoutAMajorityNobodyServesAndAllSaySo() throws IOException {
-        try (Nodes nodes = new Nodes(directory, 2, Duration.ofSeconds(2)).start()) {
+        try (Nodes nodes = new Nodes(directory, 2, Timeouts.ELECTION, Duration.ofSeconds(1)).start()) {
             NGridNode leader = awaitLeader(nodes);
-            map(leader).put("a", "1");
+            await().ignoreExceptionsInstanceOf(NGridException.class)
+                    .untilAsserted(() -> map(leader).put("a", "1"));
             nodes.memory(leader).rots = true;
-            map(leader).put("b", "rot");
-            await().atMost(SOON).until(() -> nodes.all().stream().allMatch(node -> node.state() == NodeState.DEGRADED));
+
+            await().ignoreExceptionsInstanceOf(NGridException.class).until(() -> {
+                boolean degraded = nodes.all().stream().allMatch(node -> node.state() == NodeState.DEGRADED);
+                if (!degraded) {
+                    map(leader).put("b", "rot");
+                }
+                return degraded;
+            });
             for (NGridNode node : nodes.all()) {
                 assertThat(node.reason())
                         .contains("no majority")
                         .contains("node-1")
                         .contains("node-2");
                 DistributedMap<String, String> quick = map(node);
-                assertThatThrownBy(() -> quick.get("a"))
-                        .isInstanceOf(NoQuorumException.class)
-                        .hasMessageContaining("no majority");
-                assertThatThrownBy(() -> quick.put("a", "2"))
-                        .isInstanceOf(NoQuorumException.class)
-                        .hasMessageContaining("no majority");
+                for (Runnable call : new Runnable[] {() -> quick.get("a"), () -> quick.put("a", "2")}) {
+                    assertThat(await().until(
+                                            () -> catchThrowable(call::run),
+                                            thrown -> !(thrown instanceof OutcomeUnknownException)))
+                            .isInstanceOf(NoQuorumException.class)
+                            .hasMessageContaining("no majority");
+                }
                 assertThatThrownBy(() -> quick.getLocal("a")).isInstanceOf(NotExecutedException.class);
             }
         }

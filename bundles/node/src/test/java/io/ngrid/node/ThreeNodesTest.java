@@ -18,6 +18,7 @@ import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.TextOperations;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,11 +37,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What users do with queues and maps, on three nodes at once. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class ThreeNodesTest {
     @TempDir
     static Path directory;
@@ -52,8 +51,7 @@ class ThreeNodesTest {
     static void start() throws IOException {
         nodes = new Nodes(directory, 3).start();
         threads = Executors.newFixedThreadPool(16);
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> nodes.node(1).leader().isPresent());
+        await().atMost(Timeouts.HANG).until(() -> nodes.node(1).leader().isPresent());
     }
 
     @AfterAll
@@ -72,7 +70,7 @@ class ThreeNodesTest {
             }));
         }
         for (Future<?> one : running) {
-            one.get(100, TimeUnit.SECONDS);
+            one.get();
         }
     }
 
@@ -95,10 +93,10 @@ class ThreeNodesTest {
 
     @Test
     void aWaitingPollIsWokenByAnOfferOnAnotherNode() throws Exception {
-        Future<String> waiting = threads.submit(() -> queue(2, "waiting").poll(Duration.ofSeconds(30)));
+        Future<String> waiting = threads.submit(() -> queue(2, "waiting").poll(Timeouts.HANG));
         assertThat(queue(1, "waiting").size()).isZero();
         queue(1, "waiting").put("wake");
-        assertThat(waiting.get(30, TimeUnit.SECONDS)).isEqualTo("wake");
+        assertThat(waiting.get()).isEqualTo("wake");
     }
 
     @Test
@@ -114,7 +112,7 @@ class ThreeNodesTest {
             return null;
         });
         assertThat(consumer.take()).isEqualTo("first");
-        waiting.get(30, TimeUnit.SECONDS);
+        waiting.get();
         assertThat(consumer.take()).isEqualTo("second");
     }
 
@@ -150,7 +148,7 @@ class ThreeNodesTest {
     @Test
     void everyNodeSeesTheQueuesThatExist() {
         queue(1, "seen").offer("x");
-        await().atMost(Duration.ofSeconds(20))
+        await().atMost(Timeouts.HANG)
                 .until(() -> IntStream.rangeClosed(1, 3)
                         .allMatch(node -> nodes.node(node).queues().stream()
                                 .anyMatch(settings -> settings.name().equals("seen"))));
@@ -184,10 +182,10 @@ class ThreeNodesTest {
             }
         });
         long last = status(1).log().lastIndex();
-        await().atMost(Duration.ofSeconds(30))
+        await().atMost(Timeouts.HANG)
                 .until(() -> IntStream.rangeClosed(1, 3)
                         .allMatch(node -> status(node).applied().agreedIndex() >= last));
-        await().atMost(Duration.ofSeconds(30))
+        await().atMost(Timeouts.HANG)
                 .until(() -> IntStream.rangeClosed(1, 3)
                                 .mapToObj(node -> status(node).applied().index() + " "
                                         + status(node).applied().hash())
@@ -207,7 +205,18 @@ class ThreeNodesTest {
                 nodes.node(i % 3 + 1).changeQueue(settings);
             }
             NodeView view = (NodeView) nodes.node(i / 3 % 3 + 1);
-            assertThat(view.statusNow().queues())
+            long began = System.nanoTime();
+            NodeStatus status = view.statusNow();
+            if (System.nanoTime() - began
+                    >= TimeUnit.SECONDS.toNanos(1)) { // its timeout, after which it may return an older status
+                long capacity = i;
+                status = await().until(
+                                view::status,
+                                later -> later.queues().stream()
+                                        .anyMatch(queue ->
+                                                queue.name().equals("looked-after") && queue.capacity() == capacity));
+            }
+            assertThat(status.queues())
                     .filteredOn(queue -> queue.name().equals("looked-after"))
                     .extracting(NodeStatus.QueueView::capacity)
                     .containsExactly((long) i);
@@ -289,7 +298,7 @@ class ThreeNodesTest {
         }
         for (int node = 1; node <= 3; node++) {
             NGridNode looking = nodes.node(node);
-            await().atMost(Duration.ofSeconds(20))
+            await().atMost(Timeouts.HANG)
                     .until(() ->
                             looking.queues().size() == nodes.node(1).queues().size()
                                     && looking.maps().contains(settings));
@@ -311,7 +320,7 @@ class ThreeNodesTest {
         assertThat(end.offer("x")).isTrue();
         long size = end.sizeAsLong();
         NodeView view = (NodeView) nodes.node(1);
-        await().atMost(Duration.ofSeconds(20))
+        await().atMost(Timeouts.HANG)
                 .until(() -> view.status().queues().stream()
                         .anyMatch(queue -> queue.name().equals("end") && queue.size() == size));
         return view.status().applied().index();

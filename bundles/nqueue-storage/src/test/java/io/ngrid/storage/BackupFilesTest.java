@@ -37,10 +37,8 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The files of a backup, and the data directory that is made of one: there is all of it, or it is refused. */
-@Timeout(60)
 class BackupFilesTest {
     private static final long QUEUE = 1;
     private static final long HEAD = 11;

@@ -16,9 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class CheckpointTest {
     private final MemoryDisk disk = new MemoryDisk(1);
     private final GroupModel model = new GroupModel(disk, new Random(5));

@@ -23,10 +23,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a check of a node's files finds is what a start would find, and more; and it changes nothing. */
-@Timeout(120)
 class DirectoryCheckTest {
     private final GroupModel model = new GroupModel(new MemoryDisk(1), new Random(5));
 

@@ -16,13 +16,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * The first, the second, ... operation on the disk fails, of whatever kind: a write that finds no space, a read, a force, a
  * rename. Each failure is told by its type, and whatever was acknowledged is there after a crash and a start.
  */
-@Timeout(300)
 class FaultAtEveryOperationTest {
     /** Votes, entries, checkpoints, sparse segments, compaction, a start, and more of them. */
     private static final class Script {

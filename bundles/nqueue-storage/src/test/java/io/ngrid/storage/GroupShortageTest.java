@@ -12,10 +12,8 @@ import io.ngrid.testkit.MemoryDisk;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A group that a shortage has interrupted can be closed and reopened in the same process [D3]. */
-@Timeout(300)
 class GroupShortageTest {
     private static final String RESERVE = "group-0/reserve";
 

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * yet. So: a process is killed at any force, the next one starts and is asked what it holds, the power is cut, and what it
  * said must still be so.
  */
-@Timeout(120)
 class KilledThenPowerCutTest {
     private static final int CUTS = 4;
 

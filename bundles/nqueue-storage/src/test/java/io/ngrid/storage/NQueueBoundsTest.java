@@ -12,6 +12,7 @@ import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.SegmentHeader;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
+import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,11 +24,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Timeout(60)
 class NQueueBoundsTest {
     private static final byte[] TEN = new byte[10];
     private static final NQueueOptions SMALL = NQueueOptions.defaults().withSizes(2000, 100);
@@ -308,7 +307,7 @@ class NQueueBoundsTest {
             }
             try {
                 assertThat(CompletableFuture.supplyAsync(() -> queue.appendAll(Collections.nCopies(300, TEN)), others))
-                        .succeedsWithin(Duration.ofSeconds(10));
+                        .succeedsWithin(Timeouts.HANG);
             } finally {
                 stop.set(true);
                 busy.forEach(CompletableFuture::join);

@@ -20,13 +20,11 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which files a queue has, and how it gets rid of them. */
-@Timeout(60)
 class NQueueFilesTest {
     private static final byte[] BODY = new byte[100];
     private static final int SEGMENT = 4000;

@@ -14,11 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The code in docs/nqueue.md, as it is there. */
-@Timeout(60)
 class NQueueGuideTest {
     @TempDir
     Path directory;

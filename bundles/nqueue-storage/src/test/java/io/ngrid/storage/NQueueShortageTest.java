@@ -26,12 +26,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An NQueue that lacks space or file descriptors. */
-@Timeout(120)
 class NQueueShortageTest {
     private static final int DESCRIPTORS = 100;
 

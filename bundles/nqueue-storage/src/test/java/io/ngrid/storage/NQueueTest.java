@@ -17,6 +17,7 @@ import io.ngrid.storage.file.SegmentHeader;
 import io.ngrid.storage.log.SegmentedLogTest;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -35,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -43,12 +43,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Timeout(60)
 class NQueueTest {
     private static final NQueueOptions SMALL = NQueueOptions.defaults()
             .withInterval(Duration.ofMillis(10))
@@ -187,9 +185,9 @@ class NQueueTest {
             CompletableFuture<List<Element>> usesUp = CompletableFuture.supplyAsync(() -> queue.poll(10), callers);
             await().until(() -> disk.heldForces() == 1 && polled(callers, 10));
             assertThat(CompletableFuture.supplyAsync(() -> queue.append(body(32)), callers))
-                    .succeedsWithin(Duration.ofSeconds(10));
+                    .succeedsWithin(Timeouts.HANG);
             assertThat(CompletableFuture.supplyAsync(queue::poll, callers))
-                    .succeedsWithin(Duration.ofSeconds(10))
+                    .succeedsWithin(Timeouts.HANG)
                     .satisfies(eleventh ->
                             assertThat(eleventh.orElseThrow().sequence()).isEqualTo(11));
             assertThat(usesUp).isNotDone();
@@ -223,7 +221,7 @@ class NQueueTest {
     }
 
     private boolean polled(ExecutorService callers, long elements) throws Exception {
-        return callers.submit(queue::size).get(10, TimeUnit.SECONDS) == 31 - elements;
+        return callers.submit(queue::size).get() == 31 - elements;
     }
 
     @ParameterizedTest
@@ -242,10 +240,10 @@ class NQueueTest {
             CompletableFuture<Void> synced = CompletableFuture.runAsync(queue::sync, callers);
             await().until(() -> disk.heldForces() == 1);
             assertThat(CompletableFuture.supplyAsync(() -> queue.append(body(3)), callers))
-                    .succeedsWithin(Duration.ofSeconds(10));
-            assertThat(CompletableFuture.supplyAsync(queue::poll, callers)).succeedsWithin(Duration.ofSeconds(10));
+                    .succeedsWithin(Timeouts.HANG);
+            assertThat(CompletableFuture.supplyAsync(queue::poll, callers)).succeedsWithin(Timeouts.HANG);
             assertThat(CompletableFuture.supplyAsync(queue::size, callers))
-                    .succeedsWithin(Duration.ofSeconds(10))
+                    .succeedsWithin(Timeouts.HANG)
                     .isEqualTo(1L);
             assertThat(synced).isNotDone();
             MemoryDisk unforced = disk.copyAfterPowerCut();
@@ -388,8 +386,8 @@ class NQueueTest {
 
     @Test
     void anIdleQueueWritesNothingMoreAfterItsSeal() {
+        long sealed = disk.counters().writes() + 2; // the element and the seal
         queue.append(body(1));
-        long sealed = disk.counters().writes() + 1;
         await().until(() -> disk.counters().writes() == sealed);
         assertThat(queue.size()).isEqualTo(1);
         assertThat(disk.counters().writes()).isEqualTo(sealed);
@@ -553,7 +551,7 @@ class NQueueTest {
     void H20_anErrorWhileOpeningIsTold() {
         Disk failing = withErrors(Disk.class, new MemoryDisk(2), "list", new AtomicBoolean(true));
         CompletableFuture<NQueue> opened = CompletableFuture.supplyAsync(() -> NQueue.open(failing, SMALL));
-        assertThatThrownBy(() -> opened.get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> opened.get())
                 .cause()
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("memory")

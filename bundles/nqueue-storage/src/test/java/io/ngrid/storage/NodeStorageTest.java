@@ -32,11 +32,9 @@ import java.util.Random;
 import java.util.ServiceLoader;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Timeout(60)
 class NodeStorageTest {
     private static final StorageOptions OPTIONS =
             new StorageOptions(new NodeId("node-1"), Durability.FSYNC, 16 << 10, 16 << 10, 16 << 10);

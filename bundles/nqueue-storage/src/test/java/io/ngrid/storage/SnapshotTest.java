@@ -27,10 +27,8 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [C1] A peer's checkpoint takes the place of the state: at any crash there is the old one or the new one, never a mix. */
-@Timeout(120)
 class SnapshotTest {
     private static final StorageId SOURCE = new StorageId(new UUID(4, 4));
 

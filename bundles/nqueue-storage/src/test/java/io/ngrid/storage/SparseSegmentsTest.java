@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Bodies of a replicated queue of which some stay for long. */
-@Timeout(120)
 class SparseSegmentsTest {
     private GroupModel model = model(1);
 

@@ -7,17 +7,24 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each planted fault turns the test red that is named for it. Some by themselves: {@code -Dngrid.mutants=27,101}. */
-@Timeout(120)
+/** Each planted fault turns the test red that is named for it. Some by themselves: {@code -Pfull -Dngrid.mutants=27,101}. */
 class StorageMutantsTest {
     @TempDir
     Path directory;
 
+    @Test
+    void everyMutantStillMatchesTheSources() {
+        assertThat(StorageMutants.ALL)
+                .allSatisfy(planted -> assertThat(planted.mutant().sources()).isNotEmpty());
+    }
+
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("planted")
     void itIsFound(Planted planted) throws IOException {
@@ -25,6 +32,7 @@ class StorageMutantsTest {
     }
 
     /** One that fails without a fault, too, would find every one. */
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("tests")
     void theTestIsGreenWithoutIt(String test) {

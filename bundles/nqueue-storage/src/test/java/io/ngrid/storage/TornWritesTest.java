@@ -18,13 +18,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * The last write of each kind of file, torn at every byte: its first bytes are on disk, or its last ones, as its pages get
  * there in any order. For the changelog {@link SegmentedLogTest} does so.
  */
-@Timeout(120)
 class TornWritesTest {
     private static final NQueueOptions QUEUE = NQueueOptions.defaults().withSizes(3_000, 2_000);
 

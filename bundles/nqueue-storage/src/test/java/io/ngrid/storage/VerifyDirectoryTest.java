@@ -30,11 +30,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command, as a process of its own, with nothing but the three jars that its documentation names. */
-@Timeout(60)
 class VerifyDirectoryTest {
     private static final StorageOptions OPTIONS =
             new StorageOptions(new NodeId("node-1"), Durability.FSYNC, 16 << 10, 4 << 10, 1 << 10);
@@ -95,7 +93,7 @@ class VerifyDirectoryTest {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         List<String> lines =
                 new String(process.getInputStream().readAllBytes()).lines().toList();
-        assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
         return new Result(process.exitValue(), lines);
     }
 

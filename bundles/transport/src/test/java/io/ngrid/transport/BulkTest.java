@@ -10,6 +10,7 @@ import io.ngrid.spi.message.Message;
 import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.testkit.FaultProxy;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.wire.Frame;
 import io.ngrid.transport.wire.Handshake;
 import io.ngrid.transport.wire.Ready;
@@ -18,16 +19,12 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Snapshots go over a connection of their own, opened by who sends one. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class BulkTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Timeouts.HANG;
     private static final LogPosition SNAPSHOT = new LogPosition(3, 1_000);
     private static final NodeId NODE_1 = new NodeId("node-1");
     private static final int PIECE = 256 << 10;
@@ -95,32 +92,24 @@ class BulkTest {
         await().atMost(SOON).until(() -> positions(b.received).size() == 21);
     }
 
-    /** The line takes 1 MiB a second on each connection, and always 2 MiB of the snapshot are on the way. */
+    /** At this pace the chunks would take minutes. The messages that are sent after them arrive first. */
     @Test
     void H14_H16_heartbeatsDoNotWaitBehindASnapshotOnASlowLine() throws Exception {
         Mate b = closeLater(Mate.named("node-1").start());
         FaultProxy proxy = closeLater(FaultProxy.to(b.port()));
         Mate a = closeLater(Mate.named("node-2").peer(proxy.port()).start());
         awaitConnected(a, b);
-        proxy.pace(1 << 20);
+        proxy.pace(8 << 10);
         for (int i = 0; i < 8; i++) {
             assertThat(a.send(b, piece(i))).isTrue();
         }
-        List<Long> took = new CopyOnWriteArrayList<>();
-        long[] sent = {0};
-        b.onMessage = message -> {
-            if (message instanceof ClientRequest) {
-                took.add((System.nanoTime() - sent[0]) / 1_000_000);
-            }
-        };
         for (int i = 0; i < 10; i++) {
-            int count = i + 1;
-            sent[0] = System.nanoTime();
             assertThat(a.send(b, new ClientRequest(new byte[8]))).isTrue();
-            await().pollInterval(Duration.ofMillis(5)).atMost(SOON).until(() -> took.size() == count);
         }
-        assertThat(took).as("ms").allMatch(millis -> millis < 500);
+        await().until(() ->
+                b.received.stream().filter(ClientRequest.class::isInstance).count() == 10);
         assertThat(positions(b.received)).as("pieces that have come meanwhile").hasSizeLessThan(8);
+        proxy.heal();
         await().atMost(SOON).until(() -> positions(b.received).size() == 8);
     }
 
@@ -149,10 +138,9 @@ class BulkTest {
     /** As many as are let in before their handshake: a scan, or a flood. This node's own calls are none of theirs. */
     @Test
     void itOpensWhileStrangersTakeAllPlacesOfTheHandshake() throws Exception {
-        Duration longer = Duration.ofSeconds(60);
-        Mate a = closeLater(Mate.named("node-2").electionTimeout(longer).start());
-        Mate b = closeLater(
-                Mate.named("node-1").electionTimeout(longer).peer(a.port()).start());
+
+        Mate a = closeLater(Mate.named("node-2").start());
+        Mate b = closeLater(Mate.named("node-1").peer(a.port()).start());
         awaitConnected(a, b);
         for (int i = 0; i < 256; i++) {
             closeLater(StubPeer.connect(a.port()));

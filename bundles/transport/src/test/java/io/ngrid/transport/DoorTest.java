@@ -4,22 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.spi.message.ClientRequest;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.tls.Certificates;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Bounds for callers that have not proved who they are. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class DoorTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Timeouts.HANG;
     private static final byte[] BEGIN_OF_TLS = {22, 3, 1, 2, 0, 1, 0, 1};
 
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -53,37 +53,56 @@ class DoorTest {
     private static boolean isEnded(Socket socket) {
         try {
             return socket.getInputStream().read() < 0;
-        } catch (IOException reset) {
+        } catch (SocketException reset) {
             return true;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    @Test
-    void aSlowHandshakeEndsInTimeAndDelaysNoOpenConnection() throws Exception {
-        Mate a = start("node-1");
-        Mate b = start("node-2", a.port());
-        await().atMost(SOON).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
+    private List<Socket> beginHandshakes(Mate mate) throws IOException {
         List<Socket> slow = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            Socket socket = call(a);
+            Socket socket = call(mate);
             socket.getOutputStream().write(BEGIN_OF_TLS);
             slow.add(socket);
         }
+        return slow;
+    }
+
+    @Test
+    void aSlowHandshakeTimesOut() throws Exception {
+        Mate a = closeLater(Mate.named("node-1")
+                .tls(Certificates.tls(Certificates.HOME, "node-1"))
+                .electionTimeout(Mate.SHORT_TIMEOUT)
+                .start());
+
+        assertThat(beginHandshakes(a)).allMatch(DoorTest::isEnded);
+
+        await().until(() -> a.transport.connections() == 0 && a.transport.failedHandshakes() == 20);
+    }
+
+    @Test
+    void aSlowHandshakeDelaysNoOpenConnection() throws Exception {
+        Mate a = start("node-1");
+        Mate b = start("node-2", a.port());
+        await().atMost(SOON).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
+        List<Socket> slow = beginHandshakes(a);
+        await().until(() -> a.transport.connections() == 1 + slow.size());
         assertThat(b.send(a, new ClientRequest(new byte[1]))).isTrue();
         await().atMost(SOON).until(() -> a.received.size() == 1);
 
-        assertThat(slow).allMatch(DoorTest::isEnded);
+        for (Socket socket : slow) {
+            socket.close();
+        }
         await().atMost(SOON).until(() -> a.transport.connections() == 1);
-        assertThat(a.transport.failedHandshakes()).isEqualTo(20);
+
         assertThat(a.disconnected).isEmpty();
     }
 
     @Test
     void oneAddressHasAFewHandshakesAtATime() throws Exception {
-        Mate a = closeLater(Mate.named("node-1")
-                .tls(Certificates.tls(Certificates.HOME, "node-1"))
-                .electionTimeout(Duration.ofSeconds(60))
-                .start());
+        Mate a = start("node-1");
         for (int i = 0; i < Mesh.MOST_PENDING_EACH; i++) {
             call(a);
         }

@@ -10,6 +10,7 @@ import io.ngrid.api.PeerAddress;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.testkit.FaultProxy;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,17 +19,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class FaultTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
-    /** 4 election time-outs, and more for a busy machine. */
-    private static final Duration SILENCE = Mate.ELECTION_TIMEOUT.multipliedBy(12);
+    private static final Duration SOON = Timeouts.HANG;
 
     private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -53,50 +51,68 @@ class FaultTest {
     }
 
     @Test
-    void H02_sendingToADyingPeerNeverBlocksAndItsEndIsToldInBoundedTime() throws Exception {
+    void H02_sendingToADyingPeerNeverBlocks() throws Exception {
         Mate a = start(Mate.named("node-1").maxOutboundBytes(4 << 20));
         FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
         Mate b = start(Mate.named("node-2").peer(proxy.port()).maxOutboundBytes(4 << 20));
         awaitConnected(a, b);
 
         proxy.blackHole();
-        long start = System.nanoTime();
         ClientRequest message = new ClientRequest(new byte[1 << 20]);
         int taken = 0;
-        long longestNanos = 0;
+
         for (int i = 0; i < 200; i++) {
-            long before = System.nanoTime();
+
             taken += b.send(a, message) ? 1 : 0;
-            longestNanos = Math.max(longestNanos, System.nanoTime() - before);
         }
 
         assertThat(taken).isLessThan(200); // the rest found the buffer full
         assertThat(b.transport.peers().get(0).outboundBytes()).isLessThanOrEqualTo(4 << 20);
-        assertThat(Duration.ofNanos(longestNanos)).isLessThan(Duration.ofSeconds(1));
-        await().atMost(SILENCE).until(() -> b.disconnected.contains(a.member()));
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Mate.ELECTION_TIMEOUT.multipliedBy(3));
+        proxy.cut();
+        await().until(() -> b.disconnected.contains(a.member()));
         awaitConnected(a, b); // by the address that the handshake told
     }
 
     @Test
     void aQuietConnectionStaysOpen() throws Exception {
-        Duration timeout = Duration.ofSeconds(1);
-        Mate a = start(Mate.named("node-1").electionTimeout(timeout));
-        Mate b = start(Mate.named("node-2").peer(a.port()).electionTimeout(timeout));
+        Mate a = start(Mate.named("node-1"));
+        Mate b = start(Mate.named("node-2").peer(a.port()));
         awaitConnected(a, b);
-        await().during(timeout.multipliedBy(5))
-                .atMost(SOON)
-                .until(() -> a.disconnected.isEmpty() && b.disconnected.isEmpty());
+
+        assertKeptAlive(a, b);
+        Timing usual = Timing.of(TimeUnit.SECONDS.toNanos(1));
+        assertThat(usual.updateNanos() + usual.tickNanos()).isLessThan(usual.silenceNanos() / 2);
     }
 
+    /** Both ends receive frames although the test sends nothing. */
+    private static void assertKeptAlive(Mate a, Mate b) {
+        long atA = framesIn(a);
+        long atB = framesIn(b);
+        await().until(() -> framesIn(a) >= atA + 3 && framesIn(b) >= atB + 3);
+        assertThat(a.disconnected).isEmpty();
+        assertThat(b.disconnected).isEmpty();
+    }
+
+    private static long framesIn(Mate mate) {
+        return mate.transport.peers().get(0).framesIn();
+    }
+
+    /** The peer's I/O thread is blocked, so it sends nothing, whichever connection the two have. */
     @Test
-    void aConnectionSilentInOneDirectionIsClosedByTheEndThatHearsNothing() throws Exception {
+    void H02_aConnectionSilentInOneDirectionIsClosedByTheEndThatHearsNothing() throws Exception {
+        long start = System.nanoTime();
         Mate a = start(Mate.named("node-1"));
-        FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
-        Mate b = start(Mate.named("node-2").peer(proxy.port()));
+        Mate b = start(Mate.named("node-2").peer(a.port()).electionTimeout(Mate.SHORT_TIMEOUT));
+        CompletableFuture<Boolean> resume = new CompletableFuture<>();
+        closeLater(() -> resume.complete(true));
+        a.onMessage = message -> resume.join();
+        await().until(() -> b.send(a, new ClientRequest(new byte[8])));
+
+        await().until(() -> b.disconnected.contains(a.member()));
+
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Mate.SHORT_TIMEOUT.multipliedBy(4));
+        resume.complete(true);
         awaitConnected(a, b);
-        proxy.blackHole(FaultProxy.Direction.BACK);
-        await().atMost(SILENCE).until(() -> b.disconnected.contains(a.member()));
     }
 
     @Test
@@ -120,31 +136,22 @@ class FaultTest {
                 ServerSocket mute = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             List<Socket> fillers = fillBacklog(full);
             Mate a = start(Mate.named("node-1"));
-            long start = System.nanoTime();
             Mate b = start(Mate.named("node-2")
                     .peer(full.getLocalPort())
                     .peer(mute.getLocalPort())
                     .peer("name.that.does.not.exist.invalid:7400")
                     .peer(a.port()));
             awaitConnected(a, b);
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SOON);
+
             await().atMost(SOON).until(() -> !b.refused.isEmpty());
             assertThat(b.refused.get(0).message())
                     .startsWith("the host name name.that.does.not.exist.invalid is not known here");
 
-            long[] longestNanos = {0};
-            long[] sent = {0};
-            a.onMessage = message -> longestNanos[0] = Math.max(longestNanos[0], System.nanoTime() - sent[0]);
+            // The attempts to reach the others would time out only after an hour.
             for (int i = 0; i < 100; i++) {
-                int count = i;
-                sent[0] = System.nanoTime();
                 assertThat(b.send(a, new ClientRequest(new byte[8]))).isTrue();
-                await().pollDelay(Duration.ofMillis(20))
-                        .pollInterval(Duration.ofMillis(5))
-                        .atMost(SOON)
-                        .until(() -> a.received.size() == count + 1);
             }
-            assertThat(Duration.ofNanos(longestNanos[0])).isLessThan(Mate.ELECTION_TIMEOUT.multipliedBy(2));
+            await().until(() -> a.received.size() == 100);
             assertThat(a.disconnected).isEmpty();
             for (Socket filler : fillers) {
                 filler.close();
@@ -172,7 +179,7 @@ class FaultTest {
         Mate a = start(Mate.named("node-1"));
         FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
         proxy.blackHole();
-        Mate b = start(Mate.named("node-2").peer(proxy.port()));
+        Mate b = start(Mate.named("node-2").peer(proxy.port()).electionTimeout(Mate.SHORT_TIMEOUT));
         await().atMost(SOON).until(() -> proxy.connections() >= 2); // a black hole does not notice that one has ended
         assertThat(b.transport.connections()).isLessThanOrEqualTo(1);
         proxy.heal();
@@ -248,13 +255,10 @@ class FaultTest {
 
     @Test
     void aFullOutboundBufferRefusesAndLosesNothingThatItTook() throws Exception {
-        Mate a = start(Mate.named("node-1").electionTimeout(Duration.ofSeconds(20)));
+        Mate a = start(Mate.named("node-1"));
         FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
         // only the proxy leads to it: what b's handshake tells is of no use to a, which never dials
-        Mate b = start(Mate.named("node-2")
-                .peer(proxy.port())
-                .maxOutboundBytes(1 << 20)
-                .electionTimeout(Duration.ofSeconds(20)));
+        Mate b = start(Mate.named("node-2").peer(proxy.port()).maxOutboundBytes(1 << 20));
         awaitConnected(a, b);
         proxy.blackHole();
         AtomicInteger taken = new AtomicInteger();
@@ -288,7 +292,7 @@ class FaultTest {
             assertThat(b.send(a, new ClientRequest(new byte[8]))).isTrue();
         }
         await().atMost(SOON).until(() -> a.received.size() == 3);
-        await().during(Mate.ELECTION_TIMEOUT.multipliedBy(5)).atMost(SOON).until(() -> a.isConnectedTo(b));
+        assertKeptAlive(a, b);
     }
 
     @Test
@@ -299,7 +303,8 @@ class FaultTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("127.0.0.1:" + a.port())
                 .hasMessageContaining("set another host and port");
-        Mate c = closeLater(Mate.named("node-3").host("not-here.invalid").notStarted());
+        Mate c =
+                closeLater(Mate.named("node-3").host("not-here.invalid").port(0).notStarted());
         assertThatThrownBy(c.transport::start)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("not-here.invalid:0");

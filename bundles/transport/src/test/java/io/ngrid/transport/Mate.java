@@ -14,6 +14,7 @@ import io.ngrid.spi.transport.Peer;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.transport.TransportOptions;
+import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,8 @@ import java.util.function.Consumer;
 
 /** A transport under test, and all that its listener heard. */
 final class Mate implements AutoCloseable, TransportListener {
-    static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
+    /** For tests of what a timeout does. They must tolerate that other timeouts expire, too. */
+    static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
 
     final NodeId id;
     final List<Peer> connected = new CopyOnWriteArrayList<>();
@@ -78,8 +80,8 @@ final class Mate implements AutoCloseable, TransportListener {
         private final String id;
         private String cluster = "test";
         private String host = "127.0.0.1";
-        private int port;
-        private Duration electionTimeout = ELECTION_TIMEOUT;
+        private int port = Ports.free(1)[0];
+        private Duration electionTimeout = Duration.ofHours(1); // no handshake or connection times out
         private int maxFrameBytes = TransportOptions.DEFAULT_MAX_FRAME_BYTES;
         private int maxOutboundBytes = TransportOptions.DEFAULT_MAX_OUTBOUND_BYTES;
         private Tls tls = Tls.NONE;

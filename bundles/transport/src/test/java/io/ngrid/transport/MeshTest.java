@@ -4,21 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.spi.message.ClientRequest;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class MeshTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Timeouts.HANG;
 
     private final List<Mate> mates = new ArrayList<>();
 
@@ -36,7 +32,7 @@ class MeshTest {
         List<Thread> closers =
                 mates.stream().map(mate -> new Thread(mate::close)).toList();
         closers.forEach(Thread::start);
-        closers.forEach(closer -> Threads.ended(closer, 20));
+        closers.forEach(closer -> Threads.ended(closer, 120));
     }
 
     private static ClientRequest numbered(int number) {
@@ -82,7 +78,6 @@ class MeshTest {
     }
 
     @Test
-    @Timeout(value = 400, unit = TimeUnit.SECONDS)
     void H12_fiveNodesThatStartTogetherFormAFullMeshWithOneConnectionAPair() throws Exception {
         for (int round = 0; round < 100; round++) {
             List<Mate> five = startTogether(5);
@@ -107,7 +102,7 @@ class MeshTest {
 
     /** All list all, themselves included, so every pair opens from both ends at once. */
     private static List<Mate> startTogether(int count) throws Exception {
-        int[] ports = freePorts(count);
+        int[] ports = Ports.free(count);
         List<Mate> mates = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Mate.Builder builder = Mate.named("node-" + (i + 1)).port(ports[i]);
@@ -120,24 +115,6 @@ class MeshTest {
             mate.transport.start();
         }
         return mates;
-    }
-
-    /** Below the range from which the system takes ports for outgoing connections, so they stay free. */
-    private static int[] freePorts(int count) throws Exception {
-        List<ServerSocket> held = new ArrayList<>();
-        while (held.size() < count) {
-            try {
-                held.add(new ServerSocket(
-                        ThreadLocalRandom.current().nextInt(20_000, 30_000), 1, InetAddress.getLoopbackAddress()));
-            } catch (java.net.BindException taken) {
-                assertThat(taken).isNotNull();
-            }
-        }
-        int[] ports = held.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-        for (ServerSocket socket : held) {
-            socket.close();
-        }
-        return ports;
     }
 
     private static boolean isFullMesh(List<Mate> mates) {

@@ -7,9 +7,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class OwnedLoopTest {
     private static final long FOR_EVER = TimeUnit.HOURS.toNanos(1);
     private static final long MOMENT = TimeUnit.MILLISECONDS.toNanos(20);

@@ -3,28 +3,26 @@ package io.ngrid.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.wire.Handshake;
 import io.ngrid.transport.wire.Ready;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Both ends open at once; the schedules are played by hand. */
-@Timeout(value = 90, unit = TimeUnit.SECONDS)
 class PairingTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Timeouts.HANG;
 
     private ServerSocket server;
 
     @BeforeEach
     void listen() throws Exception {
         server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
-        server.setSoTimeout(20_000);
+        server.setSoTimeout(120_000);
     }
 
     @AfterEach

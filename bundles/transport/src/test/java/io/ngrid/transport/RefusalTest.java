@@ -11,6 +11,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.wire.Handshake;
 import io.ngrid.transport.wire.PeerUpdate;
 import io.ngrid.transport.wire.Ready;
@@ -23,11 +24,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 90, unit = TimeUnit.SECONDS)
 class RefusalTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Timeouts.HANG;
 
     private final List<Mate> mates = new ArrayList<>();
 
@@ -76,9 +75,8 @@ class RefusalTest {
             voters.add(member("absent-" + i, storage()));
             addresses.add(new NodeInfo(voters.get(i).node(), "127.0.0.1", 1)); // nobody listens there
         }
-        Mate a = start(Mate.named("node-9")
-                .electionTimeout(Duration.ofSeconds(60))
-                .member(cluster(), one, voters.toArray(new Member[0])));
+        Mate a = start(Mate.named("node-9").member(cluster(), one, voters.toArray(new Member[0])));
+
         try (StubPeer first = StubPeer.connect(a.port())) {
             open(first, "node-1");
             first.send(new PeerUpdate(addresses));
@@ -336,7 +334,7 @@ class RefusalTest {
             await().atMost(SOON).until(() -> a.resolvedAt(proxy.port()).size() == 1);
             assertThat(a.resolvedAt(proxy.port())).containsExactly(a.member());
             await().atMost(SOON).until(() -> proxy.connections() == 0 && a.transport.connections() == 0);
-            await().during(Mate.ELECTION_TIMEOUT.multipliedBy(2)).atMost(SOON).until(() -> proxy.connections() == 0);
+            await().during(Duration.ofSeconds(1)).atMost(SOON).until(() -> proxy.connections() == 0);
             assertThat(a.refused).isEmpty();
             assertThat(a.connected).isEmpty();
             assertThat(a.transport.peers()).isEmpty();

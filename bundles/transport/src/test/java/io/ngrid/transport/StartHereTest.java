@@ -7,17 +7,15 @@ import static org.awaitility.Awaitility.await;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.Message;
 import io.ngrid.spi.transport.Transport;
+import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A transport without a thread of its own. */
-@Timeout(value = 60, unit = TimeUnit.SECONDS)
 class StartHereTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Timeouts.HANG;
 
     /** A thread that starts a transport, does the work of its sockets, and closes it. */
     private static final class Host implements AutoCloseable {

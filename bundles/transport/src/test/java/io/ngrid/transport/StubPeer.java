@@ -30,7 +30,7 @@ final class StubPeer implements AutoCloseable {
 
     StubPeer(Socket socket) throws IOException {
         this.socket = socket;
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(120_000);
         FrameDecoder frames = new FrameDecoder();
         frames.allowMessages(1 << 20);
         decoder = new EmbeddedChannel(frames);

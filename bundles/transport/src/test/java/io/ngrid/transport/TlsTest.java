@@ -10,6 +10,7 @@ import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.transport.Refusal;
 import io.ngrid.spi.transport.Transport;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.tls.Certificates;
 import io.ngrid.transport.wire.Refused;
 import java.io.IOException;
@@ -27,13 +28,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections with real certificates, and those that are refused. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class TlsTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Timeouts.HANG;
 
     private final List<Mate> mates = new ArrayList<>();
 
@@ -227,16 +226,16 @@ class TlsTest {
         assertThat(isProtected(oneOnly, twoOnly)).isTrue();
     }
 
-    /** Two authorities count for a while, so no connection is lost; then the old one counts no more. */
+    /** Both authorities are trusted for a while, so no connection is lost. The files are read every 10 s. */
     @Test
     void certificatesAndAuthorityChangeWithoutARestart(@TempDir Path files) throws Exception {
-        Duration timeout = Duration.ofMillis(200); // the files are looked at after ten of them
+
         Tls one = Certificates.copy(Certificates.HOME.resolve("node-1"), files.resolve("one"));
         Tls two = Certificates.copy(Certificates.HOME.resolve("node-2"), files.resolve("two"));
-        Mate a = start(Mate.named("node-1").tls(one).electionTimeout(timeout));
-        Mate b = start(Mate.named("node-2").tls(two).peer(a.port()).electionTimeout(timeout));
+        Mate a = start(Mate.named("node-1").tls(one));
+        Mate b = start(Mate.named("node-2").tls(two).peer(a.port()));
         Tls late = Certificates.copy(Certificates.HOME.resolve("node-2"), files.resolve("late"));
-        Mate left = start(Mate.named("node-3").tls(late).peer(a.port()).electionTimeout(timeout));
+        Mate left = start(Mate.named("node-3").tls(late).peer(a.port()));
         awaitConnected(a, b);
         awaitConnected(a, left);
 
@@ -279,7 +278,10 @@ class TlsTest {
             return new Thread(task);
         };
         Tls expired = Certificates.copy(Certificates.HOME.resolve("expired"), files.resolve("renewed"));
-        Mate called = start(Mate.named("node-1").tls(own("node-1")).threads(threads.apply("handshake")));
+        Mate called = start(Mate.named("node-1")
+                .tls(own("node-1"))
+                .threads(threads.apply("handshake"))
+                .electionTimeout(Mate.SHORT_TIMEOUT));
         Mate caller = start(Mate.named("node-2").tls(own("node-2")).peer(called.port()));
         Mate renewed = start(Mate.named("node-3")
                 .tls(expired)

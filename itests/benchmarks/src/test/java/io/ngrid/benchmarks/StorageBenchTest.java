@@ -13,13 +13,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Timeout(120)
 class StorageBenchTest {
     @TempDir
     Path directory;
@@ -45,6 +44,7 @@ class StorageBenchTest {
     }
 
     @Test
+    @Tag("full")
     void everyContenderIsMeasuredAndGivesBackWhatItWasGiven() throws Exception {
         Bench.storage(tiny("append"), "smoke");
         String report = Files.readString(directory.resolve("storage.txt"));
@@ -60,6 +60,7 @@ class StorageBenchTest {
     }
 
     @Test
+    @Tag("full")
     void latencyScansAndCostAreMeasured() throws Exception {
         Bench.storage(tiny("latency", "scan", "cost", "NQueue", "bare"), "smoke");
         assertThat(directory.resolve("storage.txt"))
@@ -68,6 +69,7 @@ class StorageBenchTest {
     }
 
     @Test
+    @Tag("full")
     void memoryAndStartAreMeasuredInProcessesOfTheirOwn() throws Exception {
         Bench.storage(tiny("waiting", "NQueue", "bare"), "smoke");
         assertThat(directory.resolve("storage.txt")).content().contains("| NQueue os ", "2,000", "1,000");

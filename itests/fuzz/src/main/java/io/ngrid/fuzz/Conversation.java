@@ -4,6 +4,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ngrid.spi.transport.TransportOptions;
+import io.ngrid.testkit.Timeouts;
 import io.ngrid.transport.wire.Frame;
 import io.ngrid.transport.wire.FrameDecoder;
 import io.ngrid.transport.wire.Frames;
@@ -15,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection to a node of this program, over which anything can be sent. What comes back has to be frames. */
 final class Conversation implements AutoCloseable {
-    /** Longer than a handshake may take. */
-    private static final int PATIENCE_MILLIS = 15_000;
+    private static final int PATIENCE_MILLIS = (int) Timeouts.HANG.toMillis();
 
     private final Socket socket;
     private final EmbeddedChannel answers;

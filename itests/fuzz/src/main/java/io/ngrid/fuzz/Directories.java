@@ -3,7 +3,6 @@ package io.ngrid.fuzz;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Durability;
-import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
@@ -12,6 +11,7 @@ import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NQueue;
 import io.ngrid.storage.NQueueOptions;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -68,7 +68,7 @@ final class Directories implements Target {
     }
 
     private static NGridNode start(Path directory) {
-        return NGridNodes.start(NGridConfig.builder()
+        return NGridNodes.start(Timeouts.config()
                 .nodeId(NODE)
                 .port(0)
                 .durability(Durability.OS)

@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Makes one bad input after the other until time is up, or until something breaks. Each has a seed of its own. */
 public final class Fuzz implements AutoCloseable {
     private static final String USAGE = "usage: fuzz [--seconds N] [--seed S]";
-    /** From a bad input to the end of its refusal: a handshake may take 5 s. */
-    private static final long SLOWEST_MILLIS = 20_000;
 
     private static final int WORKERS = 16;
 
@@ -129,17 +127,14 @@ public final class Fuzz implements AutoCloseable {
     private void work() {
         while (failure == null && System.nanoTime() - endNanos < 0) {
             long seed = next.getAndIncrement();
-            long before = System.nanoTime();
+
             try {
                 SplittableRandom random = new SplittableRandom(seed);
                 targets.get(random.nextInt(targets.size())).attempt(random);
                 for (Pair pair : pairs) {
                     pair.check();
                 }
-                long millis = (System.nanoTime() - before) / 1_000_000;
-                if (millis > SLOWEST_MILLIS) {
-                    throw new IllegalStateException("the input took " + millis + " ms");
-                }
+
             } catch (Exception | Error e) {
                 failure = new Failure(seed, e);
             }

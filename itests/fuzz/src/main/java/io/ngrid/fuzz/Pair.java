@@ -8,8 +8,8 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pair implements AutoCloseable {
     static final String CLUSTER = "fuzz";
-    private static final Duration LONGEST_CALL = Duration.ofSeconds(30);
 
     private final NGridNode honest;
     private final NGridNode attacked;
@@ -52,7 +51,7 @@ final class Pair implements AutoCloseable {
                 .port(ports[number - 1])
                 .peers("127.0.0.1:" + ports[0], "127.0.0.1:" + ports[1])
                 .durability(Durability.OS)
-                .operationTimeout(LONGEST_CALL)
+                .operationTimeout(Timeouts.HANG)
                 .dataDirectory(directory.resolve("node-" + number));
         if (certificates != null) {
             config.tlsCertificate(certificates.certificate())
@@ -94,7 +93,7 @@ final class Pair implements AutoCloseable {
 
     /** Waits until there is a cluster. */
     void awaitCalls() throws Exception {
-        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        long end = System.nanoTime() + Timeouts.HANG.toNanos();
         while (calls < 10) {
             check();
             if (System.nanoTime() - end > 0) {

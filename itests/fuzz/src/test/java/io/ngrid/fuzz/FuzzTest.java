@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class FuzzTest {
@@ -17,7 +15,6 @@ class FuzzTest {
 
     /** In a process of its own, with little memory, and with Netty's leak detector from the beginning. */
     @Test
-    @Timeout(value = 180, unit = TimeUnit.SECONDS)
     void someSecondsOfBadInputBreakNothing() throws IOException {
         Process fuzz = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

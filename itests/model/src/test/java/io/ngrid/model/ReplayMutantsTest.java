@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.simulation.mutants.Mutants;
 import io.ngrid.testkit.Mutant;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A fault planted in the code is a step that the specification does not allow. */
-@Timeout(value = 900, unit = TimeUnit.SECONDS)
+@Tag("full")
 class ReplayMutantsTest {
     @TempDir
     Path directory;

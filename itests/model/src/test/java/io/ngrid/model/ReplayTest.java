@@ -6,13 +6,12 @@ import io.ngrid.simulation.Parts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Simulated runs of the real cores and storage, step by step against the specification. */
-@Timeout(value = 900, unit = TimeUnit.SECONDS)
+@Tag("full")
 class ReplayTest {
     private static final long SEEDS = 20;
 

@@ -10,9 +10,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** The specification at small bounds and by random walks, and the faults that TLC must find in it. */
+@Tag("full")
 class SpecificationTest {
     private static final ExecutorService TWO = Executors.newFixedThreadPool(2);
 

@@ -10,12 +10,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** [R5] The leader leaves answers to a follower. No caller waits for that, whichever disk is the faster one. */
-@Timeout(60)
 class AnswerTimeTest {
     private static final long MILLI = 1_000_000L;
     private static final long TIMEOUT = 20 * SimulatedCluster.SECOND;

@@ -14,14 +14,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What calls cost, in counts that do not depend on the machine. A change that makes them dearer fails here. */
-@Timeout(value = 60, unit = TimeUnit.SECONDS)
 class CostTest {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final int OFFERS = 20_000;

@@ -15,18 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Commit by C, answer by W [R2], for every W of clusters of one to five: what goes on when one node after the other dies. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class EveryQuorumTest {
     private static final long SECOND = SimulatedCluster.SECOND;
 

@@ -19,18 +19,15 @@ import io.ngrid.testkit.Loss;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * The worker of the user guide: for each order it writes an invoice, and adds to a total, in the step that acknowledges the order. Nodes die
  * at each point of that: before the first event in the cluster after an offer, before the second, and so on until both orders are done.
  */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class ExactlyOnceTest {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final String ORDERS = DeliveryWatch.QUEUE; // so its rules are watched, too

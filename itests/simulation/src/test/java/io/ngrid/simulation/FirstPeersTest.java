@@ -9,12 +9,9 @@ import io.ngrid.node.state.CatalogAction;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.testkit.Loss;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A cluster of one voter that holds data is given peers [M2]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class FirstPeersTest extends ThreeNodes {
     private final SimulatedNode first = cluster.node(1);
     private final SimulatedNode second = cluster.node(2);

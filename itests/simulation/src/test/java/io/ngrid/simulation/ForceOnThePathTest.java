@@ -30,10 +30,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Three nodes with real threads and sockets, on disks whose fsyncs can be held: does an answer really wait for them? */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class ForceOnThePathTest {
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(60);
 

@@ -10,14 +10,11 @@ import io.ngrid.testkit.Loss;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the simulator has found, as scenarios of its own; the rules are checked after every event. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class FoundBySeedsTest {
     /** [E1] The write of a promise fails; asked again in the same turn, the node gave the vote that it had not written. */
     @Test

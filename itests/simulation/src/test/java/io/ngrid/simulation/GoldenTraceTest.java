@@ -17,10 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.Timeout;
 
 /** What proxies and leaders say to each other, in src/test/traces: whole nodes, in virtual time. */
-@Timeout(60)
 class GoldenTraceTest {
     @TestFactory
     Stream<DynamicTest> traces() {

@@ -15,12 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A cluster without traffic writes nothing [C3]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class IdleClusterTest {
     private static final long SECOND = SimulatedCluster.SECOND;
 

@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [E6] A leader that closes hands over first: whole nodes, in virtual time, with calls on the others all the time. */
-@Timeout(120)
 class LeaderCloseTest {
     private static final long MILLI = 1_000_000L;
     private static final long TIMEOUT = 20 * SimulatedCluster.SECOND;

@@ -15,12 +15,9 @@ import io.ngrid.testkit.Loss;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Nodes come, go, and lose their disks [M2], [M3], [M4], [M5]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class MembersTest extends ThreeNodes {
     /** What a node publishes about another one. */
     private static NodeStatus.PeerView seen(SimulatedNode by, SimulatedNode other) {

@@ -7,13 +7,11 @@ import io.ngrid.testkit.Planted;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Faults in how older copies of disks are treated [M8] are found. */
-@Timeout(120)
 class OldCopiesMutantsTest {
     private static final String OLD_COPIES = "node/src/main/java/io/ngrid/node/loop/OldCopies.java";
 

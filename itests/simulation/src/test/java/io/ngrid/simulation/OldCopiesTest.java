@@ -9,12 +9,9 @@ import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Disks are set back to older copies of theirs [M8]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class OldCopiesTest extends ThreeNodes {
     private static String reason(SimulatedNode node) {
         NodeStatus status = node.status();

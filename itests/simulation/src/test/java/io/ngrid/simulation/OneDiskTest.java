@@ -8,14 +8,11 @@ import io.ngrid.node.state.QueueAction;
 import io.ngrid.testkit.Loss;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No cluster stands still because of one disk, nor because all are slow. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class OneDiskTest {
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = SimulatedCluster.SECOND;

@@ -10,12 +10,9 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** One node of three loses its power, while the only other one that has the last writes is away. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class PowerCutTest {
     private static final long SECOND = SimulatedCluster.SECOND;
 

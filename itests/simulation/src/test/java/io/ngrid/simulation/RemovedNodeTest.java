@@ -11,14 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A removed node serves no calls and receives no entries [M5]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class RemovedNodeTest extends ThreeNodes {
     private static long lastIndex(SimulatedNode node) {
         return Objects.requireNonNull(node.status()).log().lastIndex();

@@ -18,14 +18,11 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A node survives a shortage, names its cause, and recovers without a restart [D3]. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class ShortageTest {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final String NO_DESCRIPTORS = Shortage.PROCESS_FILES.description();

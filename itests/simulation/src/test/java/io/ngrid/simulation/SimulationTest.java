@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The simulator's share of every build. More seeds: itests/bin/simulate. */
-@Timeout(value = 600, unit = TimeUnit.SECONDS)
 class SimulationTest {
     @Test
     void seedsOfEveryBuild() throws InterruptedException {

@@ -13,15 +13,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * [R7] Node-1's disk is slower than what comes in at node-3, the leader: 1 MB/s, if nobody holds it up. The log's segments and the
  * bound are small, so that one second without backpressure would do for a snapshot.
  */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class SlowVoterTest {
     private static final long MILLI = 1_000_000L;
     private static final long TIMEOUT = 10 * SimulatedCluster.SECOND;

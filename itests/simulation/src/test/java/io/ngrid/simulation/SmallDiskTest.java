@@ -11,14 +11,11 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose whole disk has the size of a few segments of the log: some 300 MB, where a segment has 64 MiB. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class SmallDiskTest {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final int SEGMENT = 8 << 20; // the first one has 1 MiB, as in production

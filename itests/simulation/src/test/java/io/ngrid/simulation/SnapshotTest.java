@@ -18,12 +18,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [C1] A voter that stayed away too long for the log gets a snapshot, while the others go on. Its state is compared at every step. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class SnapshotTest {
     private static final long TIMEOUT = 20 * SimulatedCluster.SECOND;
     private static final long SEGMENT = 16 << 10;

@@ -8,12 +8,9 @@ import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The status never reports more safety than the cluster has [M9]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class StatusTest extends ThreeNodes {
     private final StatusCheck truth = new StatusCheck(cluster, SECOND);
 

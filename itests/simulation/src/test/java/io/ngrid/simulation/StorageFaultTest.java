@@ -21,13 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What whole nodes make of faults of their disks [D1], [D2]. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class StorageFaultTest {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final Predicate<String> LOG = path -> path.startsWith("group-0/log/");

@@ -7,13 +7,11 @@ import io.ngrid.testkit.Planted;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The scenarios find faults in the decision about downtime [T3] [T4]. */
-@Timeout(120)
 class TimeMutantsTest {
     private static final String DOWNTIME = "node/src/main/java/io/ngrid/node/loop/Downtime.java";
 

@@ -13,13 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Log time across restarts, [T1] to [T5]. */
-@Timeout(120)
 class TimeTest extends ThreeNodes {
     private static final Duration WEEKEND = Duration.ofHours(60);
 

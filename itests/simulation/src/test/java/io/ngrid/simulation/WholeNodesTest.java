@@ -13,12 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Three whole nodes, storage included, in one thread on virtual time. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class WholeNodesTest {
     private static final long TIMEOUT = 20 * SimulatedCluster.SECOND;
 

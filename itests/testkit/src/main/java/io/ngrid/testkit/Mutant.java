@@ -44,8 +44,12 @@ public record Mutant(String number, String name, List<Edit> edits) {
         return new Mutant(number, name, more);
     }
 
-    /** The mutated sources, by file. */
-    Map<Path, String> sources() {
+    /**
+     * The mutated sources, by file.
+     *
+     * @throws AssertionError if a file does not contain the text to replace exactly once
+     */
+    public Map<Path, String> sources() {
         Map<Path, String> sources = new LinkedHashMap<>();
         for (Edit edit : edits) {
             Path file = bundles().resolve(edit.file);

@@ -2,48 +2,73 @@ package io.ngrid.testkit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Ports for listeners that are bound again and again. Out of a range from which the system takes no ports for outgoing
- * connections: one of those would take the port while its listener is down.
+ * Ports that stay free while their listener is down. They are below the ranges of outgoing connections and of the demo. Each JVM
+ * reserves a block of them by listening on the first one, so tests in parallel JVMs never get the same port.
  */
 public final class Ports {
-    private static final int FROM = 12_000;
-    private static final int TO = 31_000;
-    private static final int TRIES = 1_000;
+    private static final int FROM = 9_000;
+    private static final int TO = 12_000;
+    private static final int BLOCK = 100;
+
+    /** Stays open until the JVM ends. */
+    private static final ServerSocket RESERVATION = reserveBlock();
+
+    private static int offset;
 
     private Ports() {}
 
     /**
-     * Ports on which nobody listens now.
+     * Returns ports on which nobody listens now. A port is handed out again only after all others of the block.
      *
      * @param count how many
      * @return the ports, all different
      */
-    public static int[] free(int count) {
-        Set<Integer> ports = new LinkedHashSet<>();
-        for (int i = 0; i < TRIES && ports.size() < count; i++) {
-            int port = ThreadLocalRandom.current().nextInt(FROM, TO);
+    public static synchronized int[] free(int count) {
+        int[] ports = new int[count];
+        int found = 0;
+        for (int i = 1; i < BLOCK && found < count; i++) {
+            offset = offset % (BLOCK - 1) + 1;
+            int port = RESERVATION.getLocalPort() + offset;
             if (isFree(port)) {
-                ports.add(port);
+                ports[found++] = port;
             }
         }
-        if (ports.size() < count) {
-            throw new IllegalStateException("found only " + ports.size() + " free ports of " + count);
+        if (found < count) {
+            throw new IllegalStateException(
+                    "found only " + found + " of " + count + " free ports above " + RESERVATION.getLocalPort());
         }
-        return ports.stream().mapToInt(Integer::intValue).toArray();
+        return ports;
+    }
+
+    private static ServerSocket reserveBlock() {
+        for (int port = FROM; port < TO; port += BLOCK) {
+            ServerSocket socket = listen(port);
+            if (socket != null) {
+                return socket;
+            }
+        }
+        throw new IllegalStateException("all blocks of ports from " + FROM + " to " + TO + " are reserved");
     }
 
     private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (java.net.BindException e) {
-            return false;
+        try (ServerSocket socket = listen(port)) {
+            return socket != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static @Nullable ServerSocket listen(int port) {
+        try {
+            return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+        } catch (BindException e) {
+            return null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

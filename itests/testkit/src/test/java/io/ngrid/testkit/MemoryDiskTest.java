@@ -12,9 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class MemoryDiskTest {
     private final MemoryDisk disk = new MemoryDisk(1);
 

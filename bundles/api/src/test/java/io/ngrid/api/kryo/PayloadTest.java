@@ -324,7 +324,7 @@ class PayloadTest {
         List<Object> read = new CopyOnWriteArrayList<>();
         Thread thread = new Thread(null, () -> read.add(codec.decode(bytes)), "small", 512 << 10);
         thread.start();
-        thread.join(30_000);
+        thread.join();
         assertThat(read).hasSize(1);
     }
 

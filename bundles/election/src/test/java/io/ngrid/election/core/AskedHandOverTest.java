@@ -13,10 +13,8 @@ import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.LeadershipTransfer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [E6] A leader that closes, or that an operator wants to be succeeded, hands over at once. */
-@Timeout(30)
 class AskedHandOverTest {
     /** What a hand-over takes on links of 1 ms, and what the rest of a cluster notices of it. */
     private static final long A_FEW_ROUND_TRIPS = 20 * MS;

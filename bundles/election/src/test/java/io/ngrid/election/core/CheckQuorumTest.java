@@ -9,10 +9,8 @@ import io.ngrid.spi.election.ElectionEffect.WritesAllowed;
 import io.ngrid.spi.election.ElectionEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [E5] */
-@Timeout(30)
 class CheckQuorumTest {
     @Test
     void H03_aLeaderLeftAloneStepsDownAndANodeAloneNeverLeads() {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.function.ToLongFunction;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
@@ -17,7 +16,6 @@ import org.slf4j.LoggerFactory;
  * How long a cluster is without a leader: from the event until all that run follow one leader. Virtual time; links take
  * 0.1 to 1 ms, a promise 5 ms; heartbeat 100 ms, election time-out 1 s. The figures are logged at INFO.
  */
-@Timeout(60)
 class ElectionTimesTest {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionTimesTest.class);
     private static final int RUNS = 100;

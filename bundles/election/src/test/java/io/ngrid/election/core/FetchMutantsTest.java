@@ -7,11 +7,9 @@ import io.ngrid.testkit.Planted;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** [E4] An answer to a fetch that is accepted late is found; random runs meet it once in thousands. */
-@Timeout(60)
 class FetchMutantsTest {
     private static final String TEST = FetchingTest.class.getName() + "#anAnswerIsDroppedIfALeaderIsKnown";
 

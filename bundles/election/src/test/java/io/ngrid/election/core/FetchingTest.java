@@ -24,10 +24,8 @@ import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.message.LogEntries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [E4] Node-2, which is the highest there is but behind node-1, fetches before it stands: every guard of the answer. */
-@Timeout(10)
 class FetchingTest {
     private static final LogPosition AHEAD = new LogPosition(4, 12);
 

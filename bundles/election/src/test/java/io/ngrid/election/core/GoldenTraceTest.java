@@ -5,10 +5,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.Timeout;
 
 /** Whole elections, decision by decision, in src/test/traces. */
-@Timeout(30)
 class GoldenTraceTest {
     @TestFactory
     Stream<DynamicTest> traces() {

@@ -18,10 +18,8 @@ import io.ngrid.spi.message.LeadershipTransfer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [E6], and the hand-over of [E5]. */
-@Timeout(30)
 class HandOverTest {
     private static final long SLACK = 5 * HEARTBEAT;
 

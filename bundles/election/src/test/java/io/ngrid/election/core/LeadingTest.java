@@ -32,10 +32,8 @@ import io.ngrid.spi.message.Heartbeat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [E1], [E3], [E5], [L1] at the candidate and the leader. */
-@Timeout(10)
 class LeadingTest {
     @Test
     void theEpochRisesOnlyWithThePreVotesAndIsDurableBeforeVotesAreAskedFor() {

@@ -12,10 +12,8 @@ import io.ngrid.spi.election.Role;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Who counts: the voters of the log [E7], with the storage that it names [M4], and nobody else. */
-@Timeout(30)
 class MembersTest {
     @Test
     void H15_membersThatTheLogDoesNotNameAreNotCounted() {

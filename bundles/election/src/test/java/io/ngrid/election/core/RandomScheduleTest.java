@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 
@@ -56,8 +57,17 @@ class RandomScheduleTest {
         assertThat(cluster.highestEpoch()).as("no needless election").isEqualTo(epoch);
     }
 
-    /** [E6] Whatever went before, also within a hand-over: in the end the highest leads, and goes on leading. */
+    @Tag("full")
     @Property(tries = 100)
+    void H26_withHandBackInMoreSchedules(
+            @ForAll @LongRange(max = 1_000_000_000) long seed,
+            @ForAll @IntRange(min = 2, max = 5) int size,
+            @ForAll @IntRange(max = 5) int replicationQuorum) {
+        H26_withHandBackTheHighestThatIsThereLeadsInTheEndAndEpochsStandStill(seed, size, replicationQuorum);
+    }
+
+    /** [E6] Whatever went before, also within a hand-over: in the end the highest leads, and goes on leading. */
+    @Property(tries = 10)
     void H26_withHandBackTheHighestThatIsThereLeadsInTheEndAndEpochsStandStill(
             @ForAll @LongRange(max = 1_000_000_000) long seed,
             @ForAll @IntRange(min = 2, max = 5) int size,

@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.spi.election.Vote;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [E2], [E3] */
-@Timeout(30)
 class StickyLeaderTest {
     @Test
     void H26_aReturningHigherIdNeverDisturbsALiveLeader() {

@@ -24,10 +24,8 @@ import io.ngrid.spi.message.ElectionResponse;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [E1], [E2], [M4] at the one who is asked. */
-@Timeout(10)
 class VotingTest {
     private static final LogPosition BEHIND = new LogPosition(4, 8);
     private static final LogPosition OLDER_BUT_LONGER = new LogPosition(3, 1000);

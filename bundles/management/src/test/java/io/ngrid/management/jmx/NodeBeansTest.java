@@ -38,9 +38,7 @@ import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class NodeBeansTest {
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final FakeView view = new FakeView();

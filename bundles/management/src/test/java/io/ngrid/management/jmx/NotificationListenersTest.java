@@ -11,9 +11,7 @@ import javax.management.Notification;
 import javax.management.NotificationListener;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class NotificationListenersTest {
     private final NotificationListeners listeners = new NotificationListeners("test");
     private final BlockingQueue<Long> received = new LinkedBlockingQueue<>();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.OperationId;
@@ -27,6 +26,7 @@ import io.ngrid.spi.StorageId;
 import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -42,13 +42,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Online restore and import either load everything or report what they did not. */
-@Timeout(120)
 class ClusterLoadTest {
     private static final String QUEUE = "{'queue':'q','codec':'string'}\n";
     private static final String ELEMENT = "{'queue':'q','element':'a'}\n";
@@ -64,11 +62,10 @@ class ClusterLoadTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = NGridNodes.start(NGridConfig.builder()
+        node = NGridNodes.start(Timeouts.config()
                 .port(Ports.free(1)[0])
                 .dataDirectory(Files.createTempDirectory(directory, "data"))
                 .mapsMemoryMax(100_000)
-                .operationTimeout(Duration.ofSeconds(60))
                 .build());
     }
 

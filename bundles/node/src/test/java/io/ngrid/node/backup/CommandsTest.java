@@ -3,13 +3,13 @@ package io.ngrid.node.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.Codecs;
-import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.spi.storage.Identity;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import io.vavr.collection.HashMap;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -25,11 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the scripts run, as processes of their own with no more jars than the scripts give them: no logging, for one. */
-@Timeout(60)
 class CommandsTest {
     private record Result(int exit, String output) {
         String last() {
@@ -52,7 +50,7 @@ class CommandsTest {
     }
 
     private static NGridNode start(Path data) {
-        return NGridNodes.start(NGridConfig.builder()
+        return NGridNodes.start(Timeouts.config()
                 .nodeId("node-1")
                 .port(Ports.free(1)[0])
                 .dataDirectory(data)
@@ -87,7 +85,7 @@ class CommandsTest {
         Stream.of(arguments).map(String::valueOf).forEach(line::add);
         Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
         return new Result(process.exitValue(), output);
     }
 

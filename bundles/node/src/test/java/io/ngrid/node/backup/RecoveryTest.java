@@ -18,6 +18,7 @@ import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.storage.StorageOptions;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -47,7 +48,7 @@ class RecoveryTest {
 
     @BeforeEach
     void makeANode() throws Exception {
-        NGridConfig config = NGridConfig.builder()
+        NGridConfig config = Timeouts.config()
                 .nodeId("node-1")
                 .port(Ports.free(1)[0])
                 .dataDirectory(directory.resolve("original"))

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.api.Codecs;
 import io.ngrid.api.OperationTimeoutException;
-import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
@@ -15,14 +13,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A polled element reaches its caller or the dead letters. */
-@Timeout(60)
 class AbandonedPollsTest {
-    private final OneNodeGrid grid = new OneNodeGrid(20_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
 
     @AfterEach
@@ -93,8 +89,9 @@ class AbandonedPollsTest {
     private void timeOutBlockingPoll() {
         fill(FeatureLevel.LATEST);
         grid.silence(true);
-        var impatient = new ClusterQueue<>(QueueSettings.of("q", "string"), Codecs.string(), grid.client, 500_000_000);
-        assertThatThrownBy(impatient::poll).isInstanceOf(OperationTimeoutException.class);
+        grid.expireUnansweredCalls(true);
+        assertThatThrownBy(queue::poll).isInstanceOf(OperationTimeoutException.class);
+        grid.expireUnansweredCalls(false);
     }
 
     @Test

@@ -17,13 +17,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class AtomicStepsTest {
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    private final OneNodeGrid grid = new OneNodeGrid(5_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final AtomicSteps steps = new AtomicSteps(grid.client, grid.timeoutNanos);
     private final ClusterQueue<String> orders = grid.queue("orders");
     private final ClusterQueue<String> invoices = grid.queue("invoices", 2);
@@ -115,7 +113,7 @@ class AtomicStepsTest {
 
     @Test
     void below_its_feature_level_nothing_is_sent() {
-        try (OneNodeGrid older = new OneNodeGrid(5_000)) {
+        try (OneNodeGrid older = new OneNodeGrid()) {
             AtomicPart part = older.queue("q").offering("a");
             assertThatThrownBy(() -> new AtomicSteps(older.client, older.timeoutNanos).run(null, List.of(part)))
                     .isInstanceOf(NotExecutedException.class);

@@ -25,12 +25,10 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The class list of a codec is recorded with its queue or map, and later handles are checked against it. */
-@Timeout(60)
 class ClassListsTest {
     record Debit(long cents) {}
 
@@ -47,7 +45,7 @@ class ClassListsTest {
     private static final List<String> NAMES = names(Debit.class, Credit.class);
     private static final Debit DEBIT = new Debit(500);
 
-    private final OneNodeGrid grid = new OneNodeGrid(30_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final Definitions definitions = new Definitions(grid.client, grid.timeoutNanos);
     private final PrintStream standardError = System.err;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();

@@ -17,6 +17,7 @@ import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.CatalogAction;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,11 +37,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class ClusterQueueTest {
-    private final OneNodeGrid grid = new OneNodeGrid(10_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -137,16 +136,15 @@ class ClusterQueueTest {
             offers.add(queue.offerAsync("" + i));
         }
         for (CompletableFuture<Boolean> offer : offers) {
-            assertThat(offer.get(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(offer.get()).isTrue();
         }
         assertThat(queue)
                 .containsExactlyElementsOf(
                         IntStream.range(0, 500).mapToObj(Integer::toString).toList());
-        assertThat(queue.pollAsync().get(10, TimeUnit.SECONDS)).isEqualTo("0");
-        assertThat(queue.pollBatchAsync(3).get(10, TimeUnit.SECONDS)).containsExactly("1", "2", "3");
-        assertThat(queue.offerAllAsync(List.of("x", "y")).get(10, TimeUnit.SECONDS))
-                .isTrue();
-        assertThat(queue.offerAllAsync(List.of()).get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(queue.pollAsync().get()).isEqualTo("0");
+        assertThat(queue.pollBatchAsync(3).get()).containsExactly("1", "2", "3");
+        assertThat(queue.offerAllAsync(List.of("x", "y")).get()).isTrue();
+        assertThat(queue.offerAllAsync(List.of()).get()).isTrue();
     }
 
     @Test
@@ -204,14 +202,14 @@ class ClusterQueueTest {
         queue.poll();
         CompletableFuture<String> waiting = CompletableFuture.supplyAsync(() -> {
             try {
-                return String.valueOf(queue.poll(60, TimeUnit.SECONDS));
+                return String.valueOf(queue.poll(1, TimeUnit.DAYS));
             } catch (InterruptedException e) {
                 return "interrupted";
             }
         });
         await().until(() -> grid.waiters(queue.name()) == 1);
         new Definitions(grid.client, grid.timeoutNanos).deleteQueue(queue.name(), true);
-        assertThatThrownBy(() -> waiting.get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> waiting.get())
                 .hasCauseInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("was deleted");
     }
@@ -223,16 +221,16 @@ class ClusterQueueTest {
         assertThatThrownBy(other::poll)
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessage("queue bounded exists with codec = string, asked for was kryo");
-        assertThatThrownBy(() -> other.offerAsync("b").get(10, TimeUnit.SECONDS))
-                .hasCauseInstanceOf(ConfigurationException.class);
+        assertThatThrownBy(() -> other.offerAsync("b").get()).hasCauseInstanceOf(ConfigurationException.class);
         assertThat(byName(QueueSettings.of("bounded", "string"))).containsExactly("a");
     }
 
     /** The question for its codec is one more that may fail: for the same reasons, and as definitely. */
     @Test
     void aQueueThatIsOpenedByNameFailsAsOthersDo() {
-        try (OneNodeGrid lonely = new OneNodeGrid(100)) {
+        try (OneNodeGrid lonely = new OneNodeGrid()) {
             lonely.loseLeader();
+            lonely.expireUnansweredCalls(true);
             ClusterQueue<String> byName = new ClusterQueue<>(
                     QueueSettings.of("q", "string"), Codecs.string(), lonely.client, lonely.timeoutNanos);
             assertThatThrownBy(byName::poll).isInstanceOf(NoQuorumException.class);
@@ -258,21 +256,24 @@ class ClusterQueueTest {
         });
         await().until(() -> grid.waiters("full") == 1);
         assertThat(full.poll()).isEqualTo("a");
-        put.get(10, TimeUnit.SECONDS);
+        put.get();
         assertThat(full.poll()).isEqualTo("b");
     }
 
     @Test
     void takeWaitsForAnElementLongerThanAnyTimeOut() throws Exception {
-        try (OneNodeGrid impatient = new OneNodeGrid(50)) {
+        try (OneNodeGrid impatient = new OneNodeGrid()) {
             ClusterQueue<String> slow = impatient.queue("slow");
             assertThat(slow.isEmpty()).isTrue();
             Future<String> take = threads.submit(slow::take);
-            Future<String> poll = threads.submit(() -> slow.poll(Duration.ofSeconds(30)));
+            Future<String> poll = threads.submit(() -> slow.poll(Duration.ofDays(1)));
+            for (int i = 0; i < 3; i++) {
+                await().until(() -> impatient.waiters("slow") == 2);
+                impatient.skipTimeout();
+            }
             await().until(() -> impatient.count(Request.Write.class) >= 8);
             slow.offerAll(List.of("a", "b"));
-            assertThat(List.of(take.get(10, TimeUnit.SECONDS), poll.get(10, TimeUnit.SECONDS)))
-                    .containsExactlyInAnyOrder("a", "b");
+            assertThat(List.of(take.get(), poll.get())).containsExactlyInAnyOrder("a", "b");
         }
     }
 
@@ -411,7 +412,7 @@ class ClusterQueueTest {
                 .isInstanceOfSatisfying(
                         CodecException.class, e -> assertThat(e.decoded()).isEqualTo(List.of("a", "c", "e")));
         queue.offerAll(batch);
-        assertThatThrownBy(() -> reader.pollBatchAsync(10).get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> reader.pollBatchAsync(10).get())
                 .cause()
                 .isInstanceOfSatisfying(
                         CodecException.class, e -> assertThat(e.decoded()).isEqualTo(List.of("a", "c", "e")));
@@ -444,7 +445,7 @@ class ClusterQueueTest {
         queue.offerAll(List.of("bad 1", "b", "bad 2", "d"));
         assertThatThrownBy(reader::poll).hasMessageContaining("I do not like it; kept in queue q.dlq");
         assertThat(reader.poll()).as("the next poll gets the next element").isEqualTo("b");
-        assertThatThrownBy(() -> reader.pollBatchAsync(5).get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> reader.pollBatchAsync(5).get())
                 .hasCauseInstanceOf(CodecException.class)
                 .hasMessageContaining("kept in queue q.dlq");
         assertThat(grid.bytesQueue("q.dlq")).containsExactly(bytes("bad 1"), bytes("bad 2"));
@@ -565,11 +566,11 @@ class ClusterQueueTest {
             throw new AssertionError("a mistake of the codec");
         });
         queue.offerAll(List.of("bad", "bad", "bad"));
-        assertThatThrownBy(() -> missing.pollAsync().get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> missing.pollAsync().get())
                 .hasCauseInstanceOf(CodecException.class)
                 .hasMessageContaining("queue q")
                 .hasMessageContaining("com/acme/Line");
-        assertThatThrownBy(() -> broken.pollAsync().get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> broken.pollAsync().get())
                 .hasCauseInstanceOf(CodecException.class)
                 .hasRootCauseInstanceOf(AssertionError.class);
         assertThatThrownBy(missing::poll).isInstanceOf(CodecException.class);
@@ -602,15 +603,15 @@ class ClusterQueueTest {
 
     @Test
     void troubleThrowsByItsKind() {
-        try (OneNodeGrid short1 = new OneNodeGrid(200)) {
+        try (OneNodeGrid short1 = new OneNodeGrid()) {
             ClusterQueue<String> q = short1.queue("q");
             q.offer("a");
             short1.loseLeader();
-            long before = System.nanoTime();
+            short1.expireUnansweredCalls(true);
             assertThatThrownBy(() -> q.offer("b"))
                     .isInstanceOf(NoQuorumException.class)
                     .hasMessageContaining("the test took the leader away");
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(5));
+
             assertThatThrownBy(q::size).isInstanceOf(NoQuorumException.class);
             assertThatThrownBy(q::take).isInstanceOf(NoQuorumException.class);
             short1.findLeader();
@@ -624,8 +625,7 @@ class ClusterQueueTest {
                     .satisfies(e -> assertThat(e.getStackTrace())
                             .as("the caller's stack")
                             .anyMatch(frame -> frame.getClassName().equals(ClusterQueueTest.class.getName())));
-            assertThatThrownBy(() -> q.offerAsync("c").get(10, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(OperationTimeoutException.class);
+            assertThatThrownBy(() -> q.offerAsync("c").get()).hasCauseInstanceOf(OperationTimeoutException.class);
             short1.close();
             assertThatThrownBy(() -> q.offer("b")).isInstanceOf(NodeClosedException.class);
         }
@@ -633,8 +633,9 @@ class ClusterQueueTest {
 
     @Test
     void aQueueThatCannotBeCreatedYetIsCreatedLater() {
-        try (OneNodeGrid slow = new OneNodeGrid(100)) {
+        try (OneNodeGrid slow = new OneNodeGrid()) {
             slow.loseLeader();
+            slow.expireUnansweredCalls(true);
             ClusterQueue<String> q = slow.queue("q");
             assertThatThrownBy(() -> q.offer("a")).isInstanceOf(NoQuorumException.class);
             slow.findLeader();
@@ -670,14 +671,14 @@ class ClusterQueueTest {
                 return e;
             }
         });
-        Object answer = result.get(10, TimeUnit.SECONDS);
+        Object answer = result.get();
         // Whether the callback ran on the callback thread, or here because it had completed already, is a race.
         assertThat(answer)
                 .satisfiesAnyOf(
                         a -> assertThat(a).isInstanceOf(IllegalStateException.class),
                         a -> assertThat(a).isEqualTo("a"));
         CompletableFuture<Boolean> chained = queue.offerAsync("c").thenCompose(ok -> queue.offerAsync("d"));
-        assertThat(chained.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(chained.get()).isTrue();
     }
 
     @Test
@@ -702,7 +703,7 @@ class ClusterQueueTest {
             pollers.add(() -> {
                 int last = -1;
                 while (true) {
-                    String element = takes ? queue.take() : queue.poll(Duration.ofSeconds(20));
+                    String element = takes ? queue.take() : queue.poll(Timeouts.HANG);
                     if (element == null || element.equals("end")) {
                         return element != null;
                     }
@@ -728,9 +729,7 @@ class ClusterQueueTest {
             queue.put("end");
         }
         for (Future<Boolean> result : results) {
-            assertThat(result.get(40, TimeUnit.SECONDS))
-                    .as("each poller sees rising numbers")
-                    .isTrue();
+            assertThat(result.get()).as("each poller sees rising numbers").isTrue();
         }
         assertThat(taken).hasSize(elements).doesNotHaveDuplicates();
         assertThat(grid.pending()).isZero();

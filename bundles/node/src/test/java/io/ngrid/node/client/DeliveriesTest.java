@@ -14,6 +14,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.spi.FeatureLevel;
+import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,15 +24,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class DeliveriesTest {
     private static final Duration NONE = Duration.ZERO;
-    private static final Duration LONG = Duration.ofSeconds(20);
+    private static final Duration LONG = Timeouts.HANG;
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    private final OneNodeGrid grid = new OneNodeGrid(5_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
 
     @BeforeEach
@@ -248,8 +247,7 @@ class DeliveriesTest {
                 queue.offer("x" + i);
             }
             queue.offer("a" + bad);
-            Delivery<String> good =
-                    blind().receive(3, Duration.ofSeconds(10), LEASE).get(0);
+            Delivery<String> good = blind().receive(3, LONG, LEASE).get(0);
             assertThat(good.element()).isEqualTo("a" + bad);
             good.ack();
             assertThat(queue.deadLetters(0, 1_000)).hasSize(bad);
@@ -280,8 +278,7 @@ class DeliveriesTest {
         assertThat(blind.receive(30, Duration.ofMillis(400), LEASE)).isEmpty();
         assertThat(queue.deadLetters(0, 100)).hasSize(Unreadable.IN_A_ROW);
         queue.offer("a");
-        assertThat(blind.receive(Duration.ofSeconds(10), LEASE).orElseThrow().element())
-                .isEqualTo("a");
+        assertThat(blind.receive(LONG, LEASE).orElseThrow().element()).isEqualTo("a");
     }
 
     @Test
@@ -321,7 +318,7 @@ class DeliveriesTest {
 
     @Test
     void below_its_feature_level_nothing_of_it_is_sent() {
-        try (OneNodeGrid older = new OneNodeGrid(5_000)) {
+        try (OneNodeGrid older = new OneNodeGrid()) {
             ClusterQueue<String> there = older.queue("q");
             assertThatThrownBy(() -> there.receive(NONE, LEASE))
                     .isInstanceOf(NotExecutedException.class)

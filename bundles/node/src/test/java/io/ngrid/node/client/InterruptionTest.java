@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,12 +19,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Interrupted callers: what they get, and what is left of the flag. */
-@Timeout(60)
 class InterruptionTest {
-    private final OneNodeGrid grid = new OneNodeGrid(1_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
 
     /** How a call on a thread of its own ended. */
@@ -48,7 +47,7 @@ class InterruptionTest {
         }
 
         Object end() {
-            await().atMost(20, TimeUnit.SECONDS).until(() -> end.get() != null);
+            await().atMost(Timeouts.HANG).until(() -> end.get() != null);
             return end.get();
         }
     }
@@ -77,7 +76,7 @@ class InterruptionTest {
     void H44_aCallThatIsUnderWayEndsWithItsResultAndTheFlagSet() {
         queue.offer("a");
         grid.silence(true);
-        Caller caller = new Caller(() -> queue.poll(Duration.ofSeconds(20)));
+        Caller caller = new Caller(() -> queue.poll(Timeouts.HANG));
         await().until(() -> grid.pending() == 1);
         caller.thread.interrupt();
         caller.thread.interrupt();
@@ -90,9 +89,10 @@ class InterruptionTest {
     void H44_aCallUnderWayThatIsNeverAnsweredIsOfUnknownOutcome() {
         queue.offer("a");
         grid.silence(true);
-        Caller caller = new Caller(() -> queue.poll(Duration.ofSeconds(20)));
+        Caller caller = new Caller(() -> queue.poll(Timeouts.HANG));
         await().until(() -> grid.pending() == 1);
         caller.thread.interrupt();
+        grid.expireUnansweredCalls(true);
         assertThat(caller.end()).isInstanceOf(OutcomeUnknownException.class);
         assertThat(caller.flag).isTrue();
     }
@@ -110,7 +110,7 @@ class InterruptionTest {
         assertThat(refused.end()).isInstanceOf(InterruptedException.class);
         grid.refuse(false);
         grid.loseLeader();
-        Caller unsent = new Caller(() -> queue.offer("b", Duration.ofSeconds(20)));
+        Caller unsent = new Caller(() -> queue.offer("b", Timeouts.HANG));
         await().until(() -> grid.pending() == 1);
         unsent.thread.interrupt();
         assertThat(unsent.end()).isInstanceOf(InterruptedException.class);
@@ -198,11 +198,11 @@ class InterruptionTest {
             }
         });
         storm.start();
-        assertThat(done.await(50, TimeUnit.SECONDS))
+        assertThat(done.await(2, TimeUnit.MINUTES))
                 .as("failure=%s taken=%d", failure.get(), taken.size())
                 .isTrue();
         over.set(true);
-        storm.join(10_000);
+        storm.join();
         assertThat(failure.get()).isNull();
         assertThat(taken).containsExactlyInAnyOrderElementsOf(offered);
         assertThat(queue.isEmpty()).isTrue();

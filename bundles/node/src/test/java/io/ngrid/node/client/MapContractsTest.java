@@ -14,12 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Where a map whose values are copies, and which others change meanwhile, is still a ConcurrentMap. */
-@Timeout(60)
 class MapContractsTest {
-    private final OneNodeGrid grid = new OneNodeGrid(10_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterMap<String, String> map = grid.map("m");
     private final ClusterMap<String, byte[]> bytes = grid.map("bytes", Codecs.bytes());
 

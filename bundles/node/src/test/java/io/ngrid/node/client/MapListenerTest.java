@@ -11,7 +11,7 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.node.state.CatalogAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
-import java.time.Duration;
+import io.ngrid.testkit.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +23,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class MapListenerTest {
-    private final OneNodeGrid grid = new OneNodeGrid(20_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterMap<String, String> map = grid.map("m");
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
 
@@ -56,7 +54,7 @@ class MapListenerTest {
 
     private void awaitHeard(String... changes) throws InterruptedException {
         for (String change : changes) {
-            assertThat(heard.poll(20, TimeUnit.SECONDS)).isEqualTo(change);
+            assertThat(heard.poll(2, TimeUnit.MINUTES)).isEqualTo(change);
         }
     }
 
@@ -250,7 +248,7 @@ class MapListenerTest {
                     heard.add(key + " interrupted=" + Thread.interrupted());
                 },
                 0));
-        assertThat(own.join().awaitTermination(Duration.ofSeconds(20))).isTrue();
+        assertThat(own.join().awaitTermination(Timeouts.HANG)).isTrue();
         assertThat(heard).containsExactly("a interrupted=false");
         assertThat(own.join().index()).isZero();
     }

@@ -24,6 +24,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.spi.callback.ListenerThreads;
+import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +51,12 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     private static final Member NODE = new Member(new NodeId("n1"), new StorageId(new UUID(3, 3)));
     private static final NodeId LEADER = new NodeId("n1");
 
+    private final AtomicLong skippedNanos = new AtomicLong();
     private final ScheduledExecutorService loop =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "test-loop"));
     private final ScheduledExecutorService callback =
             Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "test-callback"));
-    private final ClientProxy proxy = new ClientProxy(new UUID(1, 1), 1, this, System.nanoTime());
+    private final ClientProxy proxy = new ClientProxy(new UUID(1, 1), 1, this, now());
     private final Deque<Request> requests = new ArrayDeque<>();
     private final Map<List<Long>, byte[]> bodies = new HashMap<>();
     private final Map<String, Integer> interest = new LinkedHashMap<>();
@@ -65,24 +68,31 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     private long wakeNumber;
     private boolean silent;
     private boolean refusing;
+    private boolean expiring;
 
     final List<Request> seen = new ArrayList<>();
     final LoopClient client;
     final MapWatch watch = new MapWatch(NODE.node());
-    final long timeoutNanos;
+    final long timeoutNanos = Timeouts.HANG.toNanos();
     private final CallbackExecutor callbacks = new CallbackExecutor("test-user-callback");
     private final ListenerThreads listenerThreads = new ListenerThreads("test-listener");
 
-    OneNodeGrid(long timeoutMillis) {
-        this(timeoutMillis, LoopClient.MAX_CALLS, LoopClient.MAX_BYTES);
+    OneNodeGrid() {
+        client = new LoopClient(this, this::now, callbacks);
+        callback.execute(client::enterCallbackThread);
+        run(() -> proxy.leader(LEADER, ++epoch, "", now()));
+        loop.scheduleWithFixedDelay(() -> turn(this::tick), 1, 1, TimeUnit.MILLISECONDS);
     }
 
-    OneNodeGrid(long timeoutMillis, int maxCalls, long maxBytes) {
-        timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        client = new LoopClient(this, System::nanoTime, LoopClient::presentThread, maxCalls, maxBytes, callbacks);
-        callback.execute(client::enterCallbackThread);
-        run(() -> proxy.leader(LEADER, ++epoch, "", System.nanoTime()));
-        loop.scheduleWithFixedDelay(() -> turn(() -> proxy.tick(System.nanoTime())), 1, 1, TimeUnit.MILLISECONDS);
+    private long now() {
+        return System.nanoTime() + skippedNanos.get();
+    }
+
+    private void tick() {
+        if (expiring && proxy.pendingCount() > 0) {
+            skippedNanos.addAndGet(timeoutNanos / 10);
+        }
+        proxy.tick(now());
     }
 
     private static Thread daemon(Runnable task, String name) {
@@ -114,6 +124,10 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     <V> ClusterMap<String, V> map(String name, Codec<V> values) {
+        return map(name, values, timeoutNanos);
+    }
+
+    <V> ClusterMap<String, V> map(String name, Codec<V> values, long timeoutNanos) {
         ClusterMap.Local local = new ClusterMap.Local() {
             @Override
             public byte @Nullable [] get(byte[] key) {
@@ -141,6 +155,19 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         run(() -> silent = on);
     }
 
+    /** While this is on, the clock skips ahead whenever a call is unanswered, so that the call times out. */
+    void expireUnansweredCalls(boolean on) {
+        run(() -> expiring = on);
+    }
+
+    /** Advances the clock of the calls by one timeout. */
+    void skipTimeout() {
+        run(() -> {
+            skippedNanos.addAndGet(timeoutNanos);
+            proxy.tick(now());
+        });
+    }
+
     /** The silenced leader executes the requests that it has, and its responses are lost. */
     void executeWithoutResponding() {
         run(() -> {
@@ -156,7 +183,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     void loseLeader() {
         run(() -> {
             requests.clear();
-            proxy.leader(null, epoch, "the test took the leader away", System.nanoTime());
+            proxy.leader(null, epoch, "the test took the leader away", now());
         });
     }
 
@@ -164,7 +191,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         run(() -> {
             interest.clear();
             wakes.clear();
-            proxy.leader(LEADER, ++epoch, "", System.nanoTime());
+            proxy.leader(LEADER, ++epoch, "", now());
         });
     }
 
@@ -218,7 +245,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     private <T> T ask(Function<OneNodeGrid, T> question) {
         Future<T> answer = loop.submit(() -> question.apply(this));
         try {
-            return answer.get(10, TimeUnit.SECONDS);
+            return answer.get();
         } catch (Exception e) {
             throw new AssertionError("the loop does not answer", e);
         }
@@ -247,7 +274,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         while (!silent && !requests.isEmpty()) {
             Response response = handle(requests.remove());
             if (response != null) {
-                proxy.received(response, System.nanoTime());
+                proxy.received(response, now());
             }
             wake();
         }
@@ -322,7 +349,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
             long outstanding = wakes.values().stream().filter(key::equals).count();
             for (long i = outstanding; i < Math.min(ready, waiting); i++) {
                 wakes.put(++wakeNumber, key);
-                proxy.received(new Response.Wake(queue, room, wakeNumber), System.nanoTime());
+                proxy.received(new Response.Wake(queue, room, wakeNumber), now());
             }
         });
     }
@@ -348,7 +375,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         if (loop.isShutdown()) {
             return false;
         }
-        loop.execute(() -> turn(() -> proxy.submit(call, System.nanoTime())));
+        loop.execute(() -> turn(() -> proxy.submit(call, now())));
         return true;
     }
 
@@ -359,7 +386,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
 
     @Override
     public void cancel(Pending<?> call) {
-        loop.execute(() -> turn(() -> proxy.cancel(call, System.nanoTime())));
+        loop.execute(() -> turn(() -> proxy.cancel(call, now())));
     }
 
     @Override
@@ -367,7 +394,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         if (loop.isShutdown()) {
             return;
         }
-        run(() -> proxy.close(System.nanoTime()));
+        run(() -> proxy.close(now()));
         loop.shutdownNow();
         callback.shutdown();
         callbacks.close();

@@ -20,14 +20,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bulk operations act on the elements that existed when they began. */
-@Timeout(60)
 class QueueBulkOperationsTest {
-    private final OneNodeGrid grid = new OneNodeGrid(20_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
 
     @AfterEach

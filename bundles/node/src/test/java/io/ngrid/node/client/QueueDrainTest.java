@@ -19,12 +19,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What leaves the queue by drainTo is in the collection or in the exception; what goes back to the queue has an end. */
-@Timeout(60)
 class QueueDrainTest {
-    private final OneNodeGrid grid = new OneNodeGrid(10_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
 
     @AfterEach

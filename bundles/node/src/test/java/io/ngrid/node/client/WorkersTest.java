@@ -26,19 +26,17 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workers on real threads, at the first feature level that has them. Leases and retry delays end only when a test advances log time. */
-@Timeout(60)
 class WorkersTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final ConsumerSettings IMPATIENT = new ConsumerSettings(1, 0, SECOND, SECOND);
     private static final List<String> FIVE = List.of("1", "2", "3", "4", "5");
 
-    private final OneNodeGrid grid = new OneNodeGrid(20_000);
+    private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("jobs");
     private final List<QueueConsumer> consumers = new ArrayList<>();
     private final List<String> done = new CopyOnWriteArrayList<>();

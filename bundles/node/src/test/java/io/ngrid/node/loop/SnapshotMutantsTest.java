@@ -8,13 +8,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A late snapshot, which would take the state back, is found. */
-@Timeout(120)
 class SnapshotMutantsTest {
     private static final String LOOP = "node/src/main/java/io/ngrid/node/loop/";
     private static final String TEST =

@@ -8,6 +8,7 @@ import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,8 +98,7 @@ class DataDirectoryTest {
 
     @Test
     void theDataOfARealNodeIsRecognised() {
-        NGridConfig config =
-                NGridConfig.builder().port(0).dataDirectory(cleaned).build();
+        NGridConfig config = Timeouts.config().port(0).dataDirectory(cleaned).build();
         try (NGridNode node = NGridNodes.start(config)) {
             node.queue("q", Codecs.string()).offer("a");
         }

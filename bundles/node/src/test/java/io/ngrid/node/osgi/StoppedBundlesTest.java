@@ -5,25 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.ConsumerSettings;
 import io.ngrid.api.MapListener;
-import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridListener;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueListener;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleReference;
 
-@Timeout(60)
 class StoppedBundlesTest {
     private static final class BundleLoader extends ClassLoader implements BundleReference {
         private final Bundle bundle = implement(Bundle.class, (proxy, equals, args) -> proxy == args[0]);
@@ -54,7 +52,7 @@ class StoppedBundlesTest {
         StoppedBundles component =
                 new StoppedBundles(other.implement(BundleContext.class, (proxy, method, args) -> null));
         try (NGridNode node = NGridNodes.start(
-                NGridConfig.builder().port(0).dataDirectory(directory).build())) {
+                Timeouts.config().port(0).dataDirectory(directory).build())) {
             component.bindNode(node);
             var map = node.map("m", Codecs.string(), Codecs.string());
             CompletableFuture<Thread> ofNode = new CompletableFuture<>();

@@ -15,10 +15,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.junit.jupiter.api.Timeout;
 
 /** Random lives of a queue with deliveries against {@link DeliveryModel}. */
-@Timeout(300)
 class DeliveryModelTest {
     private static final int ENTRIES = 150;
     private static final long MILLI = 1_000_000;

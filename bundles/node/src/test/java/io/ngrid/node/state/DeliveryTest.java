@@ -18,10 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Rules of deliveries that need a story, or reach a limit. */
-@Timeout(60)
 class DeliveryTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Result YES = new Result.Flag(true);

@@ -19,10 +19,8 @@ import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Random commands against {@link Model}. */
-@Timeout(300)
 class GridStateModelTest {
     private static final int COMMANDS = 120;
 

@@ -14,9 +14,7 @@ import io.ngrid.node.state.Result.Reason;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class GridStateTest {
     @Test
     void entriesOfOtherKindsMoveTheInstantOnly() {

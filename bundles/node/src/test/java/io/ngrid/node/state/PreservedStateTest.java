@@ -2,7 +2,6 @@ package io.ngrid.node.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.NGridBackups;
@@ -22,12 +21,12 @@ import io.ngrid.spi.view.NodeView;
 import io.ngrid.spi.view.Selection;
 import io.ngrid.storage.NqueueStorageFactory;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +39,9 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every setting and element state through a restart, a snapshot and the three restore routes, on real nodes and disks. */
-@Timeout(120)
 class PreservedStateTest {
     private final StorageFactory storage = new NqueueStorageFactory();
     private final List<NGridNode> nodes = new ArrayList<>();
@@ -138,13 +135,12 @@ class PreservedStateTest {
     }
 
     private NodeView start(String id, int port, int... peers) {
-        NGridNode node = NGridNodes.start(NGridConfig.builder()
+        NGridNode node = NGridNodes.start(Timeouts.config()
                 .nodeId(id)
                 .port(ports[port])
                 .peers(IntStream.of(peers)
                         .mapToObj(peer -> "127.0.0.1:" + ports[peer])
                         .toArray(String[]::new))
-                .operationTimeout(Duration.ofSeconds(60))
                 .dataDirectory(directory.resolve(id))
                 .build());
         nodes.add(node);

@@ -11,9 +11,7 @@ import io.ngrid.spi.EntryKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class QueueTest {
     private final Grid grid = Grid.withSession();
 

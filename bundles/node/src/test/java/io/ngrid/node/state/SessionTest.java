@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [S1] to [S3] in small. The queue is created by sequence 1. */
-@Timeout(60)
 class SessionTest {
     private final Grid grid = Grid.withSession();
 

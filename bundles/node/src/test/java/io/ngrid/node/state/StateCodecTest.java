@@ -28,9 +28,7 @@ import java.util.UUID;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class StateCodecTest {
     /** Every field of a state is random, so that one left out is seen. */
     @Property

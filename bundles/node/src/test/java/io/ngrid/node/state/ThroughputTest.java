@@ -7,11 +7,11 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Says how fast entries are applied; a machine's speed is not asserted. */
-@Timeout(120)
+@Tag("full")
 class ThroughputTest {
     private static final int ENTRIES = 300_000;
     private static final int WINDOW = 64;

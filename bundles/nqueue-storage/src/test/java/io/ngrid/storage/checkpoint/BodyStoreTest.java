@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.storage.segment.QueueStore.Listed;
 import io.ngrid.testkit.MemoryDisk;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,14 +15,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Nobody waits for a checkpoint that lets go of many bodies [C2]. */
-@Timeout(60)
 class BodyStoreTest {
     private static final long QUEUE = 1;
     private static final int MANY = 3 * BodyStore.RELEASED_AT_ONCE;
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Timeouts.HANG;
 
     private final BodyStore store = new BodyStore(new MemoryDisk(1), "bodies", 7, 1 << 20, new Pins());
     private final ExecutorService other = Executors.newSingleThreadExecutor();

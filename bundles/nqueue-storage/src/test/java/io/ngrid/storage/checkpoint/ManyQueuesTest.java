@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The bodies of more queues and segments than there are file descriptors. */
-@Timeout(120)
 class ManyQueuesTest {
     private static final int DESCRIPTORS = 80;
     private static final int QUEUES = 3 * DESCRIPTORS;

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * More seeds: {@code -Dngrid.disk.seeds=2000}.
  */
 @EnabledOnOs(OS.LINUX)
-@Timeout(300)
 class DiskContractTest {
     private static final int SEEDS = Integer.getInteger("ngrid.disk.seeds", 30);
     private static final int SMALL_DISK = 64 << 10;

@@ -3,7 +3,7 @@ package io.ngrid.storage.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.ngrid.spi.storage.DiskFile;
@@ -15,14 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(30)
 class NioDiskTest {
     @TempDir
     Path directory;
@@ -144,11 +144,40 @@ class NioDiskTest {
                 .hasMessageContaining(file.resolve("below").toString())
                 .hasMessageContaining("make it");
         assertThatThrownBy(() -> new NioDisk(file)).isInstanceOf(IOException.class);
-        assumeFalse("root".equals(System.getProperty("user.name")), "root writes everywhere");
+    }
+
+    @Test
+    void aDirectoryWithoutWritePermissionIsRefused() throws Exception {
         Path closed = Files.createDirectory(
                 directory.resolve("closed"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r-xr-xr-x")));
-        assertThatThrownBy(() -> new NioDisk(closed)).hasMessageContaining("cannot be written");
+        List<String> command = new ArrayList<>();
+        if (Files.isWritable(closed)) { // root ignores permissions, unless it drops this capability
+            command.addAll(List.of("setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"));
+            assumeTrue(
+                    new ProcessBuilder("sh", "-c", String.join(" ", command) + " test ! -w \"$0\"", closed.toString())
+                                    .start()
+                                    .waitFor()
+                            == 0,
+                    "as root, needs setpriv and CAP_SETPCAP to drop CAP_DAC_OVERRIDE");
+        }
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Open.class.getName(),
+                closed.toString()));
+
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+
+        assertThat(process.getInputStream()).asString(UTF_8).contains("cannot be written");
+        assertThat(process.waitFor()).isNotZero();
+    }
+
+    static final class Open {
+        public static void main(String[] arguments) throws IOException {
+            new NioDisk(Path.of(arguments[0])).close();
+        }
     }
 
     @ParameterizedTest

@@ -15,11 +15,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Segments that are used again after a start, and those that earlier versions left under their former names. */
-@Timeout(60)
 class SegmentReuseTest {
     private final MemoryDisk disk = new MemoryDisk(1);
 

@@ -14,11 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The event loop stages and reads while the log-writer thread flushes, on a real disk. */
-@Timeout(60)
 class SegmentedLogThreadsTest {
     @Test
     void theEventLoopReadsWhatItStagedWhateverTheWriterDoes(@TempDir Path directory) throws Exception {

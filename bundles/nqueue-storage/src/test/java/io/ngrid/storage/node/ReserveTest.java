@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.testkit.MemoryDisk;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [D3] */
-@Timeout(60)
 class ReserveTest {
     private static final int MIB = 1 << 20;
 

@@ -19,9 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class SegmentFilesTest {
     private final MemoryDisk disk = new MemoryDisk(1);
     private final SegmentFiles files = new SegmentFiles(disk, 2);

@@ -11,10 +11,8 @@ import io.ngrid.spi.replication.ReplicationView;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [R7] How much a leader says that it may propose while a connected voter is behind: the bound here is 64 entries of 100 bytes. */
-@Timeout(20)
 class BackpressureTest {
     private static final int PAYLOAD = 36; // an entry of 100 bytes
     private static final int ENTRY = 100;

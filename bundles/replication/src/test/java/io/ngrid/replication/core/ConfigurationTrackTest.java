@@ -12,10 +12,8 @@ import io.ngrid.spi.replication.ReplicationEvent.Proposal;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The latest configuration in the log, committed or not, and the one before when it is cut. */
-@Timeout(20)
 class ConfigurationTrackTest {
     private static final Configuration THREE = SimCluster.configuration(3, 0);
     private static final Configuration FOUR = SimCluster.configuration(4, 2);

@@ -14,10 +14,8 @@ import io.ngrid.spi.replication.ReplicationEffect;
 import io.ngrid.spi.replication.ReplicationEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a follower stores, acknowledges and refuses. */
-@Timeout(20)
 class FollowerTest {
     private static ReplicationAck accepted(long epoch, long index) {
         return new ReplicationAck(epoch, Solo.SELF.storage(), true, index, 0);

@@ -21,10 +21,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Formation [M1], rule by rule. */
-@Timeout(20)
 class FormationTest {
     private static final List<PeerAddress> ALL =
             List.of(FormationSim.address(1), FormationSim.address(2), FormationSim.address(3));

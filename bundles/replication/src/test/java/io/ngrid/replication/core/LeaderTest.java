@@ -18,10 +18,8 @@ import io.ngrid.spi.replication.ReplicationEvent;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a leader appends, sends, counts and repeats. */
-@Timeout(20)
 class LeaderTest {
     private static final int SMALL = 100; // payload whose entry counts 164 bytes
 

@@ -7,10 +7,8 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.replication.ReplicationEvent;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Log time [R6]. */
-@Timeout(20)
 class LogTimeTest {
     @Test
     void aLeaderStampsTheLastEntrysTimeAndItsOwnTimeSinceItReceivedThat() {

@@ -9,10 +9,8 @@ import io.ngrid.spi.replication.ReplicationEvent;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Schedules that once lost data somewhere, step by step; {@link Truth} watches. */
-@Timeout(20)
 class ScenarioTest {
     static boolean entriesOnlyUpTo(SimCluster.Wire wire, long index) {
         return !(wire.message() instanceof ReplicationRequest request)

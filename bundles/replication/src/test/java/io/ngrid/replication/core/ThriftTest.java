@@ -12,10 +12,8 @@ import io.ngrid.spi.replication.ReplicationEffect;
 import io.ngrid.spi.replication.ReplicationEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Which follower gets an entry at once [R4]. */
-@Timeout(20)
 class ThriftTest {
     private static final long MILLI = 1_000_000L;
     private static final int SMALL = 100;

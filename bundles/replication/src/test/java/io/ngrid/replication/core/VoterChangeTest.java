@@ -14,10 +14,8 @@ import io.ngrid.spi.replication.ReplicationEvent.Proposal;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [M3] A leader, node-1, changes voters and W: each quorum is needed before and after. */
-@Timeout(20)
 class VoterChangeTest {
     private static final Member FOUR = SimCluster.member(4);
     private static final Member FIVE = SimCluster.member(5);

@@ -13,9 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class CallbackExecutorTest {
     private static final long FAST = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long NEVER = TimeUnit.DAYS.toNanos(1);
@@ -90,7 +88,7 @@ class CallbackExecutorTest {
                     done.countDown();
                 });
             }
-            assertThat(done.await(50, TimeUnit.SECONDS)).isTrue();
+            assertThat(done.await(2, TimeUnit.MINUTES)).isTrue();
         }
     }
 

@@ -75,7 +75,10 @@ final class Callers {
         ended.addAll(nodes);
     }
 
+    /** Ends all, once they have done enough for {@link #assertWhole} to mean something. */
     void endAll() {
+        String[] taken = lives.stream().map(Life::taken).toArray(String[]::new);
+        await().atMost(LONG).until(() -> cluster.ledger(taken).elements("ok").size() > 100);
         end(running().map(Life::node).toList());
     }
 

@@ -11,6 +11,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -69,13 +70,11 @@ final class Content {
     /** What a node says of itself may be a second old, so it has to say it anew. */
     private static void awaitAllApplied(NGridNode node) {
         long before = StatusFigures.of(node).number("activity.uptimeMillis");
-        await().atMost(Duration.ofSeconds(20))
-                .pollInterval(Duration.ofMillis(10))
-                .until(() -> {
-                    StatusFigures figures = StatusFigures.of(node);
-                    return figures.number("activity.uptimeMillis") > before
-                            && figures.number("applied.index") == figures.number("log.lastIndex");
-                });
+        await().atMost(Timeouts.HANG).pollInterval(Duration.ofMillis(10)).until(() -> {
+            StatusFigures figures = StatusFigures.of(node);
+            return figures.number("activity.uptimeMillis") > before
+                    && figures.number("applied.index") == figures.number("log.lastIndex");
+        });
     }
 
     private static void addQueue(NGridNode node, QueueSettings settings, List<String> lines) {

@@ -8,13 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An old version that comes back too late: the cluster uses what it does not know. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class FeatureLevelIT {
     private static final int OLD = 2;
 

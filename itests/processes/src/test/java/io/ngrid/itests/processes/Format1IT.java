@@ -8,17 +8,14 @@ import io.ngrid.node.state.GridState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * What format 1 has stored is all there for this build; and what this build does with it, while the cluster's feature level is 0,
  * is all there for the old version, so that an upgrade can be taken back.
  */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class Format1IT {
     @RegisterExtension
     final PlainCluster one = PlainCluster.of(1);

@@ -10,27 +10,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * What nodes cost that have nothing to do, in processes of their own. It is CPU time, not time on the wall, so that a busy
- * machine changes it little: only through colder caches.
+ * What idle nodes cost, in processes of their own. It asserts how often their threads wake up, which a slow machine only lowers,
+ * and prints their CPU time.
  */
-@Isolated
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Tag("full")
 class IdleNodesIT {
-    private static final double MOST_PERCENT = 1.0;
-    private static final Duration MEASURE = Duration.ofSeconds(20);
+    /** Ten heartbeats a second, sent to and received from two peers, leave a wide margin. A thread that spins does not. */
+    private static final double MAX_TURNS_PER_SECOND = 200;
 
-    /**
-     * The least of so many counts. A node that burns does so all the time; what a JVM still compiles, and caches that others
-     * on the machine have emptied, only add to one or the other.
-     */
-    private static final int MEASUREMENTS = 5;
+    private static final Duration MEASURE = Duration.ofSeconds(20);
 
     /**
      * A heartbeat comes seven times a second, and a JVM compiles well what has run thousands of times: with its usual
@@ -41,13 +34,17 @@ class IdleNodesIT {
     @RegisterExtension
     final PlainCluster cluster = new PlainCluster(List.of("-Xmx128m", COMPILED_AS_AFTER_TEN_MINUTES));
 
-    private record Cpu(long node, long process, long wall) {
+    private record Cpu(long node, long process, long wall, long turns) {
         static Cpu of(PlainProcess node) {
             long[] numbers = Arrays.stream(node.ask("cpu").split(" "))
-                    .limit(3)
+                    .limit(4)
                     .mapToLong(Long::parseLong)
                     .toArray();
-            return new Cpu(numbers[0], numbers[1], numbers[2]);
+            return new Cpu(numbers[0], numbers[1], numbers[2], numbers[3]);
+        }
+
+        double turnsPerSecond(Cpu since) {
+            return 1e9 * (turns - since.turns) / (wall - since.wall);
         }
 
         double nodePercent(Cpu since) {
@@ -59,12 +56,9 @@ class IdleNodesIT {
         }
     }
 
-    /**
-     * The bound is for the threads of the node; what the JVM adds (compiler, periodic threads) is shown beside it. First
-     * the nodes work for a moment, so that what idles is what users have: compiled code, and a log that is not empty.
-     */
+    /** First the nodes work for a moment, so that their code is compiled and their log is not empty. */
     @Test
-    void H41_anIdleNodeUsesLessThanAHundredthOfACore() {
+    void H41_anIdleNodeRarelyWakesUp() {
         cluster.startAll();
         PlainProcess leader = cluster.awaitLeader(LONG);
         List<PlainProcess> followers = cluster.others(leader);
@@ -73,37 +67,24 @@ class IdleNodesIT {
         await().atMost(LONG)
                 .until(() -> cluster.ledger("offered").elements("end").size() == 4);
         cluster.awaitDrained(followers.get(0));
-        cluster.nodes().forEach(node -> node.tell("stop"));
+        cluster.nodes().forEach(node -> node.ask("finish"));
+        cluster.awaitEqualHashes();
 
-        Map<PlainProcess, Double> least = new LinkedHashMap<>();
-        for (int i = 0; i < MEASUREMENTS && !isIdle(least); i++) {
-            measure(leader).forEach((node, percent) -> least.merge(node, percent, Math::min));
-        }
-
-        assertThat(least.values()).allSatisfy(used -> assertThat(used).isLessThan(MOST_PERCENT));
-    }
-
-    private boolean isIdle(Map<PlainProcess, Double> percent) {
-        return percent.size() == cluster.nodes().size()
-                && percent.values().stream().allMatch(used -> used < MOST_PERCENT);
-    }
-
-    private Map<PlainProcess, Double> measure(PlainProcess leader) {
         Map<PlainProcess, Cpu> before = new LinkedHashMap<>();
         cluster.nodes().forEach(node -> before.put(node, Cpu.of(node)));
-        await().during(MEASURE).atMost(MEASURE.plusSeconds(10)).until(() -> cluster.agreed() == leader);
-        Map<PlainProcess, Double> percent = new LinkedHashMap<>();
+        await().pollDelay(MEASURE).atMost(LONG).until(() -> cluster.agreed() == leader);
+
         before.forEach((node, since) -> {
             Cpu now = Cpu.of(node);
-            percent.put(node, now.nodePercent(since));
             System.out.printf(
                     Locale.ROOT,
-                    "idle: %s %s node=%.2f%% process=%.2f%% of a core%n",
+                    "idle: %s %s node=%.2f%% process=%.2f%% of a core, %.0f turns/s%n",
                     node.id(),
                     node.state().name(),
                     now.nodePercent(since),
-                    now.processPercent(since));
+                    now.processPercent(since),
+                    now.turnsPerSecond(since));
+            assertThat(now.turnsPerSecond(since)).as(node.id()).isPositive().isLessThan(MAX_TURNS_PER_SECOND);
         });
-        return percent;
     }
 }

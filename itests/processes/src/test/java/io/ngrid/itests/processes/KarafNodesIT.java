@@ -14,21 +14,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Three containers of our distribution, with the producer and the consumer of the examples in two of them: first the
  * leader is killed with -9, then all three at once, each time while elements are under way.
  */
-@Timeout(value = 400, unit = TimeUnit.SECONDS)
 class KarafNodesIT {
     private static final String QUEUE = "orders";
     private static final String TARGET = "(ngrid.queue=" + QUEUE + ")";
     private static final int THREADS = 4;
-    private static final Duration LONG = Duration.ofSeconds(120);
+    private static final Duration LONG = PlainCluster.LONG;
 
     @RegisterExtension
     final KarafNodes karafs = new KarafNodes();
@@ -103,30 +100,24 @@ class KarafNodesIT {
         for (KarafInstance instance : cluster.instances()) {
             await().atMost(LONG).until(() -> isDrained(instance));
         }
-        await().during(Duration.ofSeconds(1)).atMost(LONG).until(() -> isSettled(name));
+        // The consumer may not have written the last element down yet.
+        await().atMost(LONG).untilAsserted(() -> {
+            Comparison soFar = Comparison.of(read(offered(name)), read(taken(name)));
+            assertThat(soFar.lost()).isLessThanOrEqualTo(soFar.unknownPolls() + consumersKilled);
+        });
 
         Comparison comparison = Comparison.of(read(offered(name)), read(taken(name)));
         System.out.println(name + ": " + comparison + " unknown offers=" + comparison.unknownOffers()
                 + " unknown polls=" + comparison.unknownPolls() + " consumers killed=" + consumersKilled);
         assertThat(comparison.duplicated()).isZero();
         assertThat(comparison.reordered()).isZero();
-        assertThat(comparison.lost()).isLessThanOrEqualTo(comparison.unknownPolls() + consumersKilled);
+
         assertThat(comparison.delivered()).isPositive();
     }
 
     private boolean isDrained(KarafInstance instance) {
         Map<String, Object> queue = cluster.probe(instance).queue(QUEUE, "Size");
         return queue != null && Long.valueOf(0).equals(queue.get("Size"));
-    }
-
-    private final long[] settled = new long[1];
-
-    /** The consumer wrote nothing since the last look. */
-    private boolean isSettled(String name) {
-        long lines = read(taken(name)).lines().size();
-        boolean same = lines == settled[0];
-        settled[0] = lines;
-        return same;
     }
 
     private Path offered(String name) {

@@ -15,15 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** This build reads the data directory, the backup and the export that {@link Release#LEVEL_5} made of the {@link DeliveryStock}. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class Level5IT {
     /** More than the log time that passes while the fixture is written and a test runs. */
     private static final Duration TOLERANCE = Duration.ofMinutes(10);

@@ -43,7 +43,7 @@ class OpenFilesIT {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            boolean ended = process.waitFor(180 + QUEUES / 10, TimeUnit.SECONDS);
+            boolean ended = process.waitFor(600 + QUEUES / 10, TimeUnit.SECONDS);
             String printed = Files.readString(output);
             System.out.print(printed);
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.Ledger;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * killed, and their logs are shown if it failed.
  */
 final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
-    static final Duration LONG = Duration.ofMinutes(2);
+    static final Duration LONG = Timeouts.HANG.multipliedBy(2);
     static final int NODES = 3;
 
     private static final List<String> SMALL = List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
@@ -182,8 +184,12 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
 
     /** Waits until all nodes that were started agree who leads, and returns it. */
     PlainProcess awaitLeader(Duration atMost) {
-        await().atMost(atMost).pollInterval(Duration.ofMillis(20)).until(() -> agreed() != null);
-        return agreed();
+        return await().atMost(atMost).pollInterval(Duration.ofMillis(20)).until(this::agreed, Objects::nonNull);
+    }
+
+    /** Waits until all nodes that were started agree that this one leads, and returns it. */
+    PlainProcess awaitLeader(int number) {
+        return await().atMost(LONG).until(this::agreed, leader -> leader == node(number));
     }
 
     /** The leader on which all nodes agree, or null. */

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -54,7 +55,7 @@ import java.util.function.Supplier;
  * applied                                     says "applied INDEX commit INDEX"
  * heap                                        collects garbage and says "heap BYTES"
  * stops                                       says "stops ..." of its apply lane, see WatchedLanes.Report
- * cpu                                         says "cpu NODE PROCESS WALL", nanoseconds since the JVM started
+ * cpu                                         says "cpu NODE PROCESS WALL TURNS": three times in nanoseconds, and the turns of all lanes
  * level                                       prints "level LEVEL", the feature level of the cluster
  * versions                                    prints "versions OWN PEER=VERSION ..."; not in an old release
  * </pre>
@@ -66,17 +67,19 @@ public final class PlainNode {
 
     private final NGridNode node;
     private final Supplier<String> stops;
+    private final LongSupplier turns;
     private final Work work;
 
     private PlainNode(Started started) {
         this.node = started.node;
         this.stops = started.stops;
+        this.turns = started.turns;
         this.work = new Work(
                 () -> node.queue(QUEUE, Codecs.string()), () -> node.map("numbers", Codecs.string(), Codecs.string()));
     }
 
-    /** A node, and the figures on the stops of its apply lane. */
-    private record Started(NGridNode node, Supplier<String> stops) {}
+    /** A node, and the figures of its {@link WatchedLanes}. */
+    private record Started(NGridNode node, Supplier<String> stops, LongSupplier turns) {}
 
     /** Apart from the rest, because a JVM that runs an old release does not find the classes that are named here. */
     private static final class Watched {
@@ -84,7 +87,7 @@ public final class PlainNode {
 
         static Started start(NGridConfig config) {
             WatchedLanes lanes = new WatchedLanes(new ThreadLanes(config.nodeId()));
-            return new Started(NodesOnLanes.start(config, lanes), lanes::stops);
+            return new Started(NodesOnLanes.start(config, lanes), lanes::stops, lanes::turns);
         }
     }
 
@@ -100,7 +103,7 @@ public final class PlainNode {
         say("begins " + Work.millis());
         Started started = Release.running() == Release.PRESENT
                 ? Watched.start(config)
-                : new Started(NGridNodes.start(config), () -> "");
+                : new Started(NGridNodes.start(config), () -> "", () -> 0);
         NGridNode node = started.node;
         node.addListener(changed -> say("state " + changed.state() + " "
                 + changed.leader().map(Object::toString).orElse("-") + " " + changed.epoch() + " " + changed.reason()));
@@ -114,20 +117,20 @@ public final class PlainNode {
         System.exit(0);
     }
 
-    /** The times are system properties, in milliseconds. */
+    /** The times are system properties, in milliseconds. By default no timeout expires because a process runs late. */
     private static NGridConfig config(String[] args) {
-        int electionMillis = Integer.getInteger("plain.election.timeout", 1_000);
+        int electionMillis = Integer.getInteger("plain.election.timeout", 20_000);
         NGridConfig.Builder config = NGridConfig.builder()
                 .cluster("processes")
                 .nodeId(args[0])
                 .port(Integer.parseInt(args[1]))
                 .peers(args[2].split(","))
                 .dataDirectory(Path.of(args[3]))
-                .heartbeat(Duration.ofMillis(electionMillis / 10))
+                .heartbeat(Duration.ofMillis(Math.min(100, electionMillis / 10)))
                 .electionTimeout(Duration.ofMillis(electionMillis))
                 .handbackDelay(Duration.ofMillis(Integer.getInteger("plain.handback.delay", 5_000)))
                 .sessionTimeout(Duration.ofMillis(Integer.getInteger("plain.session.timeout", 3_600_000)))
-                .operationTimeout(Duration.ofMillis(Integer.getInteger("plain.operation.timeout", 20_000)));
+                .operationTimeout(Duration.ofMinutes(2));
         if (Release.running() != Release.FORMAT_1) {
             config.upgradeSettle(Duration.ofMillis(Integer.getInteger("plain.upgrade.settle", 3_600_000)))
                     .replaceAfter(Duration.ofMillis(Integer.getInteger("plain.replace.after", 300_000)));
@@ -255,7 +258,7 @@ public final class PlainNode {
                         cpu[i]));
             }
         }
-        return "cpu " + own + " " + system.getProcessCpuTime() + " " + wall + each;
+        return "cpu " + own + " " + system.getProcessCpuTime() + " " + wall + " " + turns.getAsLong() + each;
     }
 
     private static synchronized void say(String line) {

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.Comparison;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three plain-Java nodes in processes of their own, killed with -9 while they work. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class PlainNodesIT {
     private static final int THREADS = 4;
 

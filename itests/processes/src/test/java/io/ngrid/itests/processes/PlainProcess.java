@@ -188,9 +188,9 @@ final class PlainProcess {
 
     private void awaitEnd() {
         try {
-            if (!process.waitFor(30, TimeUnit.SECONDS)) {
+            if (!process.waitFor(PlainCluster.LONG.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new AssertionError(id + " did not end within 30 s");
+                throw new AssertionError(id + " did not end within " + PlainCluster.LONG);
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();

@@ -1,27 +1,21 @@
 package io.ngrid.itests.processes;
 
-import static io.ngrid.itests.processes.PlainCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.Comparison;
 import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three nodes of an old version get the present one, one after the other, while callers on all of them go on. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class RollingUpgradeIT {
     /** It has the highest ID, so it is handed the leadership as soon as it is back. */
     private static final int LEADER = 3;
 
     @RegisterExtension
-    final PlainCluster cluster =
-            PlainCluster.of(3, "handback.delay=300", "operation.timeout=60000", "upgrade.settle=0");
+    final PlainCluster cluster = PlainCluster.of(3, "handback.delay=300", "upgrade.settle=0");
 
     private final Callers callers = new Callers(cluster);
 
@@ -33,7 +27,7 @@ class RollingUpgradeIT {
             callers.addJobs();
         }
         cluster.startAll(old);
-        awaitLeaderIsBack();
+        cluster.awaitLeader(LEADER);
         cluster.nodes().forEach(callers::begin);
         callers.awaitProgress();
 
@@ -65,7 +59,7 @@ class RollingUpgradeIT {
         assertHealthy();
         cluster.node(number).stop();
         PlainProcess node = cluster.start(number, release);
-        awaitLeaderIsBack();
+        cluster.awaitLeader(LEADER);
         callers.begin(node);
         callers.awaitProgress();
     }
@@ -74,9 +68,5 @@ class RollingUpgradeIT {
     private void assertHealthy() throws IOException {
         assertThat(cluster.logged("state=degraded")).as("degraded nodes").isZero();
         callers.assertNoFailedCall();
-    }
-
-    private void awaitLeaderIsBack() {
-        await().atMost(LONG).until(() -> cluster.agreed() == cluster.node(LEADER));
     }
 }

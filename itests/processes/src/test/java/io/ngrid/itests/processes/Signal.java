@@ -18,7 +18,7 @@ enum Signal {
                 .toList();
         try {
             Process kill = new ProcessBuilder(command).inheritIO().start();
-            if (!kill.waitFor(10, TimeUnit.SECONDS) || kill.exitValue() != 0) {
+            if (!kill.waitFor(2, TimeUnit.MINUTES) || kill.exitValue() != 0) {
                 throw new IllegalStateException("failed: " + command);
             }
         } catch (IOException | InterruptedException e) {

@@ -10,13 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A running cluster changes to TLS, and then to another authority, while callers work: no call fails. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class TlsIT {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 
@@ -38,6 +35,12 @@ class TlsIT {
         }
     }
 
+    private static void finishAfterMoreCalls(PlainProcess caller) {
+        long answered = Long.parseLong(caller.ask("answered"));
+        await().atMost(LONG).until(() -> Long.parseLong(caller.ask("answered")) > answered + 100);
+        caller.ask("finish");
+    }
+
     private void awaitLoaded(long times) {
         await().atMost(LONG).until(() -> cluster.logged("tls=loaded") >= times);
     }
@@ -54,7 +57,7 @@ class TlsIT {
         cluster.set("tls=" + certificates);
         cluster.set("insecure=true");
         restartAll(caller);
-        caller.ask("finish");
+        finishAfterMoreCalls(caller);
         caller.stop();
         caller = cluster.start(2);
         cluster.awaitLeader(LONG);
@@ -87,10 +90,7 @@ class TlsIT {
                     StandardCopyOption.REPLACE_EXISTING);
         }
         awaitLoaded(loaded + 9);
-        long answered = Long.parseLong(caller.ask("answered"));
-        PlainProcess busy = caller;
-        await().atMost(LONG).until(() -> Long.parseLong(busy.ask("answered")) > answered + 100);
-        caller.ask("finish");
+        finishAfterMoreCalls(caller);
 
         for (String ledger : List.of("counted", "counted-2")) {
             assertThat(cluster.ledger(ledger).lines()).hasSizeGreaterThan(100);

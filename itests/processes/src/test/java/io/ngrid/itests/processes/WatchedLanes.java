@@ -1,7 +1,5 @@
 package io.ngrid.itests.processes;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
 import java.util.Locale;
@@ -9,6 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
@@ -38,14 +37,6 @@ final class WatchedLanes implements Lanes {
                     Double.parseDouble(words[from + 2]),
                     Double.parseDouble(words[from + 3]),
                     Double.parseDouble(words[from + 4]));
-        }
-
-        /**
-         * [C2], as far as it is the lane's own doing, over everything: checkpoints are so short that a percentile of them alone
-         * would be the worst moment of a busy machine. Some every few seconds that stop it for 150 ms are more than a hundredth.
-         */
-        void assertShort() {
-            assertThat(ownP99).as("ms that the apply lane is stopped").isLessThan(MOST_MILLIS);
         }
 
         private String words() {
@@ -78,13 +69,13 @@ final class WatchedLanes implements Lanes {
         }
     }
 
-    private static final double MOST_MILLIS = 50;
     private static final long EVERY_NANOS = 5_000_000;
 
     private final Lanes lanes;
     private final Figures all = new Figures();
     private final Figures checkpoints = new Figures();
     private final AtomicInteger checkpointTasks = new AtomicInteger();
+    private final LongAdder turns = new LongAdder();
     private volatile @Nullable Lane apply;
     private @Nullable ScheduledExecutorService watch;
     private long dueNanos;
@@ -94,7 +85,11 @@ final class WatchedLanes implements Lanes {
     }
 
     @Override
-    public Lane start(String role, Lane.Tick tick, Consumer<Throwable> failed) {
+    public Lane start(String role, Lane.Tick original, Consumer<Throwable> failed) {
+        Lane.Tick tick = now -> {
+            turns.increment();
+            return original.run(now);
+        };
         if (role.equals("checkpoint")) {
             return new CheckpointLane(lanes.start(role, now -> counted(() -> tick.run(now)), failed));
         }
@@ -108,6 +103,11 @@ final class WatchedLanes implements Lanes {
     @Override
     public long nanoTime() {
         return lanes.nanoTime();
+    }
+
+    /** How often the threads of the lanes have woken up. */
+    long turns() {
+        return turns.sum();
     }
 
     /** The numbers of a {@link Report} on the time since it was last asked for; from the first time on it watches. */

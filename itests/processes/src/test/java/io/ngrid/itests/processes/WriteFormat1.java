@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * beside those directories says. It takes three minutes, because checkpoints are due every 30 seconds.
  */
 @EnabledIfSystemProperty(named = "ngrid.fixtures", matches = "write")
-@Timeout(value = 600, unit = TimeUnit.SECONDS)
 class WriteFormat1 {
     private static final Path TARGET = Release.FORMAT_1.sources();
 

@@ -7,15 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Writes the fixtures of {@link Release#LEVEL_5} with the jars of that release. Not a test: their README has the command. */
 @EnabledIfSystemProperty(named = "ngrid.fixtures", matches = "write")
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class WriteLevel5 {
     private static final Path TARGET = Release.LEVEL_5.sources();
 

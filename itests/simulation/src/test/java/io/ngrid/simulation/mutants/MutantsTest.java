@@ -12,13 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The simulator finds every planted fault. One by itself: {@code -Dngrid.mutants=13b -Dtest=MutantsTest}. */
-@Timeout(value = 1_800, unit = TimeUnit.SECONDS)
+/** The simulator finds every planted fault. One by itself: {@code -Pfull -Dngrid.mutants=13b -Dtest=MutantsTest}. */
 class MutantsTest {
     private static final long SEEDS = 300;
 
@@ -32,6 +30,13 @@ class MutantsTest {
     Path directory;
 
     @Test
+    void everyMutantStillMatchesTheSources() {
+        assertThat(Mutants.ALL)
+                .allSatisfy(mutant -> assertThat(mutant.sources()).isNotEmpty());
+    }
+
+    @Test
+    @Tag("full")
     void everyMutantIsCaught() throws Exception {
         ExecutorService workers =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());

@@ -8,17 +8,14 @@ import io.ngrid.api.OperationTimeoutException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(30)
 class ProducerTest {
     @TempDir
     Path directory;
@@ -81,7 +78,7 @@ class ProducerTest {
 
     private static void awaitEnd(Path ledger) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
+                .forever()
                 .until(() -> Files.exists(ledger) && outcomes(ledger).contains("end p-1"));
     }
 

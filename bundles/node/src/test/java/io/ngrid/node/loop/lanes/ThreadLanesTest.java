@@ -8,9 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class ThreadLanesTest {
     @Test
     void aLaneThatIsStoppedRunsAllThatItWasHandedBefore() throws InterruptedException {
@@ -45,7 +43,7 @@ class ThreadLanesTest {
         }
         CountDownLatch turns = new CountDownLatch(100_000);
         lanes[0].execute(() -> toAndFro(lanes, 1, turns));
-        assertThat(turns.await(50, TimeUnit.SECONDS)).as("%s are left", turns).isTrue();
+        assertThat(turns.await(2, TimeUnit.MINUTES)).as("%s are left", turns).isTrue();
         lanes[0].stop();
         lanes[1].stop();
     }
@@ -71,10 +69,10 @@ class ThreadLanesTest {
         lane.execute(() -> {
             throw new IllegalStateException("planned");
         });
-        assertThat(taken.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(taken.await(2, TimeUnit.MINUTES)).isTrue();
         CountDownLatch ran = new CountDownLatch(1);
         assertThat(lane.execute(ran::countDown)).isTrue();
-        assertThat(ran.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(ran.await(2, TimeUnit.MINUTES)).isTrue();
         lane.stop();
         assertThat(told).hasValue(3);
     }

@@ -15,6 +15,7 @@ import io.ngrid.spi.message.SnapshotAck;
 import io.ngrid.spi.message.SnapshotChunk;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.Snapshot;
+import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.UUID;
@@ -22,12 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** [D2] A snapshot that came damaged is read where it lies: of one that is large for long. */
-@Timeout(60)
 class SnapshotSendingTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Timeouts.HANG;
     private static final Member TO = new Member(new NodeId("node-1"), new StorageId(new UUID(1, 1)));
 
     private final CountDownLatch sent = new CountDownLatch(1);

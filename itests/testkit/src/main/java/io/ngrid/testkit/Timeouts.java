@@ -1,0 +1,23 @@
+package io.ngrid.testkit;
+
+import io.ngrid.api.NGridConfig;
+import java.time.Duration;
+
+/** Timeouts that do not expire on a slow or busy machine. */
+public final class Timeouts {
+    /** Bounds a wait for something that has to happen, so that a test that hangs fails. */
+    public static final Duration HANG = Duration.ofMinutes(2);
+
+    /** Longer than a scheduling delay, and short enough that an election that needs it ends within {@link #HANG}. */
+    public static final Duration ELECTION = Duration.ofSeconds(20);
+
+    /** For tests in which a node waits for an election timeout. They must tolerate an election at any time. */
+    public static final Duration SHORT_ELECTION = Duration.ofSeconds(1);
+
+    private Timeouts() {}
+
+    /** Settings for a node whose calls do not time out, and whose leader does not change, because a thread runs late. */
+    public static NGridConfig.Builder config() {
+        return NGridConfig.builder().electionTimeout(ELECTION).operationTimeout(HANG);
+    }
+}
