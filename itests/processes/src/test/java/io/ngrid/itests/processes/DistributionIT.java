@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The distribution, unpacked and started by its own scripts, as an operator does. */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
 class DistributionIT {
-    private static final Duration LONG = Duration.ofSeconds(120);
+    private static final Duration LONG = Duration.ofMinutes(2);
     private static final String COMMANDS = "These commands move it: ";
 
     @RegisterExtension
