@@ -12,7 +12,6 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class TlsFiles {
     private static final int MAX_BYTES = 1 << 20;
     private static final String INCOMPLETE = " has an incomplete PEM block; write the whole file again";
-    private static final Set<PosixFilePermission> OF_OTHERS =
-            Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ);
-
     private final Tls settings;
     private final Map<Path, byte[]> contents = new HashMap<>();
 
@@ -81,10 +77,20 @@ final class TlsFiles {
 
     private static boolean isExposed(Path file) {
         try {
-            return !Collections.disjoint(Files.getPosixFilePermissions(file), OF_OTHERS);
+            return isExposed(
+                    Files.getPosixFilePermissions(file),
+                    Files.getOwner(file).getName(),
+                    System.getProperty("user.name", ""));
         } catch (IOException | UnsupportedOperationException e) {
             return false; // a file system without such rights
         }
+    }
+
+    /** The group's access is how a node reads a file that root owns, such as a Kubernetes secret, so it is not reported. */
+    static boolean isExposed(Set<PosixFilePermission> permissions, String owner, String user) {
+        return permissions.contains(PosixFilePermission.OTHERS_READ)
+                || (permissions.contains(PosixFilePermission.GROUP_READ)
+                        && (!owner.equals("root") || user.equals("root")));
     }
 
     Own own() throws IOException {

@@ -139,6 +139,17 @@ class NodeTlsTest {
         assertThat(TlsFiles.read(settings).exposed()).containsExactly(files.resolve("key.pem"));
     }
 
+    /** Following the warning's advice would lock the node out of such a file. */
+    @Test
+    void aKeyOfRootThatTheNodeReadsThroughItsGroupIsNotExposed() {
+        var groupReadable = PosixFilePermissions.fromString("r--r-----");
+        assertThat(TlsFiles.isExposed(groupReadable, "root", "ngrid")).isFalse();
+        assertThat(TlsFiles.isExposed(groupReadable, "ngrid", "ngrid")).isTrue();
+        assertThat(TlsFiles.isExposed(groupReadable, "root", "root")).isTrue();
+        assertThat(TlsFiles.isExposed(PosixFilePermissions.fromString("r--r--r--"), "root", "ngrid"))
+                .isTrue();
+    }
+
     @Test
     void namesOfHosts() throws IOException {
         X509Certificate elsewhere = certificate(Certificates.HOME, "elsewhere");
