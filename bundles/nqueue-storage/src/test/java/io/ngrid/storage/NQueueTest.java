@@ -386,10 +386,17 @@ class NQueueTest {
 
     @Test
     void anIdleQueueWritesNothingMoreAfterItsSeal() {
-        long sealed = disk.counters().writes() + 2; // the element and the seal
-        queue.append(body(1));
+        long began;
+        long elements;
+        long writes;
+        do { // the seal is written a second after an append, so a count that is read later may include it
+            began = System.nanoTime();
+            elements = queue.append(body(1));
+            writes = disk.counters().writes();
+        } while (System.nanoTime() - began >= Duration.ofSeconds(1).toNanos());
+        long sealed = writes + 1;
         await().until(() -> disk.counters().writes() == sealed);
-        assertThat(queue.size()).isEqualTo(1);
+        assertThat(queue.size()).isEqualTo(elements);
         assertThat(disk.counters().writes()).isEqualTo(sealed);
     }
 
