@@ -38,6 +38,18 @@ public interface NGridNode extends AutoCloseable {
     NodeState state();
 
     /**
+     * Whether the node knows a leader, and enough voters are reachable to commit a write. A learner can serve too, and so can a cluster
+     * that refuses new data because it is full.
+     *
+     * @return true if calls can be answered now, as far as this node knows
+     * @since 1.3
+     */
+    default boolean canServe() {
+        NodeState state = state();
+        return state == NodeState.LEADER || state == NodeState.FOLLOWER;
+    }
+
+    /**
      * Why the node is in its state, in one sentence, for people.
      *
      * @return the reason, or an empty string when all is well

@@ -243,6 +243,13 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     }
 
     @Override
+    public boolean canServe() {
+        NodeStatus.QuorumView quorums = status().quorums();
+        // A full disk disallows writes, but consumers must be able to start and empty the queues.
+        return NGridNode.super.canServe() && (quorums.writesAllowed() || quorums.isEnough());
+    }
+
+    @Override
     public String reason() {
         return status().reason();
     }

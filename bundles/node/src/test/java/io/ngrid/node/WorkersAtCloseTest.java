@@ -10,6 +10,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.testkit.Ports;
+import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -17,19 +18,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@link NGridNode#close} in plain Java, with consumers that the application has left open. */
-@Timeout(120)
 class WorkersAtCloseTest {
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration LONG = Timeouts.HANG;
 
     @TempDir
     Path directory;
 
     private NGridConfig.Builder config() {
-        return NGridConfig.builder().port(0).dataDirectory(directory);
+        return Timeouts.config().port(0).dataDirectory(directory);
     }
 
     private static List<DistributedQueue<String>> queues(NGridNode node) {

@@ -24,7 +24,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
- * Registers a service for each queue and map, and keeps it while nodes come and go.
+ * Registers a service for each queue and map, and {@link io.ngrid.api.ClusterReady}, and keeps them while nodes come and go.
  *
  * <p>Services are registered by a thread of this bundle: a consumer that a registration activates may wait for the
  * cluster, which neither the node's callback thread nor its start may do.
@@ -43,6 +43,7 @@ public final class GridServices {
     private final NGridListener listener = node -> refresh();
     private final GridObjects<QueueSettings> queues;
     private final GridObjects<MapSettings> maps;
+    private final Readiness readiness;
     private final BundleContext context;
     private final ThreadPoolExecutor registrar;
     private final ServiceRegistration<?> hook;
@@ -54,6 +55,7 @@ public final class GridServices {
         RefusedFiles refused = new RefusedFiles(context);
         queues = new GridObjects<>(Kind.QUEUE, proposals, this::refresh, refused);
         maps = new GridObjects<>(Kind.MAP, proposals, this::refresh, refused);
+        readiness = new Readiness(context, this::refresh, proposals);
         registrar = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
             Thread thread = new Thread(task, "ngrid-services");
             thread.setDaemon(true);
@@ -121,6 +123,7 @@ public final class GridServices {
                 refreshPending.set(false);
                 queues.refresh(context, nodes);
                 maps.refresh(context, nodes);
+                readiness.update(nodes.get());
             });
         }
     }
@@ -129,6 +132,7 @@ public final class GridServices {
     void deactivate() throws InterruptedException {
         nodes.workers().closeAll();
         hook.unregister();
+        readiness.close(); // while the node is bound, so that components can use their queues as they deactivate
         nodes.close(); // also frees a consumer that waits within its registration
         proposals.close();
         registrar.shutdownNow();

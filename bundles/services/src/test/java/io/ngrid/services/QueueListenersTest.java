@@ -14,16 +14,17 @@ import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeView;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Dictionary;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -33,13 +34,18 @@ import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.wiring.BundleWiring;
 
 /** Listeners come and go as services; their elements come from a real node. */
-@Timeout(60)
 class QueueListenersTest {
     @TempDir
     Path directory;
 
     private final List<String> seen = Collections.synchronizedList(new ArrayList<>());
-    private final QueueListener<Object> listener = element -> seen.add("" + element);
+    private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
+    private final QueueListener<Object> listener = element -> {
+        seen.add("" + element);
+        if (element.equals("slow")) {
+            gate.get();
+        }
+    };
     private NGridNode node;
     private GridServices grid;
     private QueueListeners listeners;
@@ -52,7 +58,7 @@ class QueueListenersTest {
                 .dataDirectory(directory)
                 .durability(Durability.OS)
                 .build());
-        await().until(() -> ((NodeView) node).status().featureLevel() >= FeatureLevel.DELIVERIES);
+        await().forever().until(() -> ((NodeView) node).status().featureLevel() >= FeatureLevel.DELIVERIES);
         BundleContext context = fake(BundleContext.class, (method, args) -> switch (method) {
             case "getService" -> listener;
             case "registerService" -> fake(ServiceRegistration.class, (name, values) -> null);
@@ -102,12 +108,12 @@ class QueueListenersTest {
         ServiceReference<QueueListener<Object>> reference = reference(properties);
         QueueListeners.Running running = listeners.addingService(reference);
         orders("orders").offer("a"); // the queue did not exist before
-        await().until(() -> seen.equals(List.of("a")));
+        await().forever().until(() -> seen.equals(List.of("a")));
 
         properties.put("ngrid.queue", "others");
         listeners.modifiedService(reference, running);
         orders("others").offer("b");
-        await().until(() -> seen.equals(List.of("a", "b")));
+        await().forever().until(() -> seen.equals(List.of("a", "b")));
 
         listeners.removedService(reference, running);
         orders("others").offer("c");
@@ -125,8 +131,42 @@ class QueueListenersTest {
 
         properties.put("ngrid.lease", "1m");
         listeners.modifiedService(reference, running);
-        await().until(() -> seen.equals(List.of("a")));
+        await().forever().until(() -> seen.equals(List.of("a")));
         listeners.removedService(reference, running);
+    }
+
+    @Test
+    void one_that_is_added_while_the_node_drains_waits_for_the_next_node() {
+        grid.updatedNode(node, Map.of(GridServices.DRAINING, true));
+        orders("late").offer("a");
+        listeners.addingService(reference(FrameworkUtil.asDictionary(Map.of("ngrid.queue", "late"))));
+        await().forever()
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                                .filter(thread -> thread.getName().startsWith("ngrid-consumer-late-"))
+                                .filter(thread -> thread.getState() == Thread.State.WAITING)
+                                .count()
+                        == 2); // the worker and the receiver
+        assertThat(orders("late")).containsExactly("a");
+
+        grid.unbindNode(node);
+        grid.bindNode(node, Map.of());
+        await().forever().until(() -> seen.equals(List.of("a")));
+    }
+
+    @Test
+    void one_that_exceeds_the_grace_time_blocks_neither_the_stop_of_the_node_nor_its_own() {
+        grid.unbindNode(node);
+        grid.bindNode(
+                node, Map.of(GridServices.OPERATION_TIMEOUT, Duration.ofHours(1).toMillis()));
+        var reference = reference(FrameworkUtil.asDictionary(Map.of("ngrid.queue", "orders")));
+        QueueListeners.Running running = listeners.addingService(reference);
+        orders("orders").offer("slow");
+        await().forever().until(() -> seen.equals(List.of("slow")));
+
+        grid.unbindNode(node);
+        gate.complete(true); // its acknowledgement now waits for a node
+        listeners.removedService(reference, running);
+        assertThat(orders("orders")).as("the element is still in flight").isEmpty();
     }
 
     @Test
@@ -136,7 +176,8 @@ class QueueListenersTest {
         QueueListeners.Running running = listeners.addingService(reference);
         listeners.removedService(reference, running);
         listeners.modifiedService(reference, running);
-        await().until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().startsWith("ngrid-consumer-raced-")));
+        await().forever()
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().startsWith("ngrid-consumer-raced-")));
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.felix;
 
+import io.ngrid.testkit.Timeouts;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import javax.management.MBeanServer;
 import org.awaitility.Awaitility;
+import org.osgi.framework.AllServiceListener;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
@@ -28,6 +30,7 @@ import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.FrameworkListener;
 import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceEvent;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.launch.Framework;
 import org.osgi.framework.launch.FrameworkFactory;
@@ -36,7 +39,7 @@ import org.osgi.framework.wiring.FrameworkWiring;
 
 /** A bare Felix with Declarative Services, Configuration Admin, the JMX whiteboard and NGrid's bundles. */
 final class Container implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(40);
+    static final Duration PATIENCE = Timeouts.HANG;
 
     /** Symbolic names of what is installed from the class path. */
     private static final List<String> INSTALLED = List.of(
@@ -178,6 +181,16 @@ final class Container implements AutoCloseable {
 
     Object service(String filter) {
         return framework.getBundleContext().getService(reference(filter));
+    }
+
+    /** Runs an action inside the registration of each matching service, as the activation of a component would run. */
+    void onRegistration(String filter, Runnable action) throws InvalidSyntaxException {
+        AllServiceListener listener = event -> {
+            if (event.getType() == ServiceEvent.REGISTERED) {
+                action.run();
+            }
+        };
+        framework.getBundleContext().addServiceListener(listener, filter);
     }
 
     boolean has(String filter) throws InvalidSyntaxException {

@@ -12,13 +12,11 @@ import java.util.concurrent.BlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 
 /** Busy workers finish and are acknowledged before their node closes, whatever stops first. */
-@Timeout(600)
 class DrainIT {
     private static final int CAPACITY = 10;
 

@@ -1,5 +1,6 @@
 package com.example.greeter;
 
+import io.ngrid.api.ClusterReady;
 import io.ngrid.api.DistributedQueue;
 import java.util.concurrent.TimeUnit;
 import org.osgi.service.component.annotations.Activate;
@@ -9,9 +10,13 @@ import org.osgi.service.component.annotations.Reference;
 /** Puts a greeting into the queue "default", and prints the one that it takes out. */
 @Component(immediate = true, service = {})
 public class Greeter {
+    /** Delays the activation until the cluster can serve calls. */
+    @Reference
+    ClusterReady ready;
+
     private DistributedQueue<String> queue;
 
-    /** A method: OSGi takes a field of this type, which is a Collection, for a list of services. */
+    /** Injected through a method, because bnd treats a field of a Collection type as a list of services. */
     @Reference(target = "(ngrid.queue=default)")
     void setQueue(DistributedQueue<String> queue) {
         this.queue = queue;

@@ -1,5 +1,6 @@
 package io.ngrid.examples.consumer;
 
+import io.ngrid.api.ClusterReady;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
@@ -26,7 +27,8 @@ import org.slf4j.LoggerFactory;
         service = {},
         immediate = true,
         configurationPid = "io.ngrid.example.consumer",
-        configurationPolicy = ConfigurationPolicy.REQUIRE)
+        configurationPolicy = ConfigurationPolicy.REQUIRE,
+        reference = @Reference(name = "ready", service = ClusterReady.class))
 @Designate(ocd = Consumer.Config.class)
 public final class Consumer {
     private static final Logger LOG = LoggerFactory.getLogger(Consumer.class);

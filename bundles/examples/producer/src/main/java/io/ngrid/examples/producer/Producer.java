@@ -1,5 +1,6 @@
 package io.ngrid.examples.producer;
 
+import io.ngrid.api.ClusterReady;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
@@ -25,7 +26,8 @@ import org.slf4j.LoggerFactory;
         service = {},
         immediate = true,
         configurationPid = "io.ngrid.example.producer",
-        configurationPolicy = ConfigurationPolicy.REQUIRE)
+        configurationPolicy = ConfigurationPolicy.REQUIRE,
+        reference = @Reference(name = "ready", service = ClusterReady.class))
 @Designate(ocd = Producer.Config.class)
 public final class Producer {
     private static final Logger LOG = LoggerFactory.getLogger(Producer.class);
