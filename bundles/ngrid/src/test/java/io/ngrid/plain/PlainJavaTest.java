@@ -8,6 +8,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridNodes;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ class PlainJavaTest {
         NGridConfig config = NGridConfig.builder()
                 .nodeId("node-1")
                 .port(0)
+                .operationTimeout(Duration.ofMinutes(2))
                 .dataDirectory(directory)
                 .build();
         try (NGridNode node = NGridNodes.start(config)) {

@@ -43,6 +43,7 @@ class ExactlyOnceTest {
         await().atMost(Timeouts.HANG)
                 .until(() -> nodes.all().stream()
                         .allMatch(node -> ((NodeView) node).status().featureLevel() >= FeatureLevel.DELIVERIES));
+        await().until(() -> nodes.all().stream().allMatch(node -> node.leader().isPresent()));
     }
 
     @AfterEach

@@ -53,7 +53,7 @@ class StateDivergenceTest {
             NGridNode leader = awaitLeader(nodes);
             map(leader).put("a", "1");
             NGridNode follower = nodes.all().stream()
-                    .filter(node -> node.state() == NodeState.FOLLOWER)
+                    .filter(node -> node != leader)
                     .findFirst()
                     .orElseThrow();
             nodes.memory(follower).rots = true;

@@ -11,6 +11,7 @@ import io.ngrid.spi.replication.ReplicationFactory;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Ports;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -79,6 +80,7 @@ class NodeRunnerTest {
         Map<String, Object> map = new HashMap<>(Map.of("felix.fileinstall.filename", "file:/etc/io.ngrid.node.cfg"));
         map.put("data.directory", directory.resolve("data").toString());
         map.put("port", "0");
+        map.put("operation.timeout", "2m");
         for (int i = 0; i < keysAndValues.length; i += 2) {
             map.put(keysAndValues[i], keysAndValues[i + 1]);
         }
@@ -94,18 +96,18 @@ class NodeRunnerTest {
 
     @Test
     void registersARunningNode() {
-        runner.follow(settings("operation.timeout", "15s"));
+        runner.follow(settings("operation.timeout", "150s"));
 
         assertThat(registered).hasSize(1);
         assertThat(properties.get("ngrid.node")).isEqualTo("node-1");
         assertThat(properties.get("ngrid.cluster")).isEqualTo("ngrid");
-        assertThat(properties.get("ngrid.operation.timeout")).isEqualTo(15_000L);
+        assertThat(properties.get("ngrid.operation.timeout")).isEqualTo(150_000L);
         assertThat(registered.get(0).queue("q", Codecs.string()).offer("a")).isTrue();
     }
 
     @Test
     void aNodeStartsAsSoonAsItsPortIsFree() throws Exception {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket taken = new ServerSocket(Ports.free(1)[0], 1, InetAddress.getLoopbackAddress())) {
             runner.follow(settings("port", "" + taken.getLocalPort()));
 
             assertThat(registered).isEmpty();

@@ -164,15 +164,20 @@ class FramesTest {
             if (bytes.length > 0 && bytes[0] == 0) {
                 bytes[0] = 1; // version 0 would end it too early
             }
+            decodeOrRefuse(type, bytes); // the first time may load classes, which allocates too
             long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
-            try {
-                Frames.decode(type, Unpooled.wrappedBuffer(bytes));
-            } catch (FrameException expected) {
-                assertThat(expected).hasMessageContaining("");
-            }
+            decodeOrRefuse(type, bytes);
             long allocated =
                     threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
             assertThat(allocated).as("%s", type).isLessThan(256 << 10);
+        }
+    }
+
+    private static void decodeOrRefuse(FrameType type, byte[] bytes) {
+        try {
+            Frames.decode(type, Unpooled.wrappedBuffer(bytes));
+        } catch (FrameException expected) {
+            assertThat(expected).hasMessageContaining("");
         }
     }
 
