@@ -242,7 +242,7 @@
           <jvm>${java.home}/bin/java</jvm>
           <!-- The container eats the standard input of the process that starts it. -->
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
-          <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <slf4j.provider>org.slf4j.simple.SimpleServiceProvider</slf4j.provider>

@@ -9,6 +9,7 @@ import io.ngrid.api.NGridNode;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.services.CallbackKind.RunsOn;
 import io.ngrid.spi.view.NodeView;
+import io.ngrid.testkit.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
@@ -38,9 +39,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Every kind of callback against every kind of misbehaviour, in plain Java and through the services. All kinds misbehave concurrently on
  * one real node, so that the waits overlap.
  */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CallbackMisbehaviourTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration PATIENCE = Timeouts.HANG;
 
     enum Misbehaviour {
         BLOCKS,

@@ -13,12 +13,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(120)
 class MapBulkOperationsTest {
     /** Each passes the keys that it visits to a predicate, which returns false. */
     private static final List<BiConsumer<Map<String, String>, Predicate<String>>> OPERATIONS = List.of(

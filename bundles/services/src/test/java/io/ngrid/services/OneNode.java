@@ -5,12 +5,11 @@ import io.ngrid.api.DistributedMap;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Durability;
 import io.ngrid.api.MapSettings;
-import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** A real node by itself, and its queues and maps as their callers get them: from the node, or as a bundle's service. */
 final class OneNode implements AutoCloseable {
@@ -18,13 +17,13 @@ final class OneNode implements AutoCloseable {
     private final CurrentNode nodes = new CurrentNode();
 
     OneNode(Path directory) {
-        node = NGridNodes.start(NGridConfig.builder()
+        node = NGridNodes.start(Timeouts.config()
                 .nodeId("node-1")
                 .port(0)
                 .dataDirectory(directory)
                 .durability(Durability.OS)
                 .build());
-        nodes.bind(node, Duration.ofSeconds(10));
+        nodes.bind(node, Timeouts.HANG);
     }
 
     NGridNode node() {

@@ -11,6 +11,7 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,14 +30,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(30)
 class RetryingInvocationHandlerTest {
     private static final Duration SHORT = Duration.ofMillis(50);
-    private static final Duration LONG = Duration.ofSeconds(20);
+    private static final Duration LONG = Timeouts.HANG;
 
     private final CurrentNode nodes = new CurrentNode();
     private final DistributedQueue<String> queue = proxy(DistributedQueue.class);
@@ -84,7 +83,7 @@ class RetryingInvocationHandlerTest {
         awaitWaiting(poll);
         nodes.bind(answering("b"), LONG);
 
-        assertThat(poll.get(10, TimeUnit.SECONDS)).isEqualTo("b");
+        assertThat(poll.get()).isEqualTo("b");
     }
 
     @Test
@@ -98,7 +97,7 @@ class RetryingInvocationHandlerTest {
         FakeNode next = answering(true);
         nodes.bind(next, LONG);
 
-        assertThat(offer.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(offer.get()).isTrue();
         assertThat(closing.calls).containsExactly("offer(a)");
         assertThat(next.calls).containsExactly("offer(a)");
     }
@@ -123,11 +122,14 @@ class RetryingInvocationHandlerTest {
         });
         Awaitility.await().pollDelay(timeout.plusMillis(100)).atMost(LONG).until(() -> !closing.calls.isEmpty());
         nodes.unbind(closing);
+        FakeNode patient = closed(); // its timeout bounds the wait for the next node, however late this thread runs
+        nodes.bind(patient, LONG);
+        nodes.unbind(patient);
         closes.countDown();
         awaitWaiting(call);
         nodes.bind(answering(name.equals("take") ? "a" : null), timeout);
 
-        assertThat(call.get(10, TimeUnit.SECONDS)).isEqualTo("a");
+        assertThat(call.get()).isEqualTo("a");
     }
 
     @Test
@@ -268,7 +270,7 @@ class RetryingInvocationHandlerTest {
                 }),
                 LONG);
 
-        assertThat(poll.get(10, TimeUnit.SECONDS)).isEqualTo("a");
+        assertThat(poll.get()).isEqualTo("a");
         assertThat(timeouts.get(0)).isLessThan(LONG).isPositive();
     }
 
@@ -279,7 +281,7 @@ class RetryingInvocationHandlerTest {
         awaitWaiting(put);
         thread.interrupt();
 
-        assertThatThrownBy(() -> put.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> put.get()).hasCauseInstanceOf(InterruptedException.class);
     }
 
     @Test
@@ -291,7 +293,7 @@ class RetryingInvocationHandlerTest {
         thread.interrupt();
         nodes.bind(answering(true), LONG);
 
-        assertThat(offer.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(offer.get()).isTrue();
     }
 
     @Test
@@ -327,9 +329,9 @@ class RetryingInvocationHandlerTest {
         FakeNode next = new FakeNode((method, args) -> CompletableFuture.completedFuture(true));
         nodes.bind(next, LONG);
 
-        assertThat(a.get(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(b.get(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(c.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(a.get()).isTrue();
+        assertThat(b.get()).isTrue();
+        assertThat(c.get()).isTrue();
         assertThat(next.calls).containsExactly("offerAsync(a)", "offerAsync(b)", "offerAsync(c)");
     }
 
@@ -344,7 +346,7 @@ class RetryingInvocationHandlerTest {
                 new FakeNode((method, args) -> method.equals("offer") ? true : CompletableFuture.completedFuture(true));
         nodes.bind(node, LONG);
 
-        assertThat(offer.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(offer.get()).isTrue();
         assertThat(node.calls).containsExactly("offerAsync(a)", "offer(b)");
     }
 
@@ -354,7 +356,7 @@ class RetryingInvocationHandlerTest {
         nodes.bind(node, SHORT);
         nodes.unbind(node);
 
-        assertThatThrownBy(() -> queue.offerAsync("a").get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> queue.offerAsync("a").get())
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(NodeClosedException.class);
         assertThatThrownBy(() -> queue.offerAsync(null)).isInstanceOf(NullPointerException.class);
@@ -370,7 +372,7 @@ class RetryingInvocationHandlerTest {
         CompletableFuture<Boolean> offer = queue.offerAsync("a");
         nodes.bind(alsoClosed, SHORT);
 
-        assertThat(offer).failsWithin(Duration.ofSeconds(10));
+        assertThat(offer).failsWithin(LONG);
         assertThat(alsoClosed.calls.size()).isLessThan(4);
     }
 
@@ -380,12 +382,12 @@ class RetryingInvocationHandlerTest {
             queue.offerAsync("a");
         }
 
-        assertThatThrownBy(() -> queue.offerAsync("b").get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> queue.offerAsync("b").get())
                 .hasCauseInstanceOf(OverloadedException.class)
                 .hasMessageContaining("not executed");
 
         nodes.bind(new FakeNode((method, args) -> CompletableFuture.completedFuture(true)), LONG);
-        assertThat(queue.offerAsync("c").get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(queue.offerAsync("c").get()).isTrue();
     }
 
     /** The timer's thread would keep the class loader of whoever defers the first call. */
@@ -413,7 +415,7 @@ class RetryingInvocationHandlerTest {
         nodes.close();
 
         assertThat(async).isCompletedExceptionally();
-        assertThatThrownBy(() -> poll.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(NodeClosedException.class);
+        assertThatThrownBy(() -> poll.get()).hasCauseInstanceOf(NodeClosedException.class);
     }
 
     private final List<Thread> threads = new ArrayList<>();

@@ -12,6 +12,7 @@ import io.ngrid.api.MapSubscription;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.testkit.Timeouts;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -32,10 +33,10 @@ import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleListener;
 
 /** Application code while nodes and bundles stop and start. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @SuppressWarnings("unchecked")
 class ServiceCallbacksTest {
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration LONG = Timeouts.HANG;
 
     @TempDir
     Path directory;

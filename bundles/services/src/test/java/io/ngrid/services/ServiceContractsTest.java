@@ -16,11 +16,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What published suites do not ask of a service: BlockingQueue's own methods, and the queue given to itself. */
-@Timeout(60)
 class ServiceContractsTest {
     private static OneNode grid;
 

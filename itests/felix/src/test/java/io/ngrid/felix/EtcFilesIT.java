@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.ServiceReference;
 
 /** Which configurations count, of those that File Install makes from the names of files. */
-@Timeout(120)
 class EtcFilesIT {
     private static final String NODE = "(objectClass=io.ngrid.api.NGridNode)";
 

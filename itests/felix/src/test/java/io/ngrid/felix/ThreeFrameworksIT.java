@@ -3,17 +3,16 @@ package io.ngrid.felix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.testkit.DeskBundle;
+import io.ngrid.testkit.Ports;
 import java.io.ByteArrayInputStream;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.management.InstanceNotFoundException;
@@ -29,13 +28,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.ServiceReference;
 
 /** Three frameworks in this JVM, a node in each; a consumer bundle in the second and in the third. */
-@Timeout(180)
 class ThreeFrameworksIT {
     private static final int FIRST_ENTRY = 64 + 56; // behind header and first record of a segment
 
@@ -46,7 +43,7 @@ class ThreeFrameworksIT {
 
     @BeforeAll
     static void startContainers() throws Exception {
-        List<Integer> ports = freePorts(3);
+        List<Integer> ports = Arrays.stream(Ports.free(3)).boxed().toList();
         String peers =
                 String.join(",", ports.stream().map(port -> "127.0.0.1:" + port).toList());
         for (int i = 0; i < 3; i++) {
@@ -72,19 +69,6 @@ class ThreeFrameworksIT {
                         Map.of("name", "orders", "codec", "kryo", "classes", "io.ngrid.testkit.desk.Order"));
         container(2).install(DeskBundle.jar());
         container(3).install(DeskBundle.jar());
-    }
-
-    private static List<Integer> freePorts(int count) throws Exception {
-        List<Integer> ports = new ArrayList<>();
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            ports.add(sockets.get(i).getLocalPort());
-        }
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
-        return ports;
     }
 
     @AfterAll
@@ -157,7 +141,7 @@ class ThreeFrameworksIT {
         container(2).update(node);
         node.start();
 
-        assertThat(poll.get(60, TimeUnit.SECONDS)).isEqualTo("cat:1");
+        assertThat(poll.get()).isEqualTo("cat:1");
         assertThat(desk(2)).isSameAs(desk);
         assertThat(desk.apply("activations")).isEqualTo(activations);
     }

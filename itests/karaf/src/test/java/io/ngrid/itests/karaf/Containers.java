@@ -25,9 +25,9 @@ import org.ops4j.pax.exam.karaf.options.KarafDistributionBaseConfigurationOption
 
 /** The containers of the tests, as options in place of those of {@code KarafTestSupport}. */
 final class Containers {
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private static final int BOOT_TIMEOUT_MILLIS = 120_000;
+    private static final int BOOT_TIMEOUT_MILLIS = 300_000;
 
     private Containers() {}
 

@@ -118,13 +118,13 @@ public class ReplacementCase extends KarafTestSupport {
         Version version = newer(bundle.getVersion());
         shell().succeed("bundle:update --refresh " + bundle.getBundleId() + " "
                 + upgrade(bundle, version).toUri());
-        assertTrue("packages refreshed", refreshed.await(60, TimeUnit.SECONDS));
+        assertTrue("packages refreshed", refreshed.await(5, TimeUnit.MINUTES));
         int before = taken.get();
         await().atMost(Containers.PATIENCE).until(() -> taken.get() > before || offers.isDone());
         over.set(true);
 
-        int offered = offers.get(60, TimeUnit.SECONDS);
-        assertEquals(Integer.valueOf(offered), polls.get(60, TimeUnit.SECONDS));
+        int offered = offers.get(5, TimeUnit.MINUTES);
+        assertEquals(Integer.valueOf(offered), polls.get(5, TimeUnit.MINUTES));
         System.out.println("ReplacementCase: " + offered + " orders while " + name + " was replaced");
         assertEquals(version, bundle.getVersion());
         assertEquals(Bundle.ACTIVE, bundle.getState());

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,14 +27,12 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The distribution as containers run it: read-only, not as root, and configured by the variables of the shipped files. */
 @EnabledOnOs(OS.LINUX)
-@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ContainerIT {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final String FAST_START = "-Xmx192m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";

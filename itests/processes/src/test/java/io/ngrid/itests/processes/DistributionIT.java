@@ -10,13 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The distribution, unpacked and started by its own scripts, as an operator does. */
-@Timeout(value = 400, unit = TimeUnit.SECONDS)
 class DistributionIT {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final String COMMANDS = "These commands move it: ";

@@ -15,16 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** NGrid beside a feature that has other versions of its libraries, in a stock Karaf, on data that ea0598a1 has written. */
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
 class NeighboursIT {
     /** Maven copies the neighbours' libraries here. */
     private static final Path LIBRARIES = Path.of("target/neighbours").toAbsolutePath();

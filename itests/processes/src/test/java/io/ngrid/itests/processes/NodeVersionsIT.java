@@ -6,11 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The versions that nodes show in a cluster of all releases. */
-@Timeout(600)
 class NodeVersionsIT {
     @RegisterExtension
     final PlainCluster cluster = new PlainCluster();

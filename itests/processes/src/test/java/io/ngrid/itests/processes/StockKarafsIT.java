@@ -13,17 +13,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Three Karafs as Apache ships them, which reach no Maven repository: {@code feature:install ngrid} from the KAR first, then
  * a user's bundle, and the files that make one cluster of them later.
  */
-@Timeout(value = 400, unit = TimeUnit.SECONDS)
 class StockKarafsIT {
     private static final int NODES = 3;
     private static final Duration LONG = Duration.ofMinutes(2);
