@@ -79,7 +79,8 @@
       -Dngrid.test.java=/usr/lib/jvm/other-jdk (or the path of its java executable).
     -->
     <ngrid.test.jvm>${java.home}/bin/java</ngrid.test.jvm>
-    <ngrid.test.jvmOptions>-Xmx512m</ngrid.test.jvmOptions>
+    <!-- Most test JVMs end before the optimizing compiler pays off. -->
+    <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</ngrid.test.jvmOptions>
     <ngrid.test.timeout>10m</ngrid.test.timeout>
     <!-- Surefire and Failsafe read these two. Tests with the tag "full" run only with -Pfull. -->
     <excludedGroups>full</excludedGroups>

@@ -14,6 +14,11 @@
   <name>NGrid :: Integration tests :: Model</name>
   <description>The specification of the safety core, checked, and simulated runs replayed against it</description>
 
+  <properties>
+    <!-- Simulated runs are long enough for the optimizing compiler. -->
+    <ngrid.test.jvmOptions>-Xmx512m</ngrid.test.jvmOptions>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>

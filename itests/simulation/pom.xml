@@ -14,6 +14,11 @@
   <name>NGrid :: Integration tests :: Simulation</name>
   <description>Whole clusters in one thread, from a seed</description>
 
+  <properties>
+    <!-- Simulated runs are long enough for the optimizing compiler. -->
+    <ngrid.test.jvmOptions>-Xmx512m</ngrid.test.jvmOptions>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ngrid</groupId>

@@ -18,7 +18,10 @@ import org.slf4j.LoggerFactory;
  */
 class ElectionTimesTest {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionTimesTest.class);
-    private static final int RUNS = 100;
+    /** The number of seeds. {@link MoreElectionTimesTest} has more. */
+    int runs() {
+        return 20;
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5, 7})
@@ -95,9 +98,10 @@ class ElectionTimesTest {
         return cluster.now() - since;
     }
 
-    private static long slowest(String what, int size, ToLongFunction<TestCluster> run) {
-        long[] times = new long[RUNS];
-        for (int seed = 0; seed < RUNS; seed++) {
+    private long slowest(String what, int size, ToLongFunction<TestCluster> run) {
+        int runs = runs();
+        long[] times = new long[runs];
+        for (int seed = 0; seed < runs; seed++) {
             TestCluster cluster = new TestCluster(size, 0, seed);
             cluster.forceNanos = 5 * MS;
             times[seed] = run.applyAsLong(cluster);
@@ -108,10 +112,10 @@ class ElectionTimesTest {
                 what,
                 size,
                 times[0] / MS,
-                times[RUNS / 2] / MS,
-                times[RUNS * 9 / 10] / MS,
-                times[RUNS * 99 / 100] / MS,
-                times[RUNS - 1] / MS);
-        return times[RUNS - 1];
+                times[runs / 2] / MS,
+                times[runs * 9 / 10] / MS,
+                times[runs * 99 / 100] / MS,
+                times[runs - 1] / MS);
+        return times[runs - 1];
     }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * gibibyte, with {@code -Dngrid.away.kills=5} both are killed. The others' writes go on meanwhile; how fast, {@link SnapshotRateIT}
  * measures. Pauses of the leader and of its apply lane are printed.
  */
+@Tag("full")
 class AwayNodeIT {
     private static final long MIB = 1 << 20;
     private static final int ELEMENT_BYTES = 100_000;
@@ -40,7 +41,6 @@ class AwayNodeIT {
     private final Random random = new Random();
 
     @Test
-    @Tag("full")
     void H16_H17_aVoterThatWasAwayGetsTheBacklogUnderLoadAlsoIfItIsKilledOnTheWay() throws IOException {
         cluster.startAll();
         PlainProcess leader = cluster.awaitLeader(3);

@@ -1,0 +1,11 @@
+package io.ngrid.election.core;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("full")
+class MoreElectionTimesTest extends ElectionTimesTest {
+    @Override
+    int runs() {
+        return 100;
+    }
+}
