@@ -82,8 +82,9 @@
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</ngrid.test.jvmOptions>
     <ngrid.test.timeout>10m</ngrid.test.timeout>
-    <!-- Surefire and Failsafe read these two. Tests with the tag "full" run only with -Pfull. -->
-    <excludedGroups>full</excludedGroups>
+    <!-- Tests with the tag "full" run only with -Pfull. -->
+    <ngrid.test.excludedTags>full</ngrid.test.excludedTags>
+    <!-- Surefire and Failsafe read this. -->
     <forkCount>2</forkCount>
     <!-- Left empty for an agent such as JaCoCo, which sets it in an earlier phase. -->
     <argLine/>
@@ -429,6 +430,7 @@
           <configuration>
             <jvm>${ngrid.test.jvm}</jvm>
             <argLine>@{argLine} ${ngrid.test.jvmOptions}</argLine>
+            <excludedGroups>${ngrid.test.excludedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <!-- Only ends a test that hangs. -->
@@ -447,6 +449,7 @@
           <configuration>
             <jvm>${ngrid.test.jvm}</jvm>
             <argLine>@{argLine} ${ngrid.test.jvmOptions}</argLine>
+            <excludedGroups>${ngrid.test.excludedTags}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <!-- Only ends a test that hangs. -->
@@ -547,7 +550,7 @@
       <!-- Adds mutants, model checking, soak tests and benchmark smoke tests. -->
       <id>full</id>
       <properties>
-        <excludedGroups/>
+        <ngrid.test.excludedTags/>
         <ngrid.test.timeout>60m</ngrid.test.timeout>
       </properties>
     </profile>

@@ -16,7 +16,7 @@
 
   <properties>
     <!-- Pax Exam runs on JUnit 4, which has no tags. It picks its own ports, so its containers run one at a time. -->
-    <excludedGroups/>
+    <ngrid.test.excludedTags/>
     <forkCount>1</forkCount>
   </properties>
 
