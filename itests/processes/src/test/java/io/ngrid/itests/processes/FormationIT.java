@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FormationIT {
 
     @RegisterExtension
-    final PlainCluster cluster = new PlainCluster();
+    final PlainCluster cluster = PlainCluster.withFastElections();
 
     /** [M1] A majority is not enough to form; it is enough from then on. */
     @Test

@@ -23,9 +23,8 @@ class LeasesIT {
     private static final Duration STANDSTILL = Duration.ofSeconds(2);
     private static final int THREADS = 2;
 
-    /** Whoever leads stays the leader, since another change would be one more time in which nothing ends. */
     @RegisterExtension
-    final PlainCluster cluster = PlainCluster.of(PlainCluster.NODES, "handback.delay=600000");
+    final PlainCluster cluster = PlainCluster.withFastElections();
 
     private final List<String> quick = new ArrayList<>();
     private final List<String> slow = new ArrayList<>();
@@ -43,6 +42,7 @@ class LeasesIT {
      */
     @Test
     void H29_eachElementIsAcknowledgedOnceThoughItsConsumersAreKilled() {
+        cluster.set("handback.delay=600000"); // each change of the leader is one more period in which no lease ends
         cluster.startAll();
         PlainProcess leader = cluster.awaitLeader(LONG);
         cluster.nodes().forEach(this::work);

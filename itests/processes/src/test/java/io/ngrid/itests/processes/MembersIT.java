@@ -20,8 +20,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class MembersIT {
 
     /** What an operator does again a little later. */
-    private static final List<String> NOT_YET =
-            List.of("is not connected", "has not everything yet", "another change is under way");
+    private static final List<String> NOT_YET = List.of(
+            "is not connected",
+            "has not everything yet",
+            "another change is under way",
+            "leads: do it there",
+            "has no leader now");
 
     /** The answers when it is done, also by a former leader. */
     private static final List<String> DONE = List.of("changed ", "is a voter already");
@@ -29,7 +33,8 @@ class MembersIT {
     private static final String CHANGING = "state=changing_members";
 
     @RegisterExtension
-    final PlainCluster cluster = PlainCluster.of(5, "handback.delay=3600000", "replace.after=300")
+    final PlainCluster cluster = PlainCluster.of(
+                    5, "election.timeout=3000", "handback.delay=3600000", "replace.after=300")
             .knowing(1, 1, 2, 3)
             .knowing(2, 1, 2, 3)
             .knowing(3, 1, 2, 3)

@@ -71,6 +71,14 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
                         .toList());
     }
 
+    /**
+     * Three nodes with an election timeout of a second, for tests that kill a leader: a node does not vote during its first
+     * timeout. These tests must tolerate an election at any time.
+     */
+    static PlainCluster withFastElections() {
+        return of(NODES, "election.timeout=" + Timeouts.SHORT_ELECTION.toMillis());
+    }
+
     /** Another setting for the nodes that are started from now on. */
     void set(String setting) {
         jvmOptions.add("-Dplain." + setting);

@@ -13,7 +13,7 @@ class PlainNodesIT {
     private static final int THREADS = 4;
 
     @RegisterExtension
-    final PlainCluster cluster = new PlainCluster();
+    final PlainCluster cluster = PlainCluster.withFastElections();
 
     /** H31, and the main job: offers on a follower, the leader killed under load and restarted. */
     @Test

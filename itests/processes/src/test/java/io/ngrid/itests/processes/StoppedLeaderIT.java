@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.Comparison;
 import io.ngrid.demo.Ledger;
+import io.ngrid.testkit.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +15,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader that stands still as if its machine were frozen, and goes on as if nothing had been. */
 class StoppedLeaderIT {
-    private static final long ELECTION_TIMEOUT_MILLIS = 1_000;
+    private static final long ELECTION_TIMEOUT_MILLIS = Timeouts.SHORT_ELECTION.toMillis();
     private static final double[] TIMEOUTS = {0.5, 1, 2, 5};
 
     @RegisterExtension
-    final PlainCluster cluster = PlainCluster.of(PlainCluster.NODES, "election.timeout=" + ELECTION_TIMEOUT_MILLIS);
+    final PlainCluster cluster = PlainCluster.withFastElections();
 
     /**
      * Every node offers and reads all the time, the stopped leader too as soon as it goes on: it does not know yet that it
