@@ -168,6 +168,31 @@
               <goal>properties</goal>
             </goals>
           </execution>
+          <!-- The libraries in the KAR of release ea0598a1, for HotUpgradeIT. These versions never change. -->
+          <execution>
+            <id>level-5-libraries</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/level-5-libraries</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.2.20.Final</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.2.20.Final</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.2.20.Final</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.2.20.Final</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.2.20.Final</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId><version>4.2.20.Final</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.2.20.Final</version></artifactItem>
+                <artifactItem><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>5.6.2</version></artifactItem>
+                <artifactItem><groupId>com.esotericsoftware</groupId><artifactId>reflectasm</artifactId><version>1.11.9</version></artifactItem>
+                <artifactItem><groupId>com.esotericsoftware</groupId><artifactId>minlog</artifactId><version>1.3.1</version></artifactItem>
+                <artifactItem><groupId>org.objenesis</groupId><artifactId>objenesis</artifactId><version>3.4</version></artifactItem>
+                <artifactItem><groupId>io.vavr</groupId><artifactId>vavr</artifactId><version>0.10.7</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <id>neighbour-libraries</id>
             <phase>pre-integration-test</phase>

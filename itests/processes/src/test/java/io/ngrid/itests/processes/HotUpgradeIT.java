@@ -1,0 +1,295 @@
+package io.ngrid.itests.processes;
+
+import static io.ngrid.itests.processes.ShopContainer.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.demo.NodeProbe;
+import io.ngrid.itests.processes.shop.Billing;
+import io.ngrid.itests.processes.shop.Journal;
+import io.ngrid.itests.processes.shop.Producer;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * The procedure of docs/upgrading.md on three stock Karafs, each with a producer and two workers. All upgrades share one cluster,
+ * because booting it takes longer than an upgrade.
+ */
+@Timeout(value = 30, unit = TimeUnit.MINUTES) // six boots and eleven upgrades may exceed the default on a busy machine
+class HotUpgradeIT {
+    private static final int WITH_FEATURE = 2;
+    private static final int PAGE = 10_000;
+
+    @RegisterExtension
+    final KarafNodes karafs = new KarafNodes();
+
+    private final List<ShopContainer> nodes = new ArrayList<>();
+    private String shop = "";
+
+    @FunctionalInterface
+    private interface Step {
+        void on(ShopContainer node) throws IOException;
+    }
+
+    @Test
+    void upgradesFromEa0598a1AndOnwardsWhileBundlesWork() throws IOException {
+        Kar built = Kar.built();
+        Kar old = Level5Kar.assemble(built, karafs.directory());
+        startCluster(old);
+
+        upgradeFromLevel5(old, built);
+        raiseFeatureLevel();
+        checkScripts();
+        uninstall(old, built);
+        restart(old, built);
+
+        // What was in flight in ea0598a1, or when the JVMs were killed, may be handled again.
+        Set<String> billed = Set.copyOf(journals(Journal.BILLING));
+        Set<String> shipped = Set.copyOf(journals(Journal.SHIPPING));
+        Kar sameApi = NextKar.withSameApi(built, karafs.directory());
+        upgradeWithSameApi(built, sameApi);
+        upgradeWithNewApi(sameApi, NextKar.withNewApi(sameApi, karafs.directory()));
+
+        assertNothingLostAndEachOrderBilledOnce();
+        assertThat(journals(Journal.BILLING))
+                .filteredOn(id -> !billed.contains(id))
+                .doesNotHaveDuplicates();
+        assertThat(journals(Journal.SHIPPING))
+                .filteredOn(id -> !shipped.contains(id))
+                .doesNotHaveDuplicates();
+    }
+
+    /** The first two nodes get the user's bundle by {@code bundle:install}, and the third by a feature that depends on NGrid. */
+    private void startCluster(Kar kar) throws IOException {
+        int[] ports = Ports.free(3);
+        String peers =
+                Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(", "));
+        for (int port : ports) {
+            ShopContainer node = new ShopContainer(karafs.stock("node-" + (nodes.size() + 1)));
+            node.configure(kar, Map.of("node.id", node.id(), "port", "" + port, "peers", peers));
+            // The test decides who leads, also on a slow machine.
+            node.karaf().edit("io.ngrid.node.cfg", Map.of("handback", "off", "election.timeout", "3s"));
+            node.karaf().start();
+            nodes.add(node);
+        }
+        shop = "file:" + ShopContainer.buildShop(karafs.directory());
+        Path feature = Files.writeString(karafs.directory().resolve("shop.xml"), """
+                <features name="shop" xmlns="http://karaf.apache.org/xmlns/features/v1.6.0">
+                  <feature name="shop" version="1.0.0">
+                    <feature>ngrid</feature>
+                    <bundle>%s</bundle>
+                  </feature>
+                </features>
+                """.formatted(shop));
+        for (ShopContainer node : nodes) {
+            KarafNodes.awaitBoot(node.karaf());
+            node.run("kar:install file:" + kar.file());
+        }
+        nodes.get(0).run("feature:install ngrid; bundle:install -s " + shop);
+        nodes.get(1).run("feature:install ngrid; bundle:install -s " + shop);
+        nodes.get(WITH_FEATURE).run("feature:repo-add file:" + feature + "; feature:install shop");
+        nodes.forEach(ShopContainer::awaitWork);
+    }
+
+    /** Handlers are held on one node only, because ea0598a1 then needs 12 s to stop. The node with the user's feature also rolls back. */
+    private void upgradeFromLevel5(Kar old, Kar built) throws IOException {
+        followersThenLeader(node -> {
+            Map<String, String> configuration = node.configuration();
+            node.run("kar:install file:" + built.file());
+            if (node == nodes.get(0)) {
+                node.holdHandlers();
+            }
+            replaceAllBundles(node, old, built);
+            if (node == nodes.get(WITH_FEATURE)) {
+                replaceAllBundles(node, built, old);
+                replaceAllBundles(node, old, built);
+            }
+            assertThat(node.configuration()).containsAllEntriesOf(configuration);
+            assertThat(node.status("Version")).isEqualTo(built.version());
+            assertThat(node.status("Level")).isEqualTo("" + Release.LEVEL_5.level());
+        });
+    }
+
+    private void raiseFeatureLevel() {
+        leader().run("ngrid:upgrade");
+        for (ShopContainer node : nodes) {
+            eventually().until(() -> node.status("Level"), ("" + FeatureLevel.LATEST)::equals);
+        }
+    }
+
+    private void upgradeWithSameApi(Kar from, Kar to) throws IOException {
+        followersThenLeader(node -> {
+            List<String> activations = node.journal(Journal.ACTIVATED);
+            List<String> failures = node.journal(Journal.FAILED);
+            int drained = node.journal(Journal.DRAINED).size();
+            node.run("kar:install file:" + to.file());
+            node.holdHandlers();
+            install(node, from, to);
+            assertThat(node.journal(Journal.DRAINED).stream().skip(drained)).contains("orders", "parcels");
+            assertThat(node.journal(Journal.ACTIVATED)).as("activations").isEqualTo(activations);
+            assertThat(node.journal(Journal.FAILED)).as("failed offers").isEqualTo(failures);
+        });
+    }
+
+    private void upgradeWithNewApi(Kar from, Kar to) throws IOException {
+        followersThenLeader(node -> {
+            int drained = node.journal(Journal.DRAINED).size();
+            node.run("kar:install file:" + to.file());
+            node.holdHandlers();
+            replaceAllBundles(node, from, to);
+            assertThat(node.journal(Journal.DRAINED).stream().skip(drained)).contains("orders", "parcels");
+        });
+    }
+
+    private void followersThenLeader(Step step) throws IOException {
+        ShopContainer leader = leader();
+        for (ShopContainer node : nodes) {
+            if (node != leader) {
+                step.on(node);
+            }
+        }
+        if (leader() == leader) {
+            leader.run("ngrid:leader-transfer");
+        }
+        step.on(leader);
+    }
+
+    private void replaceAllBundles(ShopContainer node, Kar from, Kar to) throws IOException {
+        List<String> threads = node.threads();
+        assertThat(threads).isNotEmpty();
+        install(node, from, to);
+        eventually().untilAsserted(() -> assertThat(node.threads()).doesNotContainAnyElementsOf(threads));
+    }
+
+    private void install(ShopContainer node, Kar from, Kar to) throws IOException {
+        node.run("feature:install -u ngrid/" + to.version());
+        node.releaseHandlers();
+        assertRuns(node, from, to);
+    }
+
+    private void assertRuns(ShopContainer node, Kar previous, Kar current) {
+        List<String> present = Kar.urls(current.features());
+        List<String> replaced = Kar.urls(previous.features()).stream()
+                .filter(url -> !present.contains(url) && !isKryo(url))
+                .toList();
+        eventually().untilAsserted(() -> {
+            Map<String, String> bundles = node.bundles();
+            assertThat(bundles.keySet())
+                    .as("bundles on " + node.id())
+                    .contains(shop, "mvn:io.ngrid/ngrid-node/" + current.version())
+                    .doesNotContainAnyElementsOf(replaced);
+            bundles.keySet().removeIf(location -> !location.equals(shop) && !present.contains(location));
+            assertThat(bundles.values()).as("%s on %s", bundles, node.id()).containsOnly("Active");
+        });
+        node.awaitWork();
+        eventually().untilAsserted(() -> node.run("ngrid:check"));
+        assertThat(node.karaf().isAlive()).as("the JVM that the test started").isTrue();
+    }
+
+    private void checkScripts() throws IOException {
+        ShopContainer node = nodes.get(0);
+        String backup = karafs.directory().resolve("backup").toString();
+        node.run("ngrid:backup " + backup);
+        assertThat(node.script("ngrid-verify", backup)).contains("verify: OK");
+        String classes = shop.substring("file:".length());
+        assertThat(node.script("ngrid-export", "--classpath", classes, backup))
+                .contains(node.journal(Journal.OFFERED).get(0));
+        Path restored = karafs.directory().resolve("restored");
+        String restore = node.script("ngrid-restore", backup, restored.toString());
+        assertThat(restored.resolve("identity")).as(restore).exists();
+        Path certificates = karafs.directory().resolve("certificates");
+        String tls = node.script("ngrid-tls-init", certificates.toString(), "node-1@127.0.0.1");
+        assertThat(certificates).as(tls).isNotEmptyDirectory();
+    }
+
+    /** Where a user's feature accepts the old version, Karaf keeps the old Kryo bundles for as long as the old KAR offers them. */
+    private void uninstall(Kar old, Kar built) {
+        for (ShopContainer node : nodes) {
+            List<String> activations = node.journal(Journal.ACTIVATED);
+            node.run("kar:uninstall " + old.name() + "; feature:refresh");
+            assertRuns(node, old, built);
+            assertThat(node.bundles().keySet()).noneMatch(HotUpgradeIT::isKryo);
+            if (node != nodes.get(WITH_FEATURE)) {
+                assertThat(node.journal(Journal.ACTIVATED)).as("activations").isEqualTo(activations);
+            }
+        }
+    }
+
+    private static boolean isKryo(String url) {
+        return url.startsWith("mvn:com.esotericsoftware/") || url.startsWith("mvn:org.objenesis/");
+    }
+
+    private void restart(Kar old, Kar built) throws IOException {
+        nodes.forEach(node -> node.karaf().kill());
+        for (ShopContainer node : nodes) {
+            // From now on no call may fail, also on a slow machine.
+            // Not earlier, because ea0598a1 may wait this long when it stops a worker.
+            node.karaf().edit("io.ngrid.node.cfg", Map.of("operation.timeout", "5m"));
+            node.karaf().start();
+        }
+        for (ShopContainer node : nodes) {
+            KarafNodes.awaitBoot(node.karaf());
+            assertRuns(node, old, built);
+        }
+    }
+
+    private void assertNothingLostAndEachOrderBilledOnce() throws IOException {
+        for (ShopContainer node : nodes) {
+            Files.createFile(node.file(Producer.STOP_FILE));
+        }
+        ShopContainer node = nodes.get(0);
+        try (NodeProbe probe = new NodeProbe(node.karaf())) {
+            Map<String, Object> empty = Map.of("Ready", 0L, "InFlight", 0L, "Delayed", 0L, "DeadLetters", 0L);
+            for (String queue : List.of("orders", "parcels")) {
+                eventually().until(() -> probe.queue(queue, empty.keySet().toArray(String[]::new)), empty::equals);
+            }
+        }
+        // An offer that was in flight may still arrive.
+        eventually().untilAsserted(() -> {
+            Set<String> offered = Set.copyOf(journals(Journal.OFFERED));
+            List<String> invoices = invoices(node);
+            assertThat(invoices).doesNotHaveDuplicates().containsAll(offered);
+            assertThat(node.run("ngrid:map-get default " + Billing.COUNTER).trim())
+                    .isEqualTo("" + invoices.size());
+            assertThat(journals(Journal.SHIPPING)).containsAll(offered);
+        });
+    }
+
+    private static List<String> invoices(ShopContainer node) {
+        List<String> invoices = new ArrayList<>();
+        List<List<String>> page;
+        do {
+            page = node.table(
+                    "ngrid:queue-browse --no-format --max " + PAGE + " --offset " + invoices.size() + " invoices");
+            page.forEach(row -> invoices.add(row.get(1)));
+        } while (page.size() == PAGE);
+        return invoices;
+    }
+
+    private List<String> journals(Journal journal) {
+        return nodes.stream().flatMap(node -> node.journal(journal).stream()).toList();
+    }
+
+    private ShopContainer leader() {
+        return eventually()
+                .until(
+                        () -> nodes.stream()
+                                .filter(node -> node.status("State").equals("LEADER"))
+                                .findAny()
+                                .orElse(null),
+                        Objects::nonNull);
+    }
+}
