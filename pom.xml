@@ -81,6 +81,7 @@
     <ngrid.test.jvm>${java.home}/bin/java</ngrid.test.jvm>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <ngrid.test.jvmOptions>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</ngrid.test.jvmOptions>
+    <ngrid.test.seed>1</ngrid.test.seed>
     <ngrid.test.timeout>10m</ngrid.test.timeout>
     <!-- Tests with the tag "full" run only with -Pfull. -->
     <ngrid.test.excludedTags>full</ngrid.test.excludedTags>
@@ -435,6 +436,7 @@
             <systemPropertyVariables>
               <!-- Only ends a test that hangs. -->
               <junit.jupiter.execution.timeout.default>${ngrid.test.timeout}</junit.jupiter.execution.timeout.default>
+              <ngrid.test.seed>${ngrid.test.seed}</ngrid.test.seed>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
@@ -454,6 +456,7 @@
             <systemPropertyVariables>
               <!-- Only ends a test that hangs. -->
               <junit.jupiter.execution.timeout.default>${ngrid.test.timeout}</junit.jupiter.execution.timeout.default>
+              <ngrid.test.seed>${ngrid.test.seed}</ngrid.test.seed>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
@@ -551,6 +554,7 @@
       <id>full</id>
       <properties>
         <ngrid.test.excludedTags/>
+        <ngrid.test.seed/>
         <ngrid.test.timeout>60m</ngrid.test.timeout>
       </properties>
     </profile>

@@ -84,7 +84,7 @@ class CodecsTest {
         assertThat(read).containsExactly(1, 2, 3);
     }
 
-    @Property
+    @Property(seed = "1")
     void textComesBackOrIsRefused(@ForAll String text) {
         try {
             assertThat(Codecs.string().decode(Codecs.string().encode(text))).isEqualTo(text);

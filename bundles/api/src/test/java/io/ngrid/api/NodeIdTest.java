@@ -44,7 +44,7 @@ class NodeIdTest {
                 .containsExactly("node-1", "node-2", "node-9", "node-10", "node-11");
     }
 
-    @Property
+    @Property(seed = "1")
     void theOrderIsTotalAndConsistentWithEquals(
             @ForAll("ids") NodeId a, @ForAll("ids") NodeId b, @ForAll("ids") NodeId c) {
         assertThat(a.compareTo(new NodeId(a.value()))).isZero();

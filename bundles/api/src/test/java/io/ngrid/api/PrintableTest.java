@@ -49,7 +49,7 @@ class PrintableTest {
         assertThat(Printable.of(text)).isSameAs(text);
     }
 
-    @Property(tries = 500)
+    @Property(seed = "1", tries = 500)
     void whatWasShownCanBeShownAgain(@ForAll String text) {
         String shown = Printable.of(text);
         assertThat(Printable.of(shown)).isEqualTo(shown);

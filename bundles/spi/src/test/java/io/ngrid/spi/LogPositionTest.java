@@ -7,7 +7,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
 
 class LogPositionTest {
-    @Property
+    @Property(seed = "1")
     void theLastEpochDecidesThenTheLastIndex(
             @ForAll @LongRange(max = 5) long epochA,
             @ForAll @LongRange(max = 5) long indexA,

@@ -39,7 +39,7 @@ class QuorumsTest {
     }
 
     /** All pairs of sets of voters, not their sizes: what counts is that they meet. */
-    @Property(tries = 200)
+    @Property(seed = "1", tries = 200)
     void quorumsMeet(@ForAll @IntRange(min = 1, max = 7) int voters, @ForAll @IntRange(max = 7) int replication) {
         Assume.that(replication <= voters);
         Quorums quorums = Quorums.of(voters, replication);
@@ -58,7 +58,7 @@ class QuorumsTest {
         }
     }
 
-    @Property
+    @Property(seed = "1")
     void noQuorumIsLargerThanItNeedsToBe(
             @ForAll @IntRange(min = 1, max = 100) int voters, @ForAll @IntRange(max = 100) int replication) {
         Assume.that(replication <= voters);

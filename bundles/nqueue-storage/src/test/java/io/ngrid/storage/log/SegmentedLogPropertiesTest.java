@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.StorageException;
+import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -59,18 +61,32 @@ class SegmentedLogPropertiesTest {
                     .sum();
             disk.capacity(used + random.nextInt(40_000));
             long acknowledged = log.ticket;
-            boolean stalled = false;
+            List<LogEntry> durable = List.copyOf(log.expected);
+            boolean cutPending = false;
             for (int step = 0; step < 40; step++) {
                 if (random.nextInt(8) == 0 && log.lastIndex() > log.log.firstIndex()) {
                     log.truncate(log.lastIndex() - random.nextInt(2));
+                    cutPending = true;
                 } else {
                     log.appendRandom(random);
                 }
                 log.now += random.nextLong(600_000_000L);
-                long ticket = log.log.flush(log.now);
+                long ticket;
+                try {
+                    ticket = log.log.flush(log.now);
+                } catch (UnfinishedException e) {
+                    assertThat(cutPending)
+                            .as("only a cut cannot wait for space: %s", e)
+                            .isTrue();
+                    assertReopensWith(disk, log, durable);
+                    return;
+                }
                 assertThat(ticket).isBetween(acknowledged, log.ticket);
                 assertThat(log.log.isStalled() || ticket == log.ticket).isTrue();
-                stalled |= log.log.isStalled();
+                if (ticket == log.ticket) {
+                    durable = List.copyOf(log.expected);
+                    cutPending = false;
+                }
                 acknowledged = ticket;
                 log.check();
             }
@@ -82,6 +98,20 @@ class SegmentedLogPropertiesTest {
             log.open(disk);
             log.check();
         }
+    }
+
+    @Example
+    void aCutThatFindsNoSpaceLosesNothing() throws IOException {
+        onAFullDiskTheLogWaitsForSpaceAndLosesNothing(1653394);
+    }
+
+    /** [D3] The node is suspended and opens its log again, which has every durable entry that was not to be cut. */
+    private static void assertReopensWith(MemoryDisk disk, LogModel log, List<LogEntry> durable) throws IOException {
+        int kept = (int) commonLength(durable, log.expected);
+        log.log.close();
+        disk.capacity(Long.MAX_VALUE);
+        log.open(disk);
+        LogModel.assertSame(log.readAll().stream().limit(kept).toList(), durable.subList(0, kept));
     }
 
     /** A crash, at some force of a flush or between flushes, leaves the durable entries, cut or followed by staged ones. */

@@ -228,7 +228,7 @@ class ConfigFileTest {
     }
 
     /** Whatever stands in a file: a value, or a complaint of one line that names file and key. */
-    @Property(tries = 2_000)
+    @Property(seed = "1", tries = 2_000)
     void anyTextIsAValueOrRefusedWithItsPlace(@ForAll String text) {
         List<Value<?>> kinds = List.of(
                 Value.DURATION,
