@@ -288,6 +288,7 @@ class CallbackMisbehaviourTest {
     void everyKindOfCallbackHasARow() throws Exception {
         Set<String> implementedByNGrid = Set.of(
                 "AtomicPart",
+                "ClusterReady",
                 "Delivery",
                 "DistributedMap",
                 "DistributedQueue",
