@@ -6,10 +6,10 @@ FROM eclipse-temurin:17-jre-noble
 
 # Group 0 may write the volume, so that the image also runs with an arbitrary user ID.
 RUN useradd --uid 10001 --gid 0 --no-create-home --home-dir /var/lib/ngrid --shell /usr/sbin/nologin ngrid \
- && install -d -o 10001 -g 0 -m 0770 /var/lib/ngrid \
- && mkdir -p /opt/ngrid/deploy
+ && install -d -o 10001 -g 0 -m 0770 /var/lib/ngrid
 
 COPY bin /opt/ngrid/bin
+COPY deploy /opt/ngrid/deploy
 COPY etc /opt/ngrid/etc
 COPY lib /opt/ngrid/lib
 COPY system /opt/ngrid/system

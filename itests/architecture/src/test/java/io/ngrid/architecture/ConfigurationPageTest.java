@@ -125,7 +125,7 @@ class ConfigurationPageTest {
             assertThat(files)
                     .containsExactlyInAnyOrderElementsOf(Stream.concat(
                                     etc.map(file -> "${karaf.etc}/" + file.getFileName()),
-                                    bin.map(file -> "${karaf.base}/bin/" + file.getFileName()))
+                                    bin.map(file -> "${ngrid.scripts:-${karaf.base}/bin}/" + file.getFileName()))
                             .toList());
         }
     }

@@ -140,6 +140,10 @@ public final class EnvironmentSettings {
                 .toList();
         String variables = (named.isEmpty() ? ofFile : named)
                 .stream().map(Setting::variable).collect(Collectors.joining(", "));
+        if (!ofFile.isEmpty() && named.isEmpty() && message.contains(" name = ")) {
+            Matcher declaration = DECLARATION.matcher(ofFile.get(0).variable());
+            variables = declaration.replaceFirst(PREFIX + "$1_$2_NAME");
+        }
         errors.add(variables.isEmpty() ? message : message + "; check " + variables);
     }
 }

@@ -99,6 +99,7 @@ class ContainerIT {
                 .until(() -> (client.run.output() + withPassword.run.output())
                         .contains("is handed the leadership by=ngrid-2"));
         assertThat(client.shell("ngrid:queue-offer orders missed")).contains("offered");
+        assertThat(leader.script("ngrid-check").exits(1)).contains("cannot log in to the shell of " + leader.volume);
         assertThat(leader.script("ngrid-verify").exits(0)).contains("verify: OK");
         assertThat(leader.script("ngrid-export").exits(0)).contains("kept").doesNotContain("missed");
 
@@ -143,7 +144,8 @@ class ContainerIT {
     void composeFileAndSystemdUnitHaveValidVariablesAndTheSameEntryPoint() throws Exception {
         DeploymentFiles files = new DeploymentFiles(installation.home());
         assertThat(files.text("Dockerfile"))
-                .contains("ENTRYPOINT [\"/opt/ngrid/bin/ngrid-run\"]", "ENV KARAF_BASE=/var/lib/ngrid\n");
+                .contains("ENTRYPOINT [\"/opt/ngrid/bin/ngrid-run\"]", "ENV KARAF_BASE=/var/lib/ngrid\n")
+                .contains("COPY deploy /opt/ngrid/deploy\n", "COPY etc /opt/ngrid/etc\n");
         assertThat(files.text("ngrid.service"))
                 .contains(
                         "ExecStart=/opt/ngrid/bin/ngrid-run\n",
@@ -175,7 +177,7 @@ class ContainerIT {
                 .contains("NGRID_ADMIN_PASWORD is not a known variable")
                 .containsPattern("heartbeat = 50 is not allowed.*; check NGRID_HEARTBEAT\n")
                 .containsPattern("capcity = 5 is not allowed.*; check NGRID_QUEUE_ORDERS_CAPCITY\n")
-                .containsPattern("name = .* is not allowed.*; check NGRID_MAP_PRICSE_TTL\n")
+                .containsPattern("name = .* is not allowed.*; check NGRID_MAP_PRICSE_NAME\n")
                 .doesNotContain(PASSWORD);
         assertThat(check(Map.of("NGRID_PEERS", "a:1,\n  b:2\n", "NGRID_HEARTBEAT", ""))
                         .exits(0))

@@ -57,7 +57,7 @@ enum Release {
     private static boolean isNoBundle(String element) {
         Path path = Path.of(element);
         return Files.exists(path.resolve(Release.class.getName().replace('.', '/') + ".class"))
-                || (!Files.isDirectory(path) && !path.getFileName().toString().startsWith("ngrid-"));
+                || (!Files.isDirectory(path) && !path.getFileName().toString().matches("ngrid-(?!testkit).*"));
     }
 
     private Stream<String> jars() {
