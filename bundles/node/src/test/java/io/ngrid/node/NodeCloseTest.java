@@ -114,7 +114,7 @@ class NodeCloseTest {
         assertThat(underWay.await(2, TimeUnit.MINUTES)).isTrue();
         long began = System.nanoTime();
         engine.close();
-        // A closing node waits 2 s for answers. Only a machine that stalls for so long may leave an outcome unknown.
+        // A closing node waits 2 s for answers. Only a machine that stalls for longer may leave an outcome unknown.
         boolean stalled = System.nanoTime() - began >= TimeUnit.SECONDS.toNanos(2);
         for (Thread caller : callers) {
             caller.join();

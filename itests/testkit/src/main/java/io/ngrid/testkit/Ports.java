@@ -24,7 +24,7 @@ public final class Ports {
     private Ports() {}
 
     /**
-     * Returns ports on which nobody listens now. A port is handed out again only after all others of the block.
+     * Returns ports that are not in use. A port is reused only after all others of the block.
      *
      * @param count how many
      * @return the ports, all different

@@ -66,7 +66,7 @@ class RandomScheduleTest {
         H26_withHandBackTheHighestThatIsThereLeadsInTheEndAndEpochsStandStill(seed, size, replicationQuorum);
     }
 
-    /** [E6] Whatever went before, also within a hand-over: in the end the highest leads, and goes on leading. */
+    /** [E6] After any schedule, even one that interrupts a leadership transfer, the highest ID becomes and remains the leader. */
     @Property(tries = 10)
     void H26_withHandBackTheHighestThatIsThereLeadsInTheEndAndEpochsStandStill(
             @ForAll @LongRange(max = 1_000_000_000) long seed,

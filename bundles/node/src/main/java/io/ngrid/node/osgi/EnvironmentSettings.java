@@ -130,20 +130,23 @@ public final class EnvironmentSettings {
         }
     }
 
-    /** Names the variables of the keys in the message, or else all variables that were written to the file. */
     private void report(Path file, ConfigurationException refusal) {
         String message = String.valueOf(refusal.getMessage());
+        String variables = variablesToCheck(file, message);
+        errors.add(variables.isEmpty() ? message : message + "; check " + variables);
+    }
+
+    /** The variables of the keys in the message, or the missing name variable, or else all variables that were written to the file. */
+    private String variablesToCheck(Path file, String message) {
         List<Setting> ofFile =
                 written.stream().filter(setting -> setting.file().equals(file)).toList();
         List<Setting> named = ofFile.stream()
                 .filter(setting -> message.contains(" " + setting.key() + " = "))
                 .toList();
-        String variables = (named.isEmpty() ? ofFile : named)
-                .stream().map(Setting::variable).collect(Collectors.joining(", "));
         if (!ofFile.isEmpty() && named.isEmpty() && message.contains(" name = ")) {
-            Matcher declaration = DECLARATION.matcher(ofFile.get(0).variable());
-            variables = declaration.replaceFirst(PREFIX + "$1_$2_NAME");
+            return DECLARATION.matcher(ofFile.get(0).variable()).replaceFirst(PREFIX + "$1_$2_NAME");
         }
-        errors.add(variables.isEmpty() ? message : message + "; check " + variables);
+        return (named.isEmpty() ? ofFile : named)
+                .stream().map(Setting::variable).collect(Collectors.joining(", "));
     }
 }

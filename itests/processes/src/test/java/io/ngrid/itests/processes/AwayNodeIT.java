@@ -116,7 +116,7 @@ class AwayNodeIT {
                 stopsAtFirst,
                 stopsMeanwhile);
         assertThat(received).as("kills after a snapshot began").isGreaterThanOrEqualTo(Math.min(1, kills));
-        assertThat(writes()).as("writes go on").isGreaterThan(writesBefore);
+        assertThat(writes()).as("writes continue").isGreaterThan(writesBefore);
 
         cluster.others(away).forEach(node -> node.tell("stop"));
         await().atMost(LONGER).until(this::areEqual);

@@ -291,7 +291,7 @@ class ContainerIT {
         Files.move(link, secret.resolve("..data"), ATOMIC_MOVE);
     }
 
-    /** A pod of the StatefulSet, with a loopback address of its own and a hosts file in place of DNS. */
+    /** A pod of the StatefulSet, with a dedicated loopback address and a hosts file in place of DNS. */
     private final class Pod {
         final Map<String, String> variables;
         final Path volume;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What idle nodes cost, in processes of their own. It asserts how often their threads wake up, which a slow machine only lowers,
+ * The cost of idle nodes, in separate processes. It asserts how often their threads wake up, which a slow machine only lowers,
  * and prints their CPU time.
  */
 @Tag("full")

@@ -1,5 +1,6 @@
 package io.ngrid.itests.processes;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.demo.KarafCluster;
@@ -100,16 +101,32 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
     /** The distribution as its users get it: unpacked, with its own directories. */
     KarafInstance unpacked() throws IOException {
         Path home = Files.createDirectory(directory.resolve("karaf"));
-        try (Stream<Path> built = Files.list(Path.of("../../karaf-assembly/target"))) {
-            Path archive = built.filter(file -> file.toString().endsWith(".tar.gz"))
-                    .findFirst()
-                    .orElseThrow();
-            run(new ProcessBuilder("tar", "xzf", archive.toString(), "--strip-components=1", "-C", home.toString()));
-        }
+        unpackDistribution(home);
         int[] ports = Ports.free(4);
         KarafInstance instance = add(new KarafInstance(home, home, "node-1", ports[0], ports[1], ports[2]));
         instance.edit("io.ngrid.node.cfg", Map.of("port", "" + ports[3]));
         return instance;
+    }
+
+    static void unpackDistribution(Path home) throws IOException {
+        try (Stream<Path> built = Files.list(Path.of("../../karaf-assembly/target"))) {
+            Path archive = built.filter(file -> file.toString().endsWith(".tar.gz"))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(run(new ProcessBuilder(
+                            "tar", "xzf", archive.toString(), "--strip-components=1", "-C", home.toString())))
+                    .isEmpty();
+        }
+    }
+
+    /** Runs a script that the feature has installed in a {@link #stock} Karaf, and returns its output. */
+    static String installedScript(KarafInstance instance, String name, String... arguments) throws IOException {
+        ProcessBuilder script = new ProcessBuilder(
+                "sh", instance.base().resolve("bin").resolve(name).toString());
+        script.command().addAll(List.of(arguments));
+        script.environment().put("KARAF_HOME", System.getProperty("ngrid.stock.karaf"));
+        script.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
+        return run(script);
     }
 
     /** The process that {@code bin/start} left in the background: Karaf writes its ID to a file. */

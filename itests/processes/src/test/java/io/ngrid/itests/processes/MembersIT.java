@@ -119,7 +119,7 @@ class MembersIT {
         done("leader removed");
     }
 
-    /** All callers go on, and none has failed. The slowest call is printed at the end. */
+    /** All callers make progress, and none has failed. The slowest call is printed at the end. */
     private void done(String step) {
         callers.awaitProgress();
         callers.assertNoFailedCall();

@@ -103,14 +103,9 @@ class NeighboursIT {
     private void assertExportDecodesStoredElements() throws IOException {
         Path backup = karafs.directory().resolve("backup");
         assertThat(shell(karaf, "ngrid:backup " + backup)).doesNotContain("Error");
-        ProcessBuilder export = new ProcessBuilder(
-                "sh",
-                karaf.base().resolve("bin/ngrid-export").toString(),
-                "--classpath",
-                karafs.directory().resolve("reader.jar").toString(),
-                backup.toString());
-        export.environment().put("KARAF_HOME", System.getProperty("ngrid.stock.karaf"));
-        assertThat(KarafNodes.run(export)).contains("\"text\":\"" + TEXT + "\"");
+        String classes = karafs.directory().resolve("reader.jar").toString();
+        assertThat(KarafNodes.installedScript(karaf, "ngrid-export", "--classpath", classes, backup.toString()))
+                .contains("\"text\":\"" + TEXT + "\"");
     }
 
     private static void writeWithOldRelease(Path data, String port) throws IOException {

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -48,12 +47,7 @@ final class ReadOnlyInstallation implements BeforeEachCallback, AfterEachCallbac
         Path parent = Path.of(isRoot() ? "/tmp" : System.getProperty("java.io.tmpdir"));
         directory = Files.createTempDirectory(parent, "read-only-").toRealPath();
         Files.createDirectory(home());
-        try (Stream<Path> built = Files.list(Path.of("../../karaf-assembly/target"))) {
-            Path archive = built.filter(file -> file.toString().endsWith(".tar.gz"))
-                    .findFirst()
-                    .orElseThrow();
-            system("tar", "xzf", archive.toString(), "--strip-components=1", "-C", home().toString());
-        }
+        KarafNodes.unpackDistribution(home());
         system("chmod", "755", directory.toString());
         protect();
     }

@@ -141,12 +141,7 @@ final class ShopContainer {
 
     /** Runs one of the scripts that the feature installs. */
     String script(String name, String... arguments) throws IOException {
-        ProcessBuilder script = new ProcessBuilder(
-                Stream.concat(Stream.of("sh", file("bin/" + name).toString()), Stream.of(arguments))
-                        .toList());
-        script.environment().put("KARAF_HOME", System.getProperty("ngrid.stock.karaf"));
-        script.environment().put("JAVA_HOME", System.getProperty("ngrid.karaf.java.home"));
-        return KarafNodes.run(script);
+        return KarafNodes.installedScript(karaf, name, arguments);
     }
 
     List<String> journal(Journal journal) {

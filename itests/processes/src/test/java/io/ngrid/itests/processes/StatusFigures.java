@@ -28,7 +28,7 @@ final class StatusFigures {
         return new StatusFigures(((NodeView) node).status());
     }
 
-    /** The node's own version, followed by {@code id=version} for each peer. Only the present release has versions. */
+    /** The node's own version, followed by {@code id=version} for each peer. Older releases report none. */
     static String versions(NGridNode node) {
         NodeStatus status = ((NodeView) node).status();
         return status.version()

@@ -91,10 +91,7 @@ class StockKarafsIT {
                 .contains("Hello from the queue");
         assertThat(instances.get(0).base().resolve("etc/org.apache.karaf.command.acl.ngrid.cfg"))
                 .exists();
-        Path base = instances.get(0).base();
-        ProcessBuilder verify =
-                new ProcessBuilder("sh", base.resolve("bin/ngrid-verify").toString());
-        verify.environment().put("KARAF_HOME", System.getProperty("ngrid.stock.karaf"));
-        assertThat(KarafNodes.run(verify)).contains("Reading " + base.resolve("ngrid"));
+        assertThat(KarafNodes.installedScript(instances.get(0), "ngrid-verify"))
+                .contains("Reading " + instances.get(0).base().resolve("ngrid"));
     }
 }

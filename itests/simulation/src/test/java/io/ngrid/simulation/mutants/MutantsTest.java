@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The simulator finds every planted fault. One by itself: {@code -Pfull -Dngrid.mutants=13b -Dtest=MutantsTest}. */
+/** The simulator finds every planted fault. To run a single one: {@code -Pfull -Dngrid.mutants=13b -Dtest=MutantsTest}. */
 class MutantsTest {
     private static final long SEEDS = 300;
 
