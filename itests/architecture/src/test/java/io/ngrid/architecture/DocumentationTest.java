@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** What README.md and docs refer to exists: files and headings behind links, and the classes on the architecture page. */
 class DocumentationTest {
     private static final Path ROOT = ConfigurationPageTest.root();
-    private static final Path ARCHITECTURE = ROOT.resolve("docs/architecture.md");
+    private static final Path ARCHITECTURE = ROOT.resolve("docs/internals/architecture.md");
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
@@ -60,9 +60,9 @@ class DocumentationTest {
 
         assertThat(brokenLinks(ARCHITECTURE, page))
                 .containsExactly(
-                        "docs/architecture.md: #four",
-                        "docs/architecture.md: storage.md#none",
-                        "docs/architecture.md: none.md");
+                        "docs/internals/architecture.md: #four",
+                        "docs/internals/architecture.md: storage.md#none",
+                        "docs/internals/architecture.md: none.md");
         assertThat(missingClasses(page)).containsExactly("NoSuchClass", "NGridNodes.none", "Leader in node");
     }
 
