@@ -83,7 +83,7 @@ public final class Backups {
         Path target = directory.toAbsolutePath().normalize();
         long spare = spareBytes(target);
         long began = System.nanoTime();
-        Progress progress = new Progress(listener);
+        ProgressReporter progress = new ProgressReporter(listener);
         awaitCheckpoint(acknowledgedIndex(), progress);
         long logTime = get(engine.operations().logTime());
         Copying copying = new Copying();
@@ -143,7 +143,7 @@ public final class Backups {
         return index;
     }
 
-    private void awaitCheckpoint(long index, Progress progress) {
+    private void awaitCheckpoint(long index, ProgressReporter progress) {
         while (true) {
             CompletableFuture<Void> reached = engine.operations().checkpoint(index);
             try {
@@ -189,7 +189,7 @@ public final class Backups {
     }
 
     /** An interrupt ends the copying, and then the call: when it has returned, nothing is left behind. */
-    private static Backup await(CompletableFuture<Backup> written, Copying copying, Progress progress) {
+    private static Backup await(CompletableFuture<Backup> written, Copying copying, ProgressReporter progress) {
         while (true) {
             try {
                 Backup backup = written.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -243,7 +243,7 @@ public final class Backups {
      * @return what was done, as a sentence
      */
     public String restore(Path backup, Selection selection, boolean append, Consumer<String> listener) {
-        Progress progress = new Progress(listener);
+        ProgressReporter progress = new ProgressReporter(listener);
         try (SavedGrid grid =
                 SavedGrid.open(storage, backup, true, file -> progress.now(() -> "checking " + backup + ": " + file))) {
             grid.uncertain().forEach(progress::tell);
@@ -266,13 +266,14 @@ public final class Backups {
      */
     public String importLines(Path file, boolean append, Consumer<String> listener) {
         Path absolute = file.toAbsolutePath().normalize();
-        return load(append, new Progress(listener), to -> JsonLinesFile.send(absolute, to));
+        return load(append, new ProgressReporter(listener), to -> JsonLinesFile.send(absolute, to));
     }
 
     /** A dry run comes first, so that invalid input or a limit is reported before anything changes. */
-    private String load(boolean append, Progress progress, Consumer<Content> source) {
+    private String load(boolean append, ProgressReporter progress, Consumer<Content> source) {
         dryRun(append, progress, source);
-        ClusterLoad load = new ClusterLoad(currentState(), RestoreTarget.cluster(client, progress), append, progress);
+        ClusterLoader load =
+                new ClusterLoader(currentState(), RestoreTarget.cluster(client, progress), append, progress);
         try {
             source.accept(load);
         } catch (RuntimeException e) {
@@ -286,10 +287,11 @@ public final class Backups {
                 + load.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
     }
 
-    private void dryRun(boolean append, Progress progress, Consumer<Content> source) {
+    private void dryRun(boolean append, ProgressReporter progress, Consumer<Content> source) {
         GridState state = currentState();
         RestoreTarget copy = RestoreTarget.dryRun(state, new MemoryLimits(config.mapsMemoryMax()));
-        source.accept(new ClusterLoad(state, copy, append, new Progress(line -> progress.tell("checking " + line))));
+        source.accept(new ClusterLoader(
+                state, copy, append, new ProgressReporter(line -> progress.tell("checking " + line))));
     }
 
     /** The state of this node once it has applied every acknowledged write. Fails without a quorum. */

@@ -45,7 +45,7 @@ public final class RestoreCommand {
             Path backup = Path.of(from);
             Path directory = Path.of(to).toAbsolutePath().normalize();
             StorageFactory storage = ExportCommand.storage();
-            Progress progress = new Progress(line -> out.println(Printable.of(line)));
+            ProgressReporter progress = new ProgressReporter(line -> out.println(Printable.of(line)));
             ClusterId cluster;
             try (SavedGrid grid = SavedGrid.open(
                     storage, backup, true, file -> progress.now(() -> "checking " + backup + ": " + file))) {

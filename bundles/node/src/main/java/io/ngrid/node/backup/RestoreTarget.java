@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The destination of a {@link ClusterLoad}. */
+/** The destination of a {@link ClusterLoader}. */
 interface RestoreTarget {
     /** Executes an action and returns its result. Throws if it was refused before execution or its outcome is unknown. */
     Result execute(Action action);
@@ -39,7 +39,7 @@ interface RestoreTarget {
     }
 
     /** The cluster. The proxy retries each action under one operation ID for five minutes, so a failover duplicates nothing. */
-    static RestoreTarget cluster(GridClient client, Progress progress) {
+    static RestoreTarget cluster(GridClient client, ProgressReporter progress) {
         return action -> {
             CompletableFuture<GridClient.Done> call = client.write(action, TimeUnit.MINUTES.toNanos(5));
             client.awaited(call);

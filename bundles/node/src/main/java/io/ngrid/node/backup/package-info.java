@@ -5,7 +5,7 @@
  *   <li>{@link Backups}: what a running node does of it
  *   <li>{@link SavedGrid}: the queues and maps of a backup, or of a node that is not running
  *   <li>{@link Content}: takes queues and maps one behind the other, wherever they come from
- *   <li>{@link ClusterLoad}: loads them into a {@link RestoreTarget}, with the settings that {@link TargetSettings} decides
+ *   <li>{@link ClusterLoader}: loads them into a {@link RestoreTarget}, with the settings that {@link TargetSettings} decides
  *   <li>{@link JsonLines}: writes them as JSON Lines; {@link JsonLinesFile} reads those
  *   <li>{@link JsonReader}, {@link JsonText}: JSON itself; {@link ObjectText}: objects of a codec as JSON; {@link
  *       NamedClasses}: their classes
@@ -13,7 +13,7 @@
  *   <li>{@link Recovery}: makes one of a node whose own cluster has lost its quorum for good
  *   <li>{@link Export}: writes what is saved as JSON Lines
  *   <li>{@link ExportCommand}, {@link RestoreCommand}: what the scripts in {@code bin} run; {@link Arguments}: theirs
- *   <li>{@link Progress}: tells now and then how far something is
+ *   <li>{@link ProgressReporter}: tells now and then how far something is
  * </ul>
  */
 @NullMarked

@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.Agenda.Due;
+import io.ngrid.node.state.Agenda.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param quietUntil nothing else ends before this time [Q8]
  * @param held elements of all queues that are in flight, wait, or are dead letters [Q16]
  */
-public record Agenda(OrderedMap<Due, Boolean> dues, long quietSince, long quietUntil, long held) {
+public record Agenda(OrderedMap<Deadline, Boolean> dues, long quietSince, long quietUntil, long held) {
     /** Nothing has an end. */
     static final Agenda EMPTY = new Agenda(OrderedMap.empty(), 0, 0, 0);
 
@@ -30,9 +30,9 @@ public record Agenda(OrderedMap<Due, Boolean> dues, long quietSince, long quietU
      * @param time log time
      * @param queue name of the queue, or of the map behind {@link #MAP}
      */
-    record Due(long time, String queue) implements Comparable<Due> {
+    record Deadline(long time, String queue) implements Comparable<Deadline> {
         @Override
-        public int compareTo(Due other) {
+        public int compareTo(Deadline other) {
             int order = Long.compare(time, other.time);
             return order != 0 ? order : queue.compareTo(other.queue);
         }
@@ -67,7 +67,7 @@ public record Agenda(OrderedMap<Due, Boolean> dues, long quietSince, long quietU
         if (now < quietUntil || !first.hasNext()) {
             return null;
         }
-        Due due = first.next().getKey();
+        Deadline due = first.next().getKey();
         return due.time() <= now ? due.queue() : null;
     }
 
@@ -97,12 +97,12 @@ public record Agenda(OrderedMap<Due, Boolean> dues, long quietSince, long quietU
         if (was == is && more == 0) {
             return this;
         }
-        OrderedMap<Due, Boolean> changed = dues;
+        OrderedMap<Deadline, Boolean> changed = dues;
         if (was != is && was != DeliveryRecord.NO_END) {
-            changed = changed.remove(new Due(was, name));
+            changed = changed.remove(new Deadline(was, name));
         }
         if (was != is && is != DeliveryRecord.NO_END) {
-            changed = changed.put(new Due(is, name), true);
+            changed = changed.put(new Deadline(is, name), true);
         }
         return new Agenda(changed, quietSince, quietUntil, held + more);
     }

@@ -37,7 +37,7 @@ public sealed interface Answer {
      * @param oldestNanos age of the oldest element, 0 if there is none; exact to a thousandth of the ages in the queue
      * @param held the deliveries in flight that end first, {@value #MOST_HELD} at most
      */
-    record Deliveries(String deadLetters, QueueCounts counts, long oldestNanos, List<Held> held) implements Answer {
+    record Deliveries(String deadLetters, QueueCounts counts, long oldestNanos, List<Lease> held) implements Answer {
         /** Most deliveries in one answer. */
         public static final int MOST_HELD = 100;
     }
@@ -50,14 +50,14 @@ public sealed interface Answer {
      * @param attempts how often it has been handed out
      * @param leftNanos when its lease ends
      */
-    record Held(long sequence, String node, int attempts, long leftNanos) {}
+    record Lease(long sequence, String node, int attempts, long leftNanos) {}
 
     /**
      * Dead letters.
      *
      * @param letters in the order of their sequences
      */
-    record Letters(List<Letter> letters) implements Answer {}
+    record Letters(List<DeadLetter> letters) implements Answer {}
 
     /**
      * A dead letter.
@@ -68,7 +68,7 @@ public sealed interface Answer {
      * @param node the node that had it last, empty if none had
      * @param ageNanos for how long it has been one
      */
-    record Letter(long sequence, int attempts, String reason, String node, long ageNanos) {}
+    record DeadLetter(long sequence, int attempts, String reason, String node, long ageNanos) {}
 
     /**
      * A value.

@@ -65,7 +65,7 @@ public final class AnswerCodec {
         deliveries.counts().write(out);
         out.varint(deliveries.oldestNanos());
         out.varint(deliveries.held().size());
-        for (Answer.Held held : deliveries.held()) {
+        for (Answer.Lease held : deliveries.held()) {
             out.varint(held.sequence());
             out.string(held.node());
             out.varint(held.attempts());
@@ -77,16 +77,16 @@ public final class AnswerCodec {
         String deadLetters = in.string();
         QueueCounts counts = QueueCounts.read(in);
         long oldest = in.varint();
-        List<Answer.Held> held = new ArrayList<>();
+        List<Answer.Lease> held = new ArrayList<>();
         for (long left = in.varint(); left > 0; left--) {
-            held.add(new Answer.Held(in.varint(), in.string(), in.integer(), in.varint()));
+            held.add(new Answer.Lease(in.varint(), in.string(), in.integer(), in.varint()));
         }
         return new Answer.Deliveries(deadLetters, counts, oldest, held);
     }
 
     private static void write(ByteWriter out, Answer.Letters letters) {
         out.varint(letters.letters().size());
-        for (Answer.Letter letter : letters.letters()) {
+        for (Answer.DeadLetter letter : letters.letters()) {
             out.varint(letter.sequence());
             out.varint(letter.attempts());
             out.string(letter.reason());
@@ -96,9 +96,9 @@ public final class AnswerCodec {
     }
 
     private static Answer.Letters letters(ByteReader in) {
-        List<Answer.Letter> letters = new ArrayList<>();
+        List<Answer.DeadLetter> letters = new ArrayList<>();
         for (long left = in.varint(); left > 0; left--) {
-            letters.add(new Answer.Letter(in.varint(), in.integer(), in.string(), in.string(), in.varint()));
+            letters.add(new Answer.DeadLetter(in.varint(), in.integer(), in.string(), in.string(), in.varint()));
         }
         return new Answer.Letters(letters);
     }

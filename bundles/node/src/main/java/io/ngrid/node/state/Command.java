@@ -105,7 +105,7 @@ public sealed interface Command {
      *
      * @param action what to do
      */
-    record One(Action action) implements Step {
+    record Single(Action action) implements Step {
         @Override
         public int count() {
             return 1;
@@ -135,7 +135,7 @@ public sealed interface Command {
                 queue = offer.queue();
                 row.add(offer.bodies().get(0));
             }
-            steps.add(row.isEmpty() ? new One(actions.get(i)) : new Offers(queue, Elements.of(row)));
+            steps.add(row.isEmpty() ? new Single(actions.get(i)) : new Offers(queue, Elements.of(row)));
             i += Math.max(1, row.size());
         }
         return steps;

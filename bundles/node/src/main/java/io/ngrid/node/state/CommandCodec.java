@@ -72,7 +72,7 @@ public final class CommandCodec {
             out.elements(offers.elements());
         } else {
             out.u8(ONE);
-            ((Command.One) step).action().encode(out);
+            ((Command.Single) step).action().encode(out);
         }
     }
 
@@ -93,7 +93,7 @@ public final class CommandCodec {
                     "a batch needs feature level " + FeatureLevel.BATCHES + ", the cluster has " + level);
         } else if (command instanceof Command.Batch batch) {
             for (Command.Step step : batch.steps()) {
-                if (step instanceof Command.One one) {
+                if (step instanceof Command.Single one) {
                     check(one.action(), level);
                 }
             }
@@ -212,6 +212,6 @@ public final class CommandCodec {
         if (!action.mayShareAnEntry()) {
             throw new IllegalArgumentException(action.getClass().getSimpleName() + " has to be alone in its entry");
         }
-        return new Command.One(action);
+        return new Command.Single(action);
     }
 }

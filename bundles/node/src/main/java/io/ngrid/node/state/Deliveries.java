@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.DeliveryRecord.Place;
+import io.ngrid.node.state.DeliveryRecord.Status;
 import io.ngrid.node.state.SequenceTree.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +40,12 @@ record Deliveries(
 
         private Held moved(@Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
             return new Held(
-                    inFlight + difference(Place.IN_FLIGHT, before, after),
-                    delayed + difference(Place.DELAYED, before, after),
-                    returned + difference(Place.RETURNED, before, after));
+                    inFlight + difference(Status.IN_FLIGHT, before, after),
+                    delayed + difference(Status.DELAYED, before, after),
+                    returned + difference(Status.RETURNED, before, after));
         }
 
-        private static int difference(Place place, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
+        private static int difference(Status place, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
             return (after != null && after.place() == place ? 1 : 0)
                     - (before != null && before.place() == place ? 1 : 0);
         }

@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.DeliveryRecord.Place;
+import io.ngrid.node.state.DeliveryRecord.Status;
 import io.ngrid.node.state.Result.Reason;
 import io.ngrid.node.state.SequenceTree.Node;
 import io.ngrid.spi.FeatureLevel;
@@ -105,7 +105,7 @@ final class DeliveryExecution {
         DeliveryRecord record =
                 queue.created() == created ? queue.deliveries().records().get(sequence) : null;
         boolean valid = record != null
-                && record.place() == Place.IN_FLIGHT
+                && record.place() == Status.IN_FLIGHT
                 && record.receipt() == receipt
                 && !execution.agenda().isOver(record.end(), now);
         return valid ? record : null;
@@ -163,7 +163,7 @@ final class DeliveryExecution {
     private Move comeBack(
             QueueState queue, long sequence, DeliveryRecord record, int attempts, long delay, String reason) {
         if (isExpired(queue, sequence, record)) {
-            if (keepsExpiredRetries && (attempts > 0 || delay > 0 || record.place() == Place.RETURNED)) {
+            if (keepsExpiredRetries && (attempts > 0 || delay > 0 || record.place() == Status.RETURNED)) {
                 bury(
                         queue,
                         sequence,
@@ -250,7 +250,7 @@ final class DeliveryExecution {
         long next = rest.readyFrom(from);
         for (int seen = 0; next != Result.Redriven.END && count < max && seen < MAX_RECEIVE; seen++) {
             DeliveryRecord record = rest.deliveries().records().get(next);
-            DeliveryRecord.Letter letter = record == null ? null : record.letter();
+            DeliveryRecord.DeadLetter letter = record == null ? null : record.letter();
             if (letter == null || letter.time() <= cutoff) {
                 int size = letter == null ? 0 : letter.size();
                 if (!after.hasRoom(1, size)) {
@@ -277,7 +277,7 @@ final class DeliveryExecution {
     }
 
     private int end(QueueState queue, long sequence, DeliveryRecord record) {
-        Move move = record.place() == Place.IN_FLIGHT
+        Move move = record.place() == Status.IN_FLIGHT
                 ? giveBack(queue, sequence, record, true, 0, LEASE_ENDED)
                 : comeBack(queue, sequence, record, record.attempts(), 0, "");
         execution.moved(queue.created(), sequence, move.code);

@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  * @param letter why it is a dead letter; null if it is none
  */
 record DeliveryRecord(
-        Place place,
+        Status place,
         int attempts,
         long receipt,
         long end,
         @Nullable String node,
         boolean lasting,
-        @Nullable Letter letter) {
+        @Nullable DeadLetter letter) {
     static final long NO_END = Long.MAX_VALUE;
 
     /** Where an element is. */
-    enum Place {
+    enum Status {
         /** It can be handed out. */
         READY,
         /** Somebody has it. */
@@ -48,16 +48,16 @@ record DeliveryRecord(
      * @param attempts how often it was handed out before
      * @param size its size, if its queue is bounded in bytes, otherwise 0
      */
-    record Letter(String reason, long time, int attempts, int size) {}
+    record DeadLetter(String reason, long time, int attempts, int size) {}
 
     static DeliveryRecord delayed(long end) {
-        return new DeliveryRecord(Place.DELAYED, 0, 0, end, null, false, null);
+        return new DeliveryRecord(Status.DELAYED, 0, 0, end, null, false, null);
     }
 
     /** Handed out to somebody. */
     static DeliveryRecord inFlight(@Nullable DeliveryRecord before, long receipt, long end, String node) {
         return new DeliveryRecord(
-                Place.IN_FLIGHT,
+                Status.IN_FLIGHT,
                 before == null ? 1 : before.attempts + 1,
                 receipt,
                 end,
@@ -72,25 +72,25 @@ record DeliveryRecord(
 
     /** Given back, or its delay is over. */
     DeliveryRecord ready(int counted) {
-        return new DeliveryRecord(Place.READY, counted, 0, NO_END, node, lasting, letter);
+        return new DeliveryRecord(Status.READY, counted, 0, NO_END, node, lasting, letter);
     }
 
     DeliveryRecord returned(int counted, long until) {
-        return new DeliveryRecord(Place.RETURNED, counted, 0, until, node, lasting, letter);
+        return new DeliveryRecord(Status.RETURNED, counted, 0, until, node, lasting, letter);
     }
 
     /** A dead letter begins anew: those who read them have attempts of their own. */
     DeliveryRecord dead(String reason, long now, int size) {
-        return new DeliveryRecord(Place.READY, 0, 0, NO_END, node, false, new Letter(reason, now, attempts, size));
+        return new DeliveryRecord(Status.READY, 0, 0, NO_END, node, false, new DeadLetter(reason, now, attempts, size));
     }
 
     /** Back in the queue that it comes from. */
     static DeliveryRecord redriven() {
-        return new DeliveryRecord(Place.READY, 0, 0, NO_END, null, true, null);
+        return new DeliveryRecord(Status.READY, 0, 0, NO_END, null, true, null);
     }
 
     /** Whether it says no more than that the element is ready for the first time. */
     boolean isTrivial() {
-        return place == Place.READY && attempts == 0 && !lasting && letter == null;
+        return place == Status.READY && attempts == 0 && !lasting && letter == null;
     }
 }

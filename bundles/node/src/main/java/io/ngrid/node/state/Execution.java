@@ -26,7 +26,7 @@ final class Execution {
     private final int level;
     final QueueExecution queueing;
     final DeliveryExecution deliveries;
-    final DefinitionExecution definitions;
+    final CatalogExecution definitions;
     final MapExecution mapping;
     private final List<BodyChange> bodies = new ArrayList<>(2);
     private final List<MapChange> changes = new ArrayList<>(1);
@@ -34,7 +34,7 @@ final class Execution {
     private Map<String, MapState> maps;
     private Map<UUID, SessionState> sessions;
     private Map<UUID, EndedSession> ended;
-    private DeletedNames deleted;
+    private Tombstones deleted;
     private boolean used;
     private Agenda agenda;
     private Producers producers;
@@ -57,7 +57,7 @@ final class Execution {
         producers = before.producers();
         queueing = new QueueExecution(this, level, now);
         deliveries = new DeliveryExecution(this, level, now);
-        definitions = new DefinitionExecution(this, index, level);
+        definitions = new CatalogExecution(this, index, level);
         mapping = new MapExecution(this, index, now);
     }
 
@@ -139,8 +139,8 @@ final class Execution {
         return letters;
     }
 
-    StepExecution steps() {
-        return new StepExecution(this, index, now);
+    CompositeExecution steps() {
+        return new CompositeExecution(this, index, now);
     }
 
     /** The node whose operation is being executed. */
@@ -185,11 +185,11 @@ final class Execution {
         changes.add(new MapChange(map.settings().name(), index, null, null));
     }
 
-    DeletedNames deleted() {
+    Tombstones deleted() {
         return deleted;
     }
 
-    void store(DeletedNames changed) {
+    void store(Tombstones changed) {
         deleted = changed;
     }
 
@@ -208,7 +208,7 @@ final class Execution {
     }
 
     /** What can be taken back of an execution. */
-    record Mark(
+    record Savepoint(
             Map<String, QueueState> queues,
             Map<String, MapState> maps,
             Agenda agenda,
@@ -216,11 +216,11 @@ final class Execution {
             int bodies,
             int changes) {}
 
-    Mark mark() {
-        return new Mark(queues, maps, agenda, used, bodies.size(), changes.size());
+    Savepoint mark() {
+        return new Savepoint(queues, maps, agenda, used, bodies.size(), changes.size());
     }
 
-    void goBack(Mark mark) {
+    void goBack(Savepoint mark) {
         queues = mark.queues();
         maps = mark.maps();
         agenda = mark.agenda();
@@ -406,11 +406,11 @@ final class Execution {
     }
 
     static Result unknownQueue(String name) {
-        return new Result.Failed(Reason.UNKNOWN_NAME, RefusalMessages.unknownQueue(name));
+        return new Result.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownQueue(name));
     }
 
     static Result unknownMap(String name) {
-        return new Result.Failed(Reason.UNKNOWN_NAME, RefusalMessages.unknownMap(name));
+        return new Result.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(name));
     }
 
     static Result refused(Reason reason, String message) {

@@ -45,7 +45,7 @@ public record GridState(
         Map<String, MapState> maps,
         Map<UUID, SessionState> sessions,
         Map<UUID, EndedSession> ended,
-        DeletedNames deleted,
+        Tombstones deleted,
         boolean used,
         Agenda agenda,
         Producers producers,
@@ -61,7 +61,7 @@ public record GridState(
             TreeMap.empty(),
             HashMap.empty(),
             HashMap.empty(),
-            DeletedNames.NONE,
+            Tombstones.NONE,
             false,
             Agenda.EMPTY,
             Producers.NONE,
@@ -166,7 +166,7 @@ public record GridState(
     }
 
     /**
-     * Whether a creation would change nothing. What is true here stays true until {@link DeletedNames#changedIndex} rises: a queue
+     * Whether a creation would change nothing. What is true here stays true until {@link Tombstones#changedIndex} rises: a queue
      * or map keeps its settings, but for classes that are added.
      *
      * @param creation a {@link CatalogAction.CreateQueue} or {@link CatalogAction.CreateMap}
@@ -175,11 +175,11 @@ public record GridState(
     public boolean hasCreated(Action creation) {
         if (creation instanceof CatalogAction.CreateQueue queue) {
             QueueState there = queues.get(queue.settings().name()).getOrNull();
-            return there != null && SettingsAgreement.holds(there.settings(), queue.settings());
+            return there != null && SettingsCompatibility.holds(there.settings(), queue.settings());
         }
         MapSettings asked = ((CatalogAction.CreateMap) creation).settings();
         MapState there = maps.get(asked.name()).getOrNull();
-        return there != null && SettingsAgreement.holds(there.settings(), asked);
+        return there != null && SettingsCompatibility.holds(there.settings(), asked);
     }
 
     /**
@@ -213,7 +213,7 @@ public record GridState(
      * @return the answer; its byte arrays belong to the state
      */
     public Answer query(Query query) {
-        return QueryAnswers.answer(this, query);
+        return QueryEvaluator.answer(this, query);
     }
 
     /**

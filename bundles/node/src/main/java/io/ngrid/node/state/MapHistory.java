@@ -12,7 +12,7 @@ import java.util.Map;
  * @param forgotten removals at this index or a lower one may be missing
  */
 record MapHistory(
-        OrderedMap<Moment, Boolean> ends, OrderedMap<Moment, Boolean> removed, long removedBytes, long forgotten) {
+        OrderedMap<KeyEvent, Boolean> ends, OrderedMap<KeyEvent, Boolean> removed, long removedBytes, long forgotten) {
     /** Most removals that a map remembers. */
     static final int MOST_REMOVED = 10_000;
 
@@ -25,9 +25,9 @@ record MapHistory(
      * @param at log time or index
      * @param key the key
      */
-    record Moment(long at, Key key) implements Comparable<Moment> {
+    record KeyEvent(long at, Key key) implements Comparable<KeyEvent> {
         @Override
-        public int compareTo(Moment other) {
+        public int compareTo(KeyEvent other) {
             int order = Long.compare(at, other.at);
             return order != 0 ? order : key.compareTo(other.key);
         }
@@ -42,20 +42,21 @@ record MapHistory(
         if (oldEnd == newEnd) {
             return this;
         }
-        OrderedMap<Moment, Boolean> changed = oldEnd == Versioned.NO_END ? ends : ends.remove(new Moment(oldEnd, key));
+        OrderedMap<KeyEvent, Boolean> changed =
+                oldEnd == Versioned.NO_END ? ends : ends.remove(new KeyEvent(oldEnd, key));
         if (newEnd != Versioned.NO_END) {
-            changed = changed.put(new Moment(newEnd, key), true);
+            changed = changed.put(new KeyEvent(newEnd, key), true);
         }
         return new MapHistory(changed, removed, removedBytes, forgotten);
     }
 
     MapHistory remove(Key key, long oldEnd, long index) {
         MapHistory before = put(key, oldEnd, Versioned.NO_END);
-        OrderedMap<Moment, Boolean> known = removed.put(new Moment(index, key), true);
+        OrderedMap<KeyEvent, Boolean> known = removed.put(new KeyEvent(index, key), true);
         long bytes = removedBytes + (known.size() == removed.size() ? 0 : key.length());
         long lost = forgotten;
         while (known.size() > MOST_REMOVED || bytes > MOST_REMOVED_BYTES) {
-            Moment oldest = known.iterator().next().getKey();
+            KeyEvent oldest = known.iterator().next().getKey();
             known = known.remove(oldest);
             bytes -= oldest.key.length();
             lost = oldest.at;
@@ -71,7 +72,7 @@ record MapHistory(
 
     /** The key that ends first. There must be one. */
     Key firstToEnd() {
-        Map.Entry<Moment, Boolean> first = ends.iterator().next();
+        Map.Entry<KeyEvent, Boolean> first = ends.iterator().next();
         return first.getKey().key;
     }
 }

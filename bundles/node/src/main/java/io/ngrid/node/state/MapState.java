@@ -123,8 +123,8 @@ public record MapState(
         boolean whole = index > 0 && (!remembers || index < history.forgotten());
         long from = whole ? 0 : index;
         if (!whole) {
-            for (Map.Entry<MapHistory.Moment, Boolean> removal : history.removed()) {
-                MapHistory.Moment at = removal.getKey();
+            for (Map.Entry<MapHistory.KeyEvent, Boolean> removal : history.removed()) {
+                MapHistory.KeyEvent at = removal.getKey();
                 if (at.at() > index && entries.get(at.key()) == null) {
                     changes.add(new MapChange(name, at.at(), at.key().bytes(), null));
                 }

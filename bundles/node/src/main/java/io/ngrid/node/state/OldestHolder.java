@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.DeliveryRecord.Place;
+import io.ngrid.node.state.DeliveryRecord.Status;
 import java.util.Iterator;
 
 /** Finds out who has the oldest element in flight, for people who look at a queue every second. */
@@ -24,7 +24,7 @@ public final class OldestHolder {
                 queue.deliveries().records().from(0);
         for (int i = 0; i < LOOKED_AT && records.hasNext(); i++) {
             DeliveryRecord record = records.next().value;
-            if (record.place() == Place.IN_FLIGHT) {
+            if (record.place() == Status.IN_FLIGHT) {
                 return record.node() == null ? "" : record.node();
             }
         }

@@ -1,8 +1,8 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.DeliveryRecord.Letter;
-import io.ngrid.node.state.DeliveryRecord.Place;
+import io.ngrid.node.state.DeliveryRecord.DeadLetter;
+import io.ngrid.node.state.DeliveryRecord.Status;
 import io.ngrid.node.state.SequenceTree.Node;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -75,7 +75,7 @@ final class QueueCodec {
         out.varint(record.end());
         optional(out, record.node());
         out.bool(record.lasting());
-        Letter letter = record.letter();
+        DeadLetter letter = record.letter();
         out.bool(letter != null);
         if (letter != null) {
             out.string(letter.reason());
@@ -135,7 +135,7 @@ final class QueueCodec {
         for (long left = header.records(); left > 0; left--) {
             ByteReader record = StateCodec.block(in);
             record.varint();
-            size += place(record.u8()) == Place.READY ? 0 : 1;
+            size += place(record.u8()) == Status.READY ? 0 : 1;
         }
         for (long left = header.sizes(); left > 0; left--) {
             StateCodec.block(in);
@@ -171,19 +171,19 @@ final class QueueCodec {
     }
 
     private DeliveryRecord record(ByteReader block) {
-        Place place = place(block.u8());
+        Status place = place(block.u8());
         int attempts = block.integer();
         long receipt = block.varint();
         long end = block.varint();
         String node = optional(block);
         boolean lasting = block.bool();
-        Letter letter =
-                block.bool() ? new Letter(block.string(), block.varint(), block.integer(), block.integer()) : null;
+        DeadLetter letter =
+                block.bool() ? new DeadLetter(block.string(), block.varint(), block.integer(), block.integer()) : null;
         String known = node == null ? null : nodes.computeIfAbsent(node, name -> name);
         return new DeliveryRecord(place, attempts, receipt, end, known, lasting, letter);
     }
 
-    private static int code(Place place) {
+    private static int code(Status place) {
         return switch (place) {
             case IN_FLIGHT -> IN_FLIGHT;
             case DELAYED -> DELAYED;
@@ -192,12 +192,12 @@ final class QueueCodec {
         };
     }
 
-    private static Place place(int code) {
+    private static Status place(int code) {
         return switch (code) {
-            case IN_FLIGHT -> Place.IN_FLIGHT;
-            case DELAYED -> Place.DELAYED;
-            case RETURNED -> Place.RETURNED;
-            case READY -> Place.READY;
+            case IN_FLIGHT -> Status.IN_FLIGHT;
+            case DELAYED -> Status.DELAYED;
+            case RETURNED -> Status.RETURNED;
+            case READY -> Status.READY;
             default -> throw new IllegalArgumentException("no place of an element has code " + code);
         };
     }

@@ -111,7 +111,7 @@ final class QueueExecution {
     }
 
     private static QueueState insert(QueueState queue, long sequence, DeliveryRecord record) {
-        return record.place() == DeliveryRecord.Place.READY
+        return record.place() == DeliveryRecord.Status.READY
                 ? queue.ready(sequence, record)
                 : queue.with(queue.deliveries().with(sequence, record));
     }
@@ -148,7 +148,7 @@ final class QueueExecution {
         if (queue.settings().fullPolicy() == FullPolicy.REJECT) {
             return null;
         }
-        Execution.Mark mark = execution.mark();
+        Execution.Savepoint mark = execution.mark();
         long excess = Math.max(0, count - queue.room());
         QueueState rest = excess > queue.size() ? queue : drop(queue, excess);
         while (!rest.hasRoom(count, bytes) && rest.size() > 0) {

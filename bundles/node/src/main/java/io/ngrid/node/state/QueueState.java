@@ -333,7 +333,7 @@ public record QueueState(
             rows.row(head, tail - 1);
         }
         for (Node<DeliveryRecord> node : deliveries.records()) {
-            if (node.value.place() != DeliveryRecord.Place.READY) {
+            if (node.value.place() != DeliveryRecord.Status.READY) {
                 rows.row(node.key, node.key);
             }
         }

@@ -69,9 +69,9 @@ public record SavedElement(
         if (record == null) {
             return new SavedElement(body, 0, 0, false, ttl, null, null);
         }
-        boolean retry = record.place() == DeliveryRecord.Place.RETURNED;
-        boolean waits = retry || record.place() == DeliveryRecord.Place.DELAYED;
-        DeliveryRecord.Letter letter = record.letter();
+        boolean retry = record.place() == DeliveryRecord.Status.RETURNED;
+        boolean waits = retry || record.place() == DeliveryRecord.Status.DELAYED;
+        DeliveryRecord.DeadLetter letter = record.letter();
         return new SavedElement(
                 body,
                 Math.min(record.attempts(), MAX_ATTEMPTS),
@@ -98,9 +98,9 @@ public record SavedElement(
     }
 
     DeliveryRecord toRecord(long now) {
-        DeliveryRecord.Place waiting = retry ? DeliveryRecord.Place.RETURNED : DeliveryRecord.Place.DELAYED;
+        DeliveryRecord.Status waiting = retry ? DeliveryRecord.Status.RETURNED : DeliveryRecord.Status.DELAYED;
         return new DeliveryRecord(
-                delayNanos == 0 ? DeliveryRecord.Place.READY : waiting,
+                delayNanos == 0 ? DeliveryRecord.Status.READY : waiting,
                 attempts,
                 0,
                 delayNanos == 0 ? DeliveryRecord.NO_END : Agenda.roundedUp(now + delayNanos),
@@ -108,7 +108,7 @@ public record SavedElement(
                 ttlNanos == RestoreAction.NO_TTL,
                 deadLetter == null
                         ? null
-                        : new DeliveryRecord.Letter(
+                        : new DeliveryRecord.DeadLetter(
                                 deadLetter.reason, now - deadLetter.ageNanos, deadLetter.attempts, body.length));
     }
 

@@ -123,7 +123,7 @@ public final class StateCodec {
             long maps,
             long sessions,
             long ended,
-            DeletedNames deleted,
+            Tombstones deleted,
             long quietSince,
             long quietUntil,
             long producers) {
@@ -160,7 +160,7 @@ public final class StateCodec {
                 header.varint(),
                 header.varint(),
                 header.varint(),
-                second ? new DeletedNames(names(header), names(header), header.varint()) : DeletedNames.NONE,
+                second ? new Tombstones(names(header), names(header), header.varint()) : Tombstones.NONE,
                 third ? header.varint() : 0,
                 third ? header.varint() : 0,
                 third ? header.varint() : 0);

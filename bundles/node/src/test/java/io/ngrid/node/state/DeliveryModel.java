@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.DeliveryRecord.Place;
+import io.ngrid.node.state.DeliveryRecord.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +10,7 @@ import java.util.TreeMap;
 final class DeliveryModel {
     static final class Element {
         boolean dead;
-        Place place = Place.READY;
+        Status place = Status.READY;
         int attempts;
         long end;
         long receipt;
@@ -46,8 +46,8 @@ final class DeliveryModel {
             return;
         }
         for (Element element : elements.values()) {
-            if (element.place != Place.READY && element.end <= now) {
-                giveBack(element, element.place == Place.IN_FLIGHT, 0);
+            if (element.place != Status.READY && element.end <= now) {
+                giveBack(element, element.place == Status.IN_FLIGHT, 0);
             }
         }
     }
@@ -59,7 +59,7 @@ final class DeliveryModel {
     private void giveBack(Element element, boolean counted, long delay) {
         boolean over = counted && !element.dead && mostDeliveries > 0 && element.attempts >= mostDeliveries;
         element.receipt = 0;
-        element.place = delay > 0 && !over ? Place.RETURNED : Place.READY;
+        element.place = delay > 0 && !over ? Status.RETURNED : Status.READY;
         element.end = up(time + delay);
         if (over) {
             bury(element);
@@ -70,13 +70,13 @@ final class DeliveryModel {
         element.dead = true;
         element.attempts = 0;
         element.receipt = 0;
-        element.place = Place.READY;
+        element.place = Status.READY;
     }
 
     List<Long> ready(boolean dead) {
         List<Long> ready = new ArrayList<>();
         elements.forEach((sequence, element) -> {
-            if (element.place == Place.READY && element.dead == dead) {
+            if (element.place == Status.READY && element.dead == dead) {
                 ready.add(sequence);
             }
         });
@@ -99,7 +99,7 @@ final class DeliveryModel {
         }
         for (int i = 0; i < count; i++) {
             Element element = new Element();
-            element.place = delay > 0 ? Place.DELAYED : Place.READY;
+            element.place = delay > 0 ? Status.DELAYED : Status.READY;
             element.end = up(time + delay);
             elements.put(tail++, element);
         }
@@ -134,7 +134,7 @@ final class DeliveryModel {
         receipts[queue] += taken.isEmpty() ? 0 : 1;
         for (long sequence : taken.keySet()) {
             Element element = elements.get(sequence);
-            element.place = Place.IN_FLIGHT;
+            element.place = Status.IN_FLIGHT;
             element.end = up(time + lease);
             element.receipt = receipts[queue];
         }
@@ -143,7 +143,10 @@ final class DeliveryModel {
 
     boolean isValid(boolean dead, long sequence, long receipt) {
         Element element = elements.get(sequence);
-        if (element == null || element.dead != dead || element.place != Place.IN_FLIGHT || element.receipt != receipt) {
+        if (element == null
+                || element.dead != dead
+                || element.place != Status.IN_FLIGHT
+                || element.receipt != receipt) {
             return false;
         }
         return time < (element.end > quietSince ? Math.max(element.end, quietUntil) : element.end);
@@ -195,7 +198,7 @@ final class DeliveryModel {
     /** When something ends next; never before the quiet is over. */
     long nextDeadline() {
         long next = elements.values().stream()
-                .filter(element -> element.place != Place.READY)
+                .filter(element -> element.place != Status.READY)
                 .mapToLong(element -> element.end)
                 .min()
                 .orElse(Long.MAX_VALUE);

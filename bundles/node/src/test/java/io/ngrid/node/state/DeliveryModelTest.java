@@ -30,7 +30,7 @@ class DeliveryModelTest {
         int most = random.nextInt(4);
         boolean strict = random.nextInt(3) == 0;
         long capacity = random.nextBoolean() ? Long.MAX_VALUE : 6;
-        Grid grid = Grid.withSession();
+        TestGrid grid = TestGrid.withSession();
         grid.raise(FeatureLevel.DELIVERIES);
         grid.run(new CatalogAction.CreateQueue(new QueueSettings("q", "bytes", List.of(), capacity, FullPolicy.REJECT)
                 .with(new DeliverySettings(most, null, null, strict, null))));
@@ -58,7 +58,7 @@ class DeliveryModelTest {
         }
     }
 
-    private static void step(Random random, Grid grid, DeliveryModel model, List<Held> held) {
+    private static void step(Random random, TestGrid grid, DeliveryModel model, List<Held> held) {
         boolean dead = random.nextInt(5) == 0;
         String queue = dead ? "q.dlq" : "q";
         int max = 1 + random.nextInt(3);
@@ -91,7 +91,8 @@ class DeliveryModelTest {
         }
     }
 
-    private static void receive(Grid grid, DeliveryModel model, List<Held> held, boolean dead, int max, long lease) {
+    private static void receive(
+            TestGrid grid, DeliveryModel model, List<Held> held, boolean dead, int max, long lease) {
         String queue = dead ? "q.dlq" : "q";
         Result.Received received = (Result.Received) grid.run(new DeliveryAction.Receive(queue, max, lease));
         Map<Long, Integer> told = new TreeMap<>();
@@ -103,7 +104,7 @@ class DeliveryModelTest {
         assertThat(told).isEqualTo(model.receive(dead, max, lease));
     }
 
-    private static void settle(Random random, Grid grid, DeliveryModel model, Held held, long nanos) {
+    private static void settle(Random random, TestGrid grid, DeliveryModel model, Held held, long nanos) {
         long sequence = held.id().sequence();
         boolean valid = model.isValid(held.dead(), sequence, held.id().receipt());
         int kind = random.nextInt(10);
@@ -133,7 +134,7 @@ class DeliveryModelTest {
         }
     }
 
-    private static void check(Grid grid, DeliveryModel model) {
+    private static void check(TestGrid grid, DeliveryModel model) {
         assertThat(browse(grid, "q")).isEqualTo(model.ready(false));
         assertThat(browse(grid, "q.dlq")).isEqualTo(model.ready(true));
         assertThat(grid.state.nextDeadline()).isEqualTo(model.nextDeadline());
@@ -149,7 +150,7 @@ class DeliveryModelTest {
         assertThat(grid.bodies.areThoseOf(grid.state)).isTrue();
     }
 
-    private static List<Long> browse(Grid grid, String queue) {
+    private static List<Long> browse(TestGrid grid, String queue) {
         List<Long> all = ((Answer.Elements) grid.state.query(new Query.Browse(queue, 0, 1_000))).sequences();
         for (int offset = 0; offset < all.size(); offset++) {
             Answer.Elements one = (Answer.Elements) grid.state.query(new Query.Browse(queue, offset, 1));

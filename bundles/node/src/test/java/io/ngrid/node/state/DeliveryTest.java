@@ -1,7 +1,7 @@
 package io.ngrid.node.state;
 
-import static io.ngrid.node.state.Grid.offer;
-import static io.ngrid.node.state.Grid.poll;
+import static io.ngrid.node.state.TestGrid.offer;
+import static io.ngrid.node.state.TestGrid.poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliverySettings;
@@ -25,7 +25,7 @@ class DeliveryTest {
     private static final Result YES = new Result.Flag(true);
     private static final Result NO = new Result.Flag(false);
 
-    private final Grid grid = Grid.withSession();
+    private final TestGrid grid = TestGrid.withSession();
 
     @BeforeEach
     void raise() {
@@ -152,8 +152,8 @@ class DeliveryTest {
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
         grid.run(offer("q", "a"));
         Result.Received received = receive(1);
-        List<Action> steps = List.of(offer("q", "b"), Grid.put("m", "k", "v"), ack(received));
-        CompositeAction.Condition absent = new CompositeAction.Condition("m", Grid.bytes("k"), 0);
+        List<Action> steps = List.of(offer("q", "b"), TestGrid.put("m", "k", "v"), ack(received));
+        CompositeAction.Condition absent = new CompositeAction.Condition("m", TestGrid.bytes("k"), 0);
         Action step = new CompositeAction.Atomically(List.of(absent), steps);
         assertThat(grid.run(step)).isEqualTo(new Result.Step(Verdict.DONE, 0));
         assertThat(grid.run(step)).isEqualTo(new Result.Step(Verdict.CHANGED, 0));
@@ -200,7 +200,7 @@ class DeliveryTest {
     @Test
     void whatAStepPutsCountsForTheMemoryOfMaps() {
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
-        Action put = Grid.put("m", "k", "v");
+        Action put = TestGrid.put("m", "k", "v");
         Action step = new CompositeAction.Atomically(List.of(), List.of(put));
         assertThat(step.footprint(grid.state).mapBytes())
                 .isEqualTo(put.footprint(grid.state).mapBytes())
@@ -227,7 +227,7 @@ class DeliveryTest {
 
     @Test
     void theLevelGivesEachQueueItsDeadLetters() {
-        Grid old = Grid.withSession();
+        TestGrid old = TestGrid.withSession();
         old.raise(FeatureLevel.BATCHES);
         for (String name : List.of("a", "a.dlq", "b")) {
             old.run(new CatalogAction.CreateQueue(QueueSettings.of(name, "bytes")));

@@ -15,12 +15,12 @@ class DowntimeExecutionTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long GAP = Duration.ofDays(10).toNanos();
 
-    private final Grid grid = Grid.withSession();
+    private final TestGrid grid = TestGrid.withSession();
 
     private void leaseForAMinute(int level) {
         grid.raise(level);
         grid.createQueue("q", 10, FullPolicy.REJECT);
-        grid.run(Grid.offer("q", "a"));
+        grid.run(TestGrid.offer("q", "a"));
         grid.run(new DeliveryAction.Receive("q", 1, 60 * SECOND));
     }
 
@@ -38,7 +38,7 @@ class DowntimeExecutionTest {
     @Test
     void aLeaseKeepsTheTimeItHadLeftAndADelayEndsAfterTheGracePeriod() {
         leaseForAMinute(FeatureLevel.DOWNTIME);
-        grid.run(new QueueAction.OfferDelayed("q", List.of(Grid.bytes("b")), 3_600 * SECOND));
+        grid.run(new QueueAction.OfferDelayed("q", List.of(TestGrid.bytes("b")), 3_600 * SECOND));
         grid.pass(20 * SECOND);
         bridge();
         assertThat(readyAfter(4)).as("[Q8]").isZero();
@@ -57,10 +57,10 @@ class DowntimeExecutionTest {
     @Test
     void aProducerThatRetriesAfterTheDowntimeIsStillDeduplicated() {
         leaseForAMinute(FeatureLevel.DOWNTIME);
-        grid.run(new CompositeAction.Once("shop", 1, Grid.offer("q", "b")));
+        grid.run(new CompositeAction.Once("shop", 1, TestGrid.offer("q", "b")));
         bridge();
-        grid.run(new CompositeAction.Once("other", 1, Grid.offer("q", "c")));
-        grid.run(new CompositeAction.Once("shop", 1, Grid.offer("q", "b")));
+        grid.run(new CompositeAction.Once("other", 1, TestGrid.offer("q", "c")));
+        grid.run(new CompositeAction.Once("shop", 1, TestGrid.offer("q", "b")));
         assertThat(grid.state.readyCount("q")).isEqualTo(2);
     }
 }

@@ -20,14 +20,14 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** Random commands against {@link Model}. */
+/** Random commands against {@link ReferenceModel}. */
 class GridStateModelTest {
     private static final int COMMANDS = 120;
 
     @Property(tries = 300)
     void everyOutcomeIsTheModels(@ForAll long seed) {
-        Grid grid = grid();
-        Model model = model();
+        TestGrid grid = grid();
+        ReferenceModel model = model();
         RandomCommands commands = new RandomCommands(seed);
         for (int i = 0; i < COMMANDS; i++) {
             long index = grid.log.size() + 1L;
@@ -52,7 +52,7 @@ class GridStateModelTest {
     /** Checkpoint and recovery after every entry stand for leader changes at every moment. */
     @Property(tries = 200)
     void H08_eachElementIsPolledByOneOperationWhoeverLeads(@ForAll long seed) throws IOException {
-        Grid grid = grid();
+        TestGrid grid = grid();
         Map<String, String> polledBy = new HashMap<>();
         RandomCommands commands = new RandomCommands(seed);
         for (int i = 0; i < COMMANDS; i++) {
@@ -76,7 +76,7 @@ class GridStateModelTest {
 
     @Property(tries = 100)
     void H06_theSameLogGivesTheSameStatesAndOutcomes(@ForAll long seed) {
-        Grid grid = grid();
+        TestGrid grid = grid();
         RandomCommands commands = new RandomCommands(seed);
         List<GridState> states = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
@@ -101,7 +101,7 @@ class GridStateModelTest {
 
     @Property(tries = 50)
     void H09_replayFromACheckpointAtEveryIndexComesToTheSame(@ForAll long seed) throws IOException {
-        Grid grid = grid();
+        TestGrid grid = grid();
         RandomCommands commands = new RandomCommands(seed);
         for (int i = 0; i < COMMANDS; i++) {
             Command command = commands.next(grid.log.size() + 1L);
@@ -132,8 +132,8 @@ class GridStateModelTest {
     void theRandomCommandsAreWorthSomething() {
         Map<String, Integer> seen = new TreeMap<>();
         for (long seed = 0; seed < 60; seed++) {
-            Grid grid = grid();
-            Model model = model();
+            TestGrid grid = grid();
+            ReferenceModel model = model();
             RandomCommands commands = new RandomCommands(seed);
             for (int i = 0; i < COMMANDS; i++) {
                 String before = model.contents();
@@ -171,25 +171,25 @@ class GridStateModelTest {
         assertThat(seen.get("[e")).isGreaterThan(50);
     }
 
-    private static Grid grid() {
-        Grid grid = Grid.withSession();
+    private static TestGrid grid() {
+        TestGrid grid = TestGrid.withSession();
         grid.createQueue("bounded", 5, FullPolicy.REJECT);
         grid.createQueue("dropping", 4, FullPolicy.DROP_OLDEST);
         grid.run(new CatalogAction.CreateMap(MapSettings.of("map", "bytes", "bytes")));
         grid.raise(FeatureLevel.BATCHES);
-        grid.apply(new Command.CloseSession(Grid.SESSION));
+        grid.apply(new Command.CloseSession(TestGrid.SESSION));
         return grid;
     }
 
-    private static Model model() {
-        Model model = new Model();
+    private static ReferenceModel model() {
+        ReferenceModel model = new ReferenceModel();
         model.queue("bounded", 5, false);
         model.queue("dropping", 4, true);
         model.maps.put("map", new TreeMap<>());
         return model;
     }
 
-    private static String text(Grid grid, Outcome outcome) {
+    private static String text(TestGrid grid, Outcome outcome) {
         if (outcome instanceof Outcome.Executed executed) {
             return text(grid, executed.result());
         } else if (outcome instanceof Outcome.Gap gap) {
@@ -205,12 +205,12 @@ class GridStateModelTest {
         return outcome instanceof Outcome.Opened ? "opened" : "unknown";
     }
 
-    private static String text(Grid grid, Result result) {
+    private static String text(TestGrid grid, Result result) {
         if (result instanceof Result.Polled) {
             return grid.elements(result).toString(); // [S3] the bodies of a stored result are there
         } else if (result instanceof Result.Previous previous) {
             return previous.done() + " "
-                    + (previous.version() == 0 ? "null" : Grid.text(previous.value()) + "@" + previous.version());
+                    + (previous.version() == 0 ? "null" : TestGrid.text(previous.value()) + "@" + previous.version());
         } else if (result instanceof Result.Flag flag) {
             return String.valueOf(flag.value());
         } else if (result instanceof Result.Failed failed) {
@@ -219,14 +219,14 @@ class GridStateModelTest {
         return "done";
     }
 
-    private static String contents(Grid grid) {
+    private static String contents(TestGrid grid) {
         Map<String, List<String>> queues = new TreeMap<>();
         for (String name : grid.state.queues().keySet()) {
             Answer.Elements elements = (Answer.Elements) grid.state.query(new Query.Browse(name, 0, 100));
             queues.put(
                     name,
                     elements.sequences().stream()
-                            .map(sequence -> Grid.text(grid.bodies.read(elements.queue(), sequence)))
+                            .map(sequence -> TestGrid.text(grid.bodies.read(elements.queue(), sequence)))
                             .toList());
         }
         Map<String, Map<String, String>> maps = new TreeMap<>();
@@ -235,8 +235,9 @@ class GridStateModelTest {
             Answer.Page page = (Answer.Page) grid.state.query(new Query.MapPage(name, null, 100));
             for (int i = 0; i < page.keys().size(); i++) {
                 entries.put(
-                        Grid.text(page.keys().get(i)),
-                        Grid.text(page.values().get(i)) + "@" + page.versions().get(i));
+                        TestGrid.text(page.keys().get(i)),
+                        TestGrid.text(page.values().get(i)) + "@"
+                                + page.versions().get(i));
             }
             maps.put(name, entries);
         }

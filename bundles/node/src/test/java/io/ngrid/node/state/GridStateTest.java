@@ -1,10 +1,10 @@
 package io.ngrid.node.state;
 
-import static io.ngrid.node.state.Grid.NODE_1;
-import static io.ngrid.node.state.Grid.NODE_2;
-import static io.ngrid.node.state.Grid.NODE_3;
-import static io.ngrid.node.state.Grid.offer;
-import static io.ngrid.node.state.Grid.poll;
+import static io.ngrid.node.state.TestGrid.NODE_1;
+import static io.ngrid.node.state.TestGrid.NODE_2;
+import static io.ngrid.node.state.TestGrid.NODE_3;
+import static io.ngrid.node.state.TestGrid.offer;
+import static io.ngrid.node.state.TestGrid.poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class GridStateTest {
     @Test
     void entriesOfOtherKindsMoveTheInstantOnly() {
-        Grid grid = Grid.withSession();
+        TestGrid grid = TestGrid.withSession();
         assertThat(grid.apply(EntryKind.NO_OP, new byte[0])).isNull();
         assertThat(grid.apply(EntryKind.TICK, new byte[0])).isNull();
         assertThat(grid.state.appliedIndex()).isEqualTo(3);
@@ -28,7 +28,7 @@ class GridStateTest {
 
     @Test
     void aMalformedCommandIsRefusedAndChangesNothing() {
-        Grid grid = Grid.withSession();
+        TestGrid grid = TestGrid.withSession();
         GridState before = grid.state;
         Outcome.Executed refused = (Outcome.Executed) grid.apply(EntryKind.COMMAND, new byte[] {1, 77});
         assertThat(refused).isNotNull();
@@ -56,9 +56,9 @@ class GridStateTest {
 
     @Test
     void provisionalUntilItHasHeldAnythingOrAnyoneElse() {
-        Grid alone = new Grid();
+        TestGrid alone = new TestGrid();
         alone.configure(NODE_1);
-        alone.open(Grid.SESSION, NODE_1, 1);
+        alone.open(TestGrid.SESSION, NODE_1, 1);
         alone.createQueue("q", 5, FullPolicy.REJECT);
         alone.run(new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
         alone.run(poll("q"));
@@ -71,17 +71,17 @@ class GridStateTest {
         alone.run(poll("q"));
         assertThat(alone.state.isProvisional()).isFalse();
 
-        Grid map = Grid.withSession();
+        TestGrid map = TestGrid.withSession();
         map.run(new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
         map.run(new MapAction.Put("m", new byte[1], new byte[1], MapAction.Condition.PRESENT, 0));
         assertThat(map.state.isProvisional()).isTrue();
-        map.run(Grid.put("m", "k", "v"));
+        map.run(TestGrid.put("m", "k", "v"));
         assertThat(map.state.isProvisional()).isFalse();
 
-        Grid together = new Grid();
+        TestGrid together = new TestGrid();
         together.configure(NODE_1, NODE_2, NODE_3);
         assertThat(together.state.isProvisional()).isFalse();
-        Grid changed = new Grid();
+        TestGrid changed = new TestGrid();
         changed.configure(NODE_1);
         changed.configure(NODE_2);
         assertThat(changed.state.isProvisional()).isFalse();
@@ -92,7 +92,7 @@ class GridStateTest {
     void unknownQueuesHaveNothingAndNoRoom() {
         assertThat(GridState.EMPTY.readyCount("q")).isZero();
         assertThat(GridState.EMPTY.roomCount("q")).isZero();
-        assertThat(GridState.EMPTY.sessionOwner(Grid.SESSION)).isNull();
+        assertThat(GridState.EMPTY.sessionOwner(TestGrid.SESSION)).isNull();
     }
 
     private static LogEntry entry(long index, long epoch, long time) {

@@ -1,7 +1,7 @@
 package io.ngrid.node.state;
 
-import static io.ngrid.node.state.Grid.bytes;
-import static io.ngrid.node.state.Grid.put;
+import static io.ngrid.node.state.TestGrid.bytes;
+import static io.ngrid.node.state.TestGrid.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.MapSettings;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class MapHistoryTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final Grid grid = Grid.withSession();
+    private final TestGrid grid = TestGrid.withSession();
 
     @BeforeEach
     void createMap() {

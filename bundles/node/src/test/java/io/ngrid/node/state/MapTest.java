@@ -1,8 +1,8 @@
 package io.ngrid.node.state;
 
-import static io.ngrid.node.state.Grid.bytes;
-import static io.ngrid.node.state.Grid.put;
-import static io.ngrid.node.state.Grid.text;
+import static io.ngrid.node.state.TestGrid.bytes;
+import static io.ngrid.node.state.TestGrid.put;
+import static io.ngrid.node.state.TestGrid.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.MapSettings;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MapTest {
-    private final Grid grid = Grid.withSession();
+    private final TestGrid grid = TestGrid.withSession();
 
     @BeforeEach
     void createMap() {
@@ -111,7 +111,7 @@ class MapTest {
 
     @Test
     void aPageIsBoundedInBytesButMakesProgress() {
-        byte[] large = new byte[QueryAnswers.PAGE_BYTES];
+        byte[] large = new byte[QueryEvaluator.PAGE_BYTES];
         grid.run(new MapAction.Put("m", bytes("a"), large, Condition.ALWAYS, 0));
         grid.run(new MapAction.Put("m", bytes("b"), large, Condition.ALWAYS, 0));
         assertThat(page(null, 10).keys()).hasSize(1);
@@ -186,7 +186,7 @@ class MapTest {
 
     @Test
     void aMapKeepsTheFeatureLevelOfItsKeysAndTellsItFromTheFirstLevelOn() {
-        Grid grid = Grid.withSession();
+        TestGrid grid = TestGrid.withSession();
         Action old = new CatalogAction.CreateMap(MapSettings.of("old", "bytes", "bytes"));
         assertThat(grid.run(old)).isEqualTo(new Result.Done());
         grid.raise(1);

@@ -4,8 +4,8 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.DeliveryRecord.Letter;
-import io.ngrid.node.state.DeliveryRecord.Place;
+import io.ngrid.node.state.DeliveryRecord.DeadLetter;
+import io.ngrid.node.state.DeliveryRecord.Status;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +30,8 @@ final class PreservedState {
             DeliverySettings.class,
             Deliveries.class,
             DeliveryRecord.class,
-            Place.class,
-            Letter.class,
+            Status.class,
+            DeadLetter.class,
             MapState.class,
             MapSettings.class,
             Versioned.class,
@@ -105,11 +105,11 @@ final class PreservedState {
             same("Deliveries.sizes", s -> queue(s).deliveries().sizes().bytes(), 47),
             same("Deliveries.stamps", s -> left(s, queue(s).expiry(sequence(s, "old"))), 90),
             same("Deliveries.stamps", s -> left(s, queue(s).expiry(sequence(s, "young"))), 96),
-            same("Place.READY", s -> element(s, "retried").place(), Place.READY),
-            same("Place.DELAYED", s -> element(s, "delayed").place(), Place.DELAYED),
-            same("Place.RETURNED", s -> element(s, "retrying").place(), Place.RETURNED),
-            new Row("Place.IN_FLIGHT", s -> element(s, "in flight").place(), Place.IN_FLIGHT, Place.READY),
-            same("DeliveryRecord.place", s -> element(s, "dead").place(), Place.READY),
+            same("Status.READY", s -> element(s, "retried").place(), Status.READY),
+            same("Status.DELAYED", s -> element(s, "delayed").place(), Status.DELAYED),
+            same("Status.RETURNED", s -> element(s, "retrying").place(), Status.RETURNED),
+            new Row("Status.IN_FLIGHT", s -> element(s, "in flight").place(), Status.IN_FLIGHT, Status.READY),
+            same("DeliveryRecord.place", s -> element(s, "dead").place(), Status.READY),
             same("DeliveryRecord.attempts", s -> element(s, "in flight").attempts(), 2),
             same("DeliveryRecord.attempts", s -> element(s, "retried").attempts(), 1),
             same("DeliveryRecord.attempts", s -> element(s, "retrying").attempts(), 1),
@@ -119,10 +119,10 @@ final class PreservedState {
             same("DeliveryRecord.node", s -> element(s, "dead").node(), "node-1"),
             same("DeliveryRecord.lasting", s -> element(s, "redriven").lasting(), true),
             same("DeliveryRecord.letter", s -> element(s, "redriven").letter(), "null"),
-            same("Letter.reason", s -> element(s, "dead").letter().reason(), "bad \"IBAN\"\n"),
-            same("Letter.time", s -> left(s, element(s, "dead").letter().time()), -10),
-            same("Letter.attempts", s -> element(s, "dead").letter().attempts(), 1),
-            same("Letter.size", s -> element(s, "dead").letter().size(), 4),
+            same("DeadLetter.reason", s -> element(s, "dead").letter().reason(), "bad \"IBAN\"\n"),
+            same("DeadLetter.time", s -> left(s, element(s, "dead").letter().time()), -10),
+            same("DeadLetter.attempts", s -> element(s, "dead").letter().attempts(), 1),
+            same("DeadLetter.size", s -> element(s, "dead").letter().size(), 4),
             same("MapState.settings", s -> map(s).settings(), MAP),
             same("MapSettings.name", s -> map(s).settings().name(), "m"),
             same("MapSettings.keyCodec", s -> map(s).settings().keyCodec(), "kryo"),
@@ -135,7 +135,7 @@ final class PreservedState {
             same("MapState.keyLevel", s -> map(s).keyLevel(), 4),
             new Row("MapState.puts", s -> map(s).puts(), 4, 3),
             new Row("MapState.removes", s -> map(s).removes(), 1, 0),
-            same("Versioned.value", s -> Grid.text(entry(s, "own").value()), "3"),
+            same("Versioned.value", s -> TestGrid.text(entry(s, "own").value()), "3"),
             same(
                     "Versioned.version",
                     s -> entry(s, "own").version() > map(s).created()
@@ -157,33 +157,33 @@ final class PreservedState {
     private PreservedState() {}
 
     /** Ten hours of history, so that a timer that starts again has a different value. */
-    static Grid build() {
-        Grid grid = Grid.withSession();
+    static TestGrid build() {
+        TestGrid grid = TestGrid.withSession();
         grid.raise(FeatureLevel.LATEST);
         grid.run(new CatalogAction.CreateMap(MapSettings.of("deleted", "bytes", "bytes")));
         grid.run(new CatalogAction.DeleteMap("deleted", true));
         grid.run(new CatalogAction.CreateMap(MAP.withTtl(null)));
-        grid.run(Grid.put("m", "permanent", "1"));
+        grid.run(TestGrid.put("m", "permanent", "1"));
         grid.run(new CatalogAction.DefineMap(MAP, true));
-        grid.run(Grid.put("m", "default", "2"));
-        grid.run(new MapAction.PutWithTtl((MapAction.Put) Grid.put("m", "own", "3"), 70 * HOUR));
-        grid.run(new MapAction.PutWithTtl((MapAction.Put) Grid.put("m", "expired", "4"), HOUR));
+        grid.run(TestGrid.put("m", "default", "2"));
+        grid.run(new MapAction.PutWithTtl((MapAction.Put) TestGrid.put("m", "own", "3"), 70 * HOUR));
+        grid.run(new MapAction.PutWithTtl((MapAction.Put) TestGrid.put("m", "expired", "4"), HOUR));
 
         grid.run(new CatalogAction.CreateQueue(QUEUE.with(QUEUE.deliveries().withStrict(false))));
-        grid.run(Grid.offer("q", "polled", "redriven", "dead", "retrying", "in flight", "retried"));
-        grid.run(new QueueAction.OfferDelayed("q", List.of(Grid.bytes("delayed")), 30 * HOUR));
-        grid.run(Grid.offer("q", "old"));
-        grid.run(Grid.poll("q"));
+        grid.run(TestGrid.offer("q", "polled", "redriven", "dead", "retrying", "in flight", "retried"));
+        grid.run(new QueueAction.OfferDelayed("q", List.of(TestGrid.bytes("delayed")), 30 * HOUR));
+        grid.run(TestGrid.offer("q", "old"));
+        grid.run(TestGrid.poll("q"));
         long created = ((Result.Received) grid.run(new DeliveryAction.Receive("q", 5, HOUR))).queue();
         grid.run(new DeliveryAction.Reject(new DeliveryId("q", created, 2, 1), "first"));
         grid.run(new DeliveryAction.Reject(new DeliveryId("q", created, 3, 1), "bad \"IBAN\"\n"));
         grid.run(new DeliveryAction.Nack(new DeliveryId("q", created, 4, 1), 15 * HOUR, true, "later"));
         grid.pass(6 * HOUR);
-        Action tooLarge = Grid.offer("q", "x".repeat(6_000));
-        grid.run(new CompositeAction.Once("shop", Long.MAX_VALUE, Grid.offer("q", "young")));
+        Action tooLarge = TestGrid.offer("q", "x".repeat(6_000));
+        grid.run(new CompositeAction.Once("shop", Long.MAX_VALUE, TestGrid.offer("q", "young")));
         grid.run(new CompositeAction.Once("full", 1, tooLarge));
         grid.run(new CompositeAction.Once(
-                "step", 1, new CompositeAction.Atomically(List.of(), List.of(Grid.put("m", "k", "v"), tooLarge))));
+                "step", 1, new CompositeAction.Atomically(List.of(), List.of(TestGrid.put("m", "k", "v"), tooLarge))));
         grid.pass(4 * HOUR);
         grid.run(new DeliveryAction.Receive("q", 1, HOUR));
         grid.run(new DeliveryAction.Redrive("q", 1));
@@ -219,7 +219,7 @@ final class PreservedState {
     }
 
     private static Versioned entry(GridState state, String key) {
-        return map(state).entries().get(new Key(Grid.bytes(key)));
+        return map(state).entries().get(new Key(TestGrid.bytes(key)));
     }
 
     private static long left(GridState state, long time) {

@@ -114,14 +114,14 @@ class PreservedStateTest {
     }
 
     private NodeView source() {
-        Grid grid = PreservedState.build();
+        TestGrid grid = PreservedState.build();
         Member self = new Member(new NodeId("source"), new StorageId(UUID.randomUUID()));
         ClusterId cluster = new ClusterId(UUID.randomUUID());
         LogPosition position = new LogPosition(2, grid.state.appliedIndex() + 1);
         GridState state =
                 grid.state.inNewCluster(position, new Configuration(cluster, List.of(self), 0, FeatureLevel.LATEST));
         Consumer<SavedState.BodySink> bodies = sink -> PreservedState.ELEMENTS.forEach(
-                element -> sink.body(PreservedState.sequence(state, element), Grid.bytes(element)));
+                element -> sink.body(PreservedState.sequence(state, element), TestGrid.bytes(element)));
         storage.create(
                 directory.resolve("source"),
                 new Identity(self.node(), self.storage(), cluster, 0, FeatureLevel.LATEST),
@@ -167,7 +167,7 @@ class PreservedStateTest {
                     queue.created(),
                     PreservedState.sequence(state, "redriven"),
                     queue.tail(),
-                    (sequence, body) -> bodies.add(Grid.text(body)));
+                    (sequence, body) -> bodies.add(TestGrid.text(body)));
             assertThat(bodies).isEqualTo(PreservedState.ELEMENTS);
         }
     }

@@ -1,7 +1,7 @@
 package io.ngrid.node.state;
 
-import static io.ngrid.node.state.Grid.offer;
-import static io.ngrid.node.state.Grid.poll;
+import static io.ngrid.node.state.TestGrid.offer;
+import static io.ngrid.node.state.TestGrid.poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.FullPolicy;
@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class QueueTest {
-    private final Grid grid = Grid.withSession();
+    private final TestGrid grid = TestGrid.withSession();
 
     @Test
     void elementsComeInTheirOrder() {
@@ -200,8 +200,8 @@ class QueueTest {
         return new QueueAction.Move("from", first, "to", ((QueueAction.Offer) offer("from", elements)).bodies());
     }
 
-    private Grid twoQueues() {
-        Grid grid = Grid.withSession();
+    private TestGrid twoQueues() {
+        TestGrid grid = TestGrid.withSession();
         grid.createQueue("from", 100, FullPolicy.REJECT);
         grid.createQueue("to", 3, FullPolicy.DROP_OLDEST);
         grid.run(offer("from", "a", "b", "c"));
@@ -211,7 +211,7 @@ class QueueTest {
 
     @Test
     void aMoveTakesTheFirstElementsToTheEndOfAnotherQueueOnce() {
-        Grid grid = twoQueues();
+        TestGrid grid = twoQueues();
         grid.raise(1);
         assertThat(grid.run(move(1, "a", "b"))).isEqualTo(new Result.Flag(true));
         assertThat(grid.run(move(1, "a", "b"))).as("they are gone").isEqualTo(new Result.Flag(false));
@@ -223,19 +223,19 @@ class QueueTest {
 
     @Test
     void aMoveThatMakesNoSenseIsRefused() {
-        Grid grid = twoQueues();
+        TestGrid grid = twoQueues();
         grid.raise(1);
         assertThat(((Result.Failed) grid.run(move(1))).reason()).isEqualTo(Result.Reason.BAD_COMMAND);
-        Action intoItself = new QueueAction.Move("from", 1, "from", List.of(Grid.bytes("a")));
+        Action intoItself = new QueueAction.Move("from", 1, "from", List.of(TestGrid.bytes("a")));
         assertThat(((Result.Failed) grid.run(intoItself)).reason()).isEqualTo(Result.Reason.BAD_COMMAND);
-        Action nowhere = new QueueAction.Move("from", 1, "nowhere", List.of(Grid.bytes("a")));
+        Action nowhere = new QueueAction.Move("from", 1, "nowhere", List.of(TestGrid.bytes("a")));
         assertThat(((Result.Failed) grid.run(nowhere)).reason()).isEqualTo(Result.Reason.UNKNOWN_NAME);
     }
 
     /** A version that does not know a move takes it for a command that cannot be read: all states have to agree [U1]. */
     @Test
     void belowItsFeatureLevelAMoveComesToWhatAnOlderVersionMakesOfIt() {
-        Grid grid = twoQueues();
+        TestGrid grid = twoQueues();
         GridState before = grid.state;
         Outcome unreadable = grid.apply(EntryKind.COMMAND, new byte[] {1, 99});
         assertThat(grid.execute(6, 6, move(1, "a"))).isEqualTo(unreadable);

@@ -14,7 +14,8 @@ import java.util.UUID;
  */
 final class RandomCommands {
     static final List<UUID> SESSIONS = List.of(new UUID(1, 1), new UUID(1, 2), new UUID(1, 3), new UUID(1, 4));
-    private static final List<Member> OWNERS = List.of(Grid.NODE_1, Grid.NODE_1, Grid.NODE_1, Grid.NODE_2);
+    private static final List<Member> OWNERS =
+            List.of(TestGrid.NODE_1, TestGrid.NODE_1, TestGrid.NODE_1, TestGrid.NODE_2);
     private static final List<Long> STARTS = List.of(1L, 1L, 2L, 1L);
 
     private final Random random;
@@ -79,9 +80,9 @@ final class RandomCommands {
             int at = from + actions.size();
             Action action = at < all.size()
                     ? all.get(at).action()
-                    : random.nextBoolean() ? Grid.offer("bounded", "e" + elements++) : action(index);
+                    : random.nextBoolean() ? TestGrid.offer("bounded", "e" + elements++) : action(index);
             if (!action.mayShareAnEntry()) {
-                action = Grid.offer("dropping", "e" + elements++);
+                action = TestGrid.offer("dropping", "e" + elements++);
             }
             if (at < all.size()) {
                 all.set(at, execute(session, at + 1L, at, action));
@@ -131,7 +132,7 @@ final class RandomCommands {
     private Action action(long index) {
         String queue = List.of("bounded", "dropping", "nowhere").get(random.nextInt(30) == 0 ? 2 : random.nextInt(2));
         String map = random.nextInt(30) == 0 ? "nowhere" : "map";
-        byte[] key = Grid.bytes("k" + random.nextInt(4));
+        byte[] key = TestGrid.bytes("k" + random.nextInt(4));
         long version = Math.max(1, index - random.nextInt(12));
         switch (random.nextInt(20)) {
             case 0:
@@ -139,7 +140,11 @@ final class RandomCommands {
             case 1, 2, 3:
                 MapAction.Condition[] conditions = MapAction.Condition.values();
                 return new MapAction.Put(
-                        map, key, Grid.bytes("v" + elements++), conditions[random.nextInt(conditions.length)], version);
+                        map,
+                        key,
+                        TestGrid.bytes("v" + elements++),
+                        conditions[random.nextInt(conditions.length)],
+                        version);
             case 4, 5:
                 return new MapAction.Remove(map, key, random.nextBoolean() ? version : null);
             case 6, 7, 8, 9, 10, 11:
@@ -149,7 +154,7 @@ final class RandomCommands {
                 for (int i = random.nextInt(8) == 0 ? 7 : random.nextInt(15) == 0 ? 0 : 1 + random.nextInt(3);
                         i > 0;
                         i--) {
-                    bodies.add(Grid.bytes("e" + elements++));
+                    bodies.add(TestGrid.bytes("e" + elements++));
                 }
                 return new QueueAction.Offer(queue, bodies);
         }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RestoreActionTest {
     private static final long SECOND = 1_000_000_000L;
 
-    private final Grid grid = Grid.withSession();
+    private final TestGrid grid = TestGrid.withSession();
 
     @BeforeEach
     void createQueue() {
@@ -42,7 +42,7 @@ class RestoreActionTest {
         for (int batch = 0; batch < 3 * Stamps.MOST; batch++) {
             restore(500 * SECOND);
         }
-        grid.run(Grid.offer("q", "new"));
+        grid.run(TestGrid.offer("q", "new"));
         assertThat(readyAfter(9)).isEqualTo(3 * Stamps.MOST + 3);
         assertThat(readyAfter(3)).isEqualTo(3 * Stamps.MOST + 2);
         assertThat(readyAfter(490)).isEqualTo(2);
@@ -52,7 +52,7 @@ class RestoreActionTest {
     @Test
     void appendingOlderElementsExpiresNoOtherElementEarly() {
         for (int i = 0; i < Stamps.MOST; i++) {
-            grid.run(Grid.offer("q", "new"));
+            grid.run(TestGrid.offer("q", "new"));
             restore(SECOND);
         }
         readyAfter(999);
@@ -66,7 +66,7 @@ class RestoreActionTest {
         for (int first = 0; first < Producers.MOST; first += RestoreAction.MAX_ITEMS) {
             assertThat(merge(first, RestoreAction.MAX_ITEMS)).isEqualTo(new Result.Done());
         }
-        assertThat(grid.run(new CompositeAction.Once("p5", 2, Grid.offer("q", "next"))))
+        assertThat(grid.run(new CompositeAction.Once("p5", 2, TestGrid.offer("q", "next"))))
                 .isEqualTo(new Result.Flag(true));
         assertThat(SavedProducer.all(grid.state)).hasSize(Producers.MOST);
         assertThat(((Result.Failed) merge(Producers.MOST, 1)).reason()).isEqualTo(Result.Reason.TOO_MANY);

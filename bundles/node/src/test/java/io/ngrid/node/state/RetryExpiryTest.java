@@ -21,7 +21,7 @@ class RetryExpiryTest {
         BEFORE_THE_LEASE_ENDS
     }
 
-    private final Grid grid = Grid.withSession();
+    private final TestGrid grid = TestGrid.withSession();
 
     @ParameterizedTest
     @EnumSource
@@ -58,7 +58,7 @@ class RetryExpiryTest {
                 .with(DeliverySettings.UNSET
                         .withElementTtl(Duration.ofSeconds(10))
                         .withCapacityBytes(100L))));
-        grid.run(Grid.offer("q", "failed", "prefetched", "untouched"));
+        grid.run(TestGrid.offer("q", "failed", "prefetched", "untouched"));
         Result.Received received = (Result.Received) grid.run(new DeliveryAction.Receive("q", 2, 30 * SECOND));
         grid.run(new DeliveryAction.Nack(new DeliveryId("q", received.queue(), 2, received.receipt()), 0, false, ""));
         DeliveryId failed = new DeliveryId("q", received.queue(), 1, received.receipt());

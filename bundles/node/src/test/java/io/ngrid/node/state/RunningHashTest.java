@@ -77,30 +77,30 @@ class RunningHashTest {
     /** Nodes of different releases compare it. */
     @Test
     void itIsTheSameInEveryRelease() {
-        Grid grid = Grid.withSession();
+        TestGrid grid = TestGrid.withSession();
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "string", "string")));
-        grid.run(Grid.put("m", "k", "v"));
-        grid.run(Grid.put("m", "k", "w"));
-        grid.run(Grid.poll("nowhere"));
+        grid.run(TestGrid.put("m", "k", "v"));
+        grid.run(TestGrid.put("m", "k", "w"));
+        grid.run(TestGrid.poll("nowhere"));
         assertThat(new io.ngrid.spi.StateHash(5, grid.state.hash()).text()).isEqualTo("4e8df518ad5cda32");
     }
 
     /** A value that is wrong on one node shows with the first result that depends on it, and never goes away. */
     @Test
     void H06_statesThatDifferStayDifferent() {
-        Grid one = Grid.withSession();
-        Grid two = Grid.withSession();
-        for (Grid grid : List.of(one, two)) {
+        TestGrid one = TestGrid.withSession();
+        TestGrid two = TestGrid.withSession();
+        for (TestGrid grid : List.of(one, two)) {
             grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "string", "string")));
         }
-        one.run(Grid.put("m", "k", "right"));
-        two.run(Grid.put("m", "k", "wrong"));
+        one.run(TestGrid.put("m", "k", "right"));
+        two.run(TestGrid.put("m", "k", "wrong"));
         long afterTheFault = one.state.hash();
         two.state =
                 withHash(two.state, afterTheFault); // as if the bytes had changed in memory, after they were applied
         for (int i = 0; i < 3; i++) {
-            one.run(Grid.put("m", "k", "later"));
-            two.run(Grid.put("m", "k", "later"));
+            one.run(TestGrid.put("m", "k", "later"));
+            two.run(TestGrid.put("m", "k", "later"));
             assertThat(one.state.hash()).isNotEqualTo(two.state.hash());
         }
         assertThat(one.state.maps()).isEqualTo(two.state.maps());

@@ -146,9 +146,10 @@ public final class Samples {
                         text(),
                         counts(),
                         number(),
-                        list(() -> new Answer.Held(number(), name(), random.nextInt(), number())));
+                        list(() -> new Answer.Lease(number(), name(), random.nextInt(), number())));
             case 7 ->
-                new Answer.Letters(list(() -> new Answer.Letter(number(), random.nextInt(), text(), name(), number())));
+                new Answer.Letters(
+                        list(() -> new Answer.DeadLetter(number(), random.nextInt(), text(), name(), number())));
             case 0 -> new Answer.Count(number());
             case 1 -> new Answer.Elements(number(), list(this::number));
             case 2 -> new Answer.Queue(queueSettings(), number());

@@ -1,10 +1,10 @@
 package io.ngrid.node.state;
 
-import static io.ngrid.node.state.Grid.NODE_1;
-import static io.ngrid.node.state.Grid.NODE_2;
-import static io.ngrid.node.state.Grid.SESSION;
-import static io.ngrid.node.state.Grid.offer;
-import static io.ngrid.node.state.Grid.poll;
+import static io.ngrid.node.state.TestGrid.NODE_1;
+import static io.ngrid.node.state.TestGrid.NODE_2;
+import static io.ngrid.node.state.TestGrid.SESSION;
+import static io.ngrid.node.state.TestGrid.offer;
+import static io.ngrid.node.state.TestGrid.poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.FullPolicy;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** [S1] to [S3] in small. The queue is created by sequence 1. */
 class SessionTest {
-    private final Grid grid = Grid.withSession();
+    private final TestGrid grid = TestGrid.withSession();
 
     @BeforeEach
     void createQueue() {

@@ -100,7 +100,7 @@ class StateCodecTest {
 
     @Test
     void atTheFirstLevelTheFormatIsTheOneThatEveryVersionReads() throws IOException {
-        Grid grid = Grid.withSession();
+        TestGrid grid = TestGrid.withSession();
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("old", "bytes", "bytes")));
         assertThat(write(grid.state)).startsWith(3);
         grid.raise(1);
@@ -119,7 +119,7 @@ class StateCodecTest {
     void largeValuesComeBack() throws IOException {
         byte[] large = new byte[3_000_001];
         new Random(1).nextBytes(large);
-        Grid grid = Grid.withSession();
+        TestGrid grid = TestGrid.withSession();
         grid.run(new CatalogAction.CreateMap(io.ngrid.api.MapSettings.of("m", "bytes", "bytes")));
         grid.run(new MapAction.Put("m", large, large, MapAction.Condition.ALWAYS, 0));
         assertThat(read(write(grid.state))).isEqualTo(grid.state);
@@ -180,15 +180,15 @@ class StateCodecTest {
                 maps,
                 sessions,
                 ended,
-                level == 0 ? DeletedNames.NONE : deleted(some),
+                level == 0 ? Tombstones.NONE : deleted(some),
                 some.below(2) == 0,
                 Agenda.EMPTY,
                 Producers.NONE,
                 some.number());
     }
 
-    private static DeletedNames deleted(Samples some) {
-        DeletedNames deleted = DeletedNames.NONE;
+    private static Tombstones deleted(Samples some) {
+        Tombstones deleted = Tombstones.NONE;
         for (int i = some.below(4); i > 0; i--) {
             deleted = deleted.withQueue(some.text(), some.number()).withMap(some.text(), some.number());
         }

@@ -18,15 +18,15 @@ class ThroughputTest {
 
     @Test
     void smallOffersAndPolls() {
-        Grid grid = Grid.withSession();
+        TestGrid grid = TestGrid.withSession();
         grid.createQueue("q", 1_000_000, FullPolicy.REJECT);
         List<LogEntry> log = new ArrayList<>();
         byte[] body = new byte[100];
         for (int i = 0; i < ENTRIES; i++) {
             long sequence = i + 2L;
-            Action action = i % 2 == 0 ? new QueueAction.Offer("q", List.of(body)) : Grid.poll("q");
+            Action action = i % 2 == 0 ? new QueueAction.Offer("q", List.of(body)) : TestGrid.poll("q");
             Command command = new Command.Execute(
-                    Grid.SESSION, sequence, Math.max(1, sequence - WINDOW), List.of(), List.of(), action);
+                    TestGrid.SESSION, sequence, Math.max(1, sequence - WINDOW), List.of(), List.of(), action);
             log.add(new LogEntry(i + 3L, 1, 1000, EntryKind.COMMAND, CommandCodec.encode(command)));
         }
         for (int round = 0; round < 3; round++) {

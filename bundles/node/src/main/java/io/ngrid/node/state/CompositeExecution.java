@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Steps of several parts that happen together or not at all [Q19], and actions of producers that repeat them [Q18]. */
-final class StepExecution {
+final class CompositeExecution {
     private final Execution execution;
     private final long index;
     private final long now;
 
-    StepExecution(Execution execution, long index, long now) {
+    CompositeExecution(Execution execution, long index, long now) {
         this.execution = execution;
         this.index = index;
         this.now = now;
@@ -34,7 +34,7 @@ final class StepExecution {
                 return new Result.Step(Verdict.CHANGED, i);
             }
         }
-        Execution.Mark before = execution.mark();
+        Execution.Savepoint before = execution.mark();
         List<Integer> order = new ArrayList<>();
         for (boolean acks : new boolean[] {true, false}) {
             for (int i = 0; i < action.steps().size(); i++) {
@@ -79,14 +79,14 @@ final class StepExecution {
                     ? used(producers, once, before)
                     : Execution.refused(
                             Reason.NOT_ALLOWED,
-                            "producer " + RefusalMessages.shortened(once.producer()) + " has used sequence "
+                            "producer " + RejectionMessages.shortened(once.producer()) + " has used sequence "
                                     + once.sequence() + " for " + describe(before.target()) + ", not for "
                                     + describe(target));
         }
         if (before != null && once.sequence() < before.sequence()) {
             return Execution.refused(
                     Reason.SUPERSEDED,
-                    "producer " + RefusalMessages.shortened(once.producer()) + " has gone on to sequence "
+                    "producer " + RejectionMessages.shortened(once.producer()) + " has gone on to sequence "
                             + before.sequence() + ", and nobody knows any more what became of " + once.sequence());
         }
         if (before == null && producers.last().size() >= Producers.MOST) {
@@ -140,6 +140,6 @@ final class StepExecution {
     }
 
     private static String describe(String target) {
-        return target.isEmpty() ? "a step of several parts" : "queue " + RefusalMessages.shortened(target);
+        return target.isEmpty() ? "a step of several parts" : "queue " + RejectionMessages.shortened(target);
     }
 }

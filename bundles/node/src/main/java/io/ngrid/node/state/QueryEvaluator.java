@@ -10,14 +10,14 @@ import java.util.Map;
  * Answers reads from a state. Elements are found by their position in O(1); a page of a map costs O(log n) and its own
  * length.
  */
-final class QueryAnswers {
+final class QueryEvaluator {
     /** Most elements or entries in an answer, whatever the query asks for. */
     static final int MAX_ANSWER = 10_000;
 
     /** A page ends with the entry that reaches so many bytes of keys and values. */
     static final int PAGE_BYTES = 1 << 20;
 
-    private QueryAnswers() {}
+    private QueryEvaluator() {}
 
     static Answer answer(GridState state, Query query) {
         if (query instanceof Query.Get get) {
@@ -43,10 +43,10 @@ final class QueryAnswers {
         }
         if (query instanceof Query.Deliveries deliveries) {
             QueueState queue = state.queues().get(deliveries.queue()).getOrNull();
-            return queue == null ? unknownQueue(deliveries.queue()) : DeliveryAnswers.deliveries(state, queue);
+            return queue == null ? unknownQueue(deliveries.queue()) : DeliveryQueries.deliveries(state, queue);
         } else if (query instanceof Query.Letters letters) {
             QueueState queue = state.queues().get(letters.queue()).getOrNull();
-            return queue == null ? unknownQueue(letters.queue()) : DeliveryAnswers.letters(state, queue, letters);
+            return queue == null ? unknownQueue(letters.queue()) : DeliveryQueries.letters(state, queue, letters);
         }
         Query.MapPage page = (Query.MapPage) query;
         MapState map = state.maps().get(page.map()).getOrNull();
@@ -93,11 +93,11 @@ final class QueryAnswers {
     }
 
     private static Answer unknownQueue(String name) {
-        return new Answer.Failed(Reason.UNKNOWN_NAME, RefusalMessages.unknownQueue(name));
+        return new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownQueue(name));
     }
 
     private static Answer unknownMap(String name) {
-        return new Answer.Failed(Reason.UNKNOWN_NAME, RefusalMessages.unknownMap(name));
+        return new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(name));
     }
 
     private static Answer bad(String what) {

@@ -1,8 +1,8 @@
 package io.ngrid.node.state;
 
-import static io.ngrid.node.state.Grid.offer;
-import static io.ngrid.node.state.Grid.poll;
-import static io.ngrid.node.state.Grid.put;
+import static io.ngrid.node.state.TestGrid.offer;
+import static io.ngrid.node.state.TestGrid.poll;
+import static io.ngrid.node.state.TestGrid.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.FullPolicy;
@@ -16,10 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Queues and maps are deleted, created again, and get other settings. */
-class DefinitionTest {
+class CatalogTest {
     private static final Result DONE = new Result.Done();
 
-    private final Grid grid = Grid.withSession();
+    private final TestGrid grid = TestGrid.withSession();
 
     @BeforeEach
     void raise() {
@@ -59,7 +59,7 @@ class DefinitionTest {
 
     @Test
     void deadLettersOfOldGoWithTheirQueueAndMayComeAgain() {
-        Grid grid = Grid.withSession();
+        TestGrid grid = TestGrid.withSession();
         grid.raise(FeatureLevel.BATCHES);
         grid.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         QueueSettings letters = QueueSettings.of("q.dlq", "bytes");
@@ -132,7 +132,7 @@ class DefinitionTest {
 
     @Test
     void belowTheirFeatureLevelTheyAreRefusedAsByAnOldNode() {
-        Grid old = Grid.withSession();
+        TestGrid old = TestGrid.withSession();
         old.run(new CatalogAction.CreateQueue(queue("bytes", 10)));
         assertThat(((Result.Failed) old.run(deleteQueue(true))).reason()).isEqualTo(Reason.BAD_COMMAND);
         assertThat(old.state.queues()).hasSize(1);
@@ -140,10 +140,10 @@ class DefinitionTest {
 
     @Test
     void theOldestDeletionsAreForgotten() {
-        DeletedNames names = IntStream.rangeClosed(1, DeletedNames.MOST + 1)
+        Tombstones names = IntStream.rangeClosed(1, Tombstones.MOST + 1)
                 .boxed()
-                .reduce(DeletedNames.NONE, (all, i) -> all.withQueue("q" + i, i), (a, b) -> b);
-        assertThat(names.queues().size()).isEqualTo(DeletedNames.MOST);
+                .reduce(Tombstones.NONE, (all, i) -> all.withQueue("q" + i, i), (a, b) -> b);
+        assertThat(names.queues().size()).isEqualTo(Tombstones.MOST);
         assertThat(names.queues().containsKey("q1")).isFalse();
         assertThat(names.queues().containsKey("q2")).isTrue();
     }

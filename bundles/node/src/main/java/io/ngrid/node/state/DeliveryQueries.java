@@ -1,7 +1,7 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.DeliveryRecord.Letter;
-import io.ngrid.node.state.DeliveryRecord.Place;
+import io.ngrid.node.state.DeliveryRecord.DeadLetter;
+import io.ngrid.node.state.DeliveryRecord.Status;
 import io.ngrid.node.state.SequenceTree.Node;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /** Answers what operators ask of deliveries and dead letters [Q20]. */
-final class DeliveryAnswers {
-    private DeliveryAnswers() {}
+final class DeliveryQueries {
+    private DeliveryQueries() {}
 
     static Answer.Deliveries deliveries(GridState state, QueueState queue) {
         String letters = queue.deadLetters();
@@ -20,38 +20,38 @@ final class DeliveryAnswers {
     }
 
     /** Walks the elements that have a record, up to the last one in flight; costs nothing for others. */
-    private static List<Answer.Held> held(GridState state, QueueState queue) {
-        PriorityQueue<Answer.Held> first = new PriorityQueue<>(
-                Comparator.comparingLong(Answer.Held::leftNanos).reversed());
+    private static List<Answer.Lease> held(GridState state, QueueState queue) {
+        PriorityQueue<Answer.Lease> first = new PriorityQueue<>(
+                Comparator.comparingLong(Answer.Lease::leftNanos).reversed());
         int left = queue.deliveries().held().inFlight();
         Iterator<Node<DeliveryRecord>> records = queue.deliveries().records().iterator();
         while (left > 0 && records.hasNext()) {
             Node<DeliveryRecord> node = records.next();
             DeliveryRecord record = node.value;
-            if (record.place() == Place.IN_FLIGHT) {
+            if (record.place() == Status.IN_FLIGHT) {
                 left--;
                 String holder = record.node() == null ? "" : record.node();
-                first.add(
-                        new Answer.Held(node.key, holder, record.attempts(), Math.max(0, record.end() - state.time())));
+                first.add(new Answer.Lease(
+                        node.key, holder, record.attempts(), Math.max(0, record.end() - state.time())));
                 if (first.size() > Answer.Deliveries.MOST_HELD) {
                     first.remove();
                 }
             }
         }
         return first.stream()
-                .sorted(Comparator.comparingLong(Answer.Held::leftNanos).thenComparingLong(Answer.Held::sequence))
+                .sorted(Comparator.comparingLong(Answer.Lease::leftNanos).thenComparingLong(Answer.Lease::sequence))
                 .toList();
     }
 
     static Answer letters(GridState state, QueueState queue, Query.Letters query) {
-        List<Answer.Letter> letters = new ArrayList<>();
+        List<Answer.DeadLetter> letters = new ArrayList<>();
         Iterator<Node<DeliveryRecord>> records = queue.deliveries().records().from(query.sequence());
-        while (records.hasNext() && letters.size() < Math.min(query.max(), QueryAnswers.MAX_ANSWER)) {
+        while (records.hasNext() && letters.size() < Math.min(query.max(), QueryEvaluator.MAX_ANSWER)) {
             Node<DeliveryRecord> next = records.next();
-            Letter letter = next.value.letter();
+            DeadLetter letter = next.value.letter();
             if (letter != null) {
                 String node = next.value.node() == null ? "" : next.value.node();
-                letters.add(new Answer.Letter(
+                letters.add(new Answer.DeadLetter(
                         next.key, letter.attempts(), letter.reason(), node, state.time() - letter.time()));
             }
         }

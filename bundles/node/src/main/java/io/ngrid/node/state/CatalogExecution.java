@@ -10,12 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What an entry does with queues and maps as a whole: creates, changes and deletes them. */
-final class DefinitionExecution {
+final class CatalogExecution {
     private final Execution execution;
     private final long index;
     private final int level;
 
-    DefinitionExecution(Execution execution, long index, int level) {
+    CatalogExecution(Execution execution, long index, int level) {
         this.execution = execution;
         this.index = index;
         this.level = level;
@@ -24,13 +24,13 @@ final class DefinitionExecution {
     /** Opening a queue or map creates it, unless it was deleted. */
     Result open(QueueSettings asked) {
         return execution.deleted().queues().containsKey(asked.name())
-                ? Execution.refused(Reason.DELETED, RefusalMessages.deleted("queue", asked.name()))
+                ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("queue", asked.name()))
                 : create(asked);
     }
 
     Result open(MapSettings asked) {
         return execution.deleted().maps().containsKey(asked.name())
-                ? Execution.refused(Reason.DELETED, RefusalMessages.deleted("map", asked.name()))
+                ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("map", asked.name()))
                 : create(asked);
     }
 
@@ -62,12 +62,12 @@ final class DefinitionExecution {
             }
             return new Result.Done();
         }
-        String difference = SettingsAgreement.difference(there.settings(), asked);
+        String difference = SettingsCompatibility.difference(there.settings(), asked);
         if (difference != null) {
             return Execution.refused(Reason.OTHER_SETTINGS, difference);
         }
         if (there.origin() == null) {
-            store(there, SettingsAgreement.merge(there.settings(), asked));
+            store(there, SettingsCompatibility.merge(there.settings(), asked));
         }
         return new Result.Done();
     }
@@ -131,11 +131,11 @@ final class DefinitionExecution {
         }
         String obstacle = deadLettersObstacle(there, asked);
         if (obstacle.isEmpty()) {
-            obstacle = SettingsAgreement.obstacle(there.settings(), asked, there.present());
+            obstacle = SettingsCompatibility.obstacle(there.settings(), asked, there.present());
         }
         if (obstacle.isEmpty() && there.deadLetters() != null) {
             QueueState letters = execution.deadLetters(there);
-            obstacle = SettingsAgreement.obstacle(
+            obstacle = SettingsCompatibility.obstacle(
                     letters.settings(), lettersOf(asked, there.deadLetters()), letters.present());
         }
         if (!obstacle.isEmpty()) {
@@ -151,7 +151,7 @@ final class DefinitionExecution {
         if (there == null) {
             return Execution.unknownMap(asked.name());
         }
-        String obstacle = SettingsAgreement.obstacle(there.settings(), asked, there.size());
+        String obstacle = SettingsCompatibility.obstacle(there.settings(), asked, there.size());
         if (!obstacle.isEmpty()) {
             return Execution.refused(Reason.OTHER_SETTINGS, obstacle);
         }
@@ -184,7 +184,7 @@ final class DefinitionExecution {
             if (each.present() > 0 && !delete.force()) {
                 return Execution.refused(
                         Reason.NOT_EMPTY,
-                        RefusalMessages.notEmpty("queue", each.settings().name(), each.present(), "elements"));
+                        RejectionMessages.notEmpty("queue", each.settings().name(), each.present(), "elements"));
             }
         }
         execution.store(execution.deleted().withQueue(delete.queue(), index));
@@ -199,7 +199,7 @@ final class DefinitionExecution {
         }
         if (map.size() > 0 && !delete.force()) {
             return Execution.refused(
-                    Reason.NOT_EMPTY, RefusalMessages.notEmpty("map", delete.map(), map.size(), "entries"));
+                    Reason.NOT_EMPTY, RejectionMessages.notEmpty("map", delete.map(), map.size(), "entries"));
         }
         execution.store(execution.deleted().withMap(delete.map(), index));
         execution.delete(map);
@@ -212,11 +212,11 @@ final class DefinitionExecution {
             execution.put(MapState.create(index, asked, FeatureLevel.ofKeys(level)));
             return mapCreated(FeatureLevel.ofKeys(level));
         }
-        String difference = SettingsAgreement.difference(there.settings(), asked);
+        String difference = SettingsCompatibility.difference(there.settings(), asked);
         if (difference != null) {
             return Execution.refused(Reason.OTHER_SETTINGS, difference);
         }
-        execution.put(there.with(SettingsAgreement.merge(there.settings(), asked)));
+        execution.put(there.with(SettingsCompatibility.merge(there.settings(), asked)));
         return mapCreated(there.keyLevel());
     }
 

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Online restore and import either load everything or report what they did not. */
-class ClusterLoadTest {
+class ClusterLoaderTest {
     private static final String QUEUE = "{'queue':'q','codec':'string'}\n";
     private static final String ELEMENT = "{'queue':'q','element':'a'}\n";
     private static final String DEAD = "{'queue':'q.dlq','element':'d','deadLetterOf':'q','reason':'why'}\n";
@@ -244,7 +244,7 @@ class ClusterLoadTest {
         RestoreTarget failing = action -> action instanceof MapAction.PutAll
                 ? new Result.Failed(Result.Reason.STORAGE_FULL, "full")
                 : cluster.execute(action);
-        ClusterLoad load = new ClusterLoad(cluster.state(), failing, false, new Progress(line -> {}));
+        ClusterLoader load = new ClusterLoader(cluster.state(), failing, false, new ProgressReporter(line -> {}));
         assertThatThrownBy(() -> JsonLinesFile.send(file(PRODUCER + QUEUE + ELEMENT + MAP + ENTRY), load))
                 .hasMessageContaining("map m: full");
         assertThat(load.counts()).isEqualTo("queue q = 1, map m = 0");
@@ -267,8 +267,8 @@ class ClusterLoadTest {
 
     private String dryRun(int level, String lines) throws IOException {
         GridState state = emptyAt(level);
-        ClusterLoad load = new ClusterLoad(
-                state, RestoreTarget.dryRun(state, new MemoryLimits(1_000)), false, new Progress(line -> {}));
+        ClusterLoader load = new ClusterLoader(
+                state, RestoreTarget.dryRun(state, new MemoryLimits(1_000)), false, new ProgressReporter(line -> {}));
         JsonLinesFile.send(file(lines), load);
         return load.counts();
     }

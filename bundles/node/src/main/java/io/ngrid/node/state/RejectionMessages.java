@@ -1,10 +1,10 @@
 package io.ngrid.node.state;
 
 /** The sentences with which the state refuses. They come from a command and the state only [R6], and have a bounded length. */
-final class RefusalMessages {
+final class RejectionMessages {
     private static final int SHOWN = 200;
 
-    private RefusalMessages() {}
+    private RejectionMessages() {}
 
     static String unknownQueue(String name) {
         return unknown("queue", name);

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts saved data to batches of actions and executes them in order, on the cluster or in a dry run [Q22]. */
-final class ClusterLoad implements Content {
+final class ClusterLoader implements Content {
     private static final int BATCH_BYTES = 1 << 20;
     private static final SavedElement.DeadLetter NO_REASON =
             new SavedElement.DeadLetter("restored from a source that did not record the reason", 0, 0);
@@ -37,7 +37,7 @@ final class ClusterLoad implements Content {
     private final GridState before;
     private final RestoreTarget target;
     private final boolean append;
-    private final Progress progress;
+    private final ProgressReporter progress;
 
     /** The state with the definitions of this load. On a follower, the applied state can lag behind them. */
     private final DryRun catalog;
@@ -65,7 +65,7 @@ final class ClusterLoad implements Content {
      * @param before the state of the target
      * @param append whether its queues and maps may have content
      */
-    ClusterLoad(GridState before, RestoreTarget target, boolean append, Progress progress) {
+    ClusterLoader(GridState before, RestoreTarget target, boolean append, ProgressReporter progress) {
         this.before = before;
         this.target = target;
         this.append = append;

@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A state that is fed with commands, its log, and the bodies that are live. */
-final class Grid {
+final class TestGrid {
     static final UUID SESSION = new UUID(0, 1);
     static final Member NODE_1 = new Member(new NodeId("node-1"), new StorageId(new UUID(7, 1)));
     static final Member NODE_2 = new Member(new NodeId("node-2"), new StorageId(new UUID(7, 2)));
@@ -31,8 +31,8 @@ final class Grid {
     /** Log time that has passed besides 10 ns an entry. */
     private long passedNanos;
 
-    static Grid withSession() {
-        Grid grid = new Grid();
+    static TestGrid withSession() {
+        TestGrid grid = new TestGrid();
         grid.open(SESSION, NODE_1, 1);
         return grid;
     }
@@ -101,7 +101,7 @@ final class Grid {
 
     static Action offer(String queue, String... elements) {
         return new QueueAction.Offer(
-                queue, Arrays.stream(elements).map(Grid::bytes).toList());
+                queue, Arrays.stream(elements).map(TestGrid::bytes).toList());
     }
 
     static Action poll(String queue) {

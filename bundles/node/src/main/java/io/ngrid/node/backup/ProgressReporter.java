@@ -4,13 +4,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Tells how far something is: now and then, so that it can be read. One thread. */
-final class Progress {
+final class ProgressReporter {
     private static final long PAUSE_NANOS = 3_000_000_000L;
 
     private final Consumer<String> listener;
     private long toldNanos = System.nanoTime();
 
-    Progress(Consumer<String> listener) {
+    ProgressReporter(Consumer<String> listener) {
         this.listener = listener;
     }
 

@@ -11,31 +11,31 @@ import io.vavr.collection.TreeMap;
  * @param maps index of the deletion, by the map's name
  * @param changedIndex index of the latest entry that deleted a queue or map, or changed its settings; 0 if none ever did
  */
-public record DeletedNames(Map<String, Long> queues, Map<String, Long> maps, long changedIndex) {
+public record Tombstones(Map<String, Long> queues, Map<String, Long> maps, long changedIndex) {
     /** The oldest deletions are forgotten, so that a program which always makes new names does not fill the memory. */
     static final int MOST = 10_000;
 
-    static final DeletedNames NONE = new DeletedNames(TreeMap.empty(), TreeMap.empty(), 0);
+    static final Tombstones NONE = new Tombstones(TreeMap.empty(), TreeMap.empty(), 0);
 
-    DeletedNames withQueue(String name, long index) {
-        return new DeletedNames(with(queues, name, index), maps, index);
+    Tombstones withQueue(String name, long index) {
+        return new Tombstones(with(queues, name, index), maps, index);
     }
 
-    DeletedNames withMap(String name, long index) {
-        return new DeletedNames(queues, with(maps, name, index), index);
+    Tombstones withMap(String name, long index) {
+        return new Tombstones(queues, with(maps, name, index), index);
     }
 
-    DeletedNames withoutQueue(String name, long index) {
-        return new DeletedNames(queues.remove(name), maps, index);
+    Tombstones withoutQueue(String name, long index) {
+        return new Tombstones(queues.remove(name), maps, index);
     }
 
-    DeletedNames withoutMap(String name, long index) {
-        return new DeletedNames(queues, maps.remove(name), index);
+    Tombstones withoutMap(String name, long index) {
+        return new Tombstones(queues, maps.remove(name), index);
     }
 
     /** The settings of a queue or map changed. */
-    DeletedNames changed(long index) {
-        return new DeletedNames(queues, maps, index);
+    Tombstones changed(long index) {
+        return new Tombstones(queues, maps, index);
     }
 
     private static Map<String, Long> with(Map<String, Long> names, String name, long index) {

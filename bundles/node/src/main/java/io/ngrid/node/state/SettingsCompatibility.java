@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Whether settings asked for agree with those that the log has: equal, but one list of classes may be longer than the other. */
-final class SettingsAgreement {
-    private SettingsAgreement() {}
+final class SettingsCompatibility {
+    private SettingsCompatibility() {}
 
     /** The first difference as a sentence, or null. */
     static @Nullable String difference(QueueSettings there, QueueSettings asked) {
@@ -137,8 +137,8 @@ final class SettingsAgreement {
     private static @Nullable String difference(String what, String setting, Object there, Object asked) {
         return there.equals(asked)
                 ? null
-                : what + " exists with " + setting + " = " + RefusalMessages.shortened(there.toString())
-                        + ", asked for was " + RefusalMessages.shortened(asked.toString());
+                : what + " exists with " + setting + " = " + RejectionMessages.shortened(there.toString())
+                        + ", asked for was " + RejectionMessages.shortened(asked.toString());
     }
 
     private static String policy(FullPolicy policy) {

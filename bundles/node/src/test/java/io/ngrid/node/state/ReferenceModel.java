@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /** [S1] to [S3], queues and maps over again, in the plainest Java; outcomes as text. */
-final class Model {
+final class ReferenceModel {
     final Map<String, Deque<String>> queues = new TreeMap<>();
     final Map<String, TreeMap<String, String>> maps = new TreeMap<>();
     final Map<UUID, Session> sessions = new HashMap<>();
@@ -156,10 +156,10 @@ final class Model {
             if (map == null) {
                 return "failed UNKNOWN_NAME";
             }
-            String before = map.get(Grid.text(remove.key()));
+            String before = map.get(TestGrid.text(remove.key()));
             boolean holds = before != null && (remove.version() == null || before.endsWith("@" + remove.version()));
             if (holds) {
-                map.remove(Grid.text(remove.key()));
+                map.remove(TestGrid.text(remove.key()));
             }
             return holds + " " + before;
         }
@@ -175,7 +175,7 @@ final class Model {
         if (count > capacity || queue.size() + count > capacity && !dropping.contains(offer.queue())) {
             return "false";
         }
-        offer.bodies().forEach(body -> queue.add(Grid.text(body)));
+        offer.bodies().forEach(body -> queue.add(TestGrid.text(body)));
         while (queue.size() > capacity) {
             queue.remove();
         }
@@ -194,7 +194,7 @@ final class Model {
     }
 
     private static String put(long index, TreeMap<String, String> map, MapAction.Put put) {
-        String key = Grid.text(put.key());
+        String key = TestGrid.text(put.key());
         String before = map.get(key);
         boolean holds = switch (put.condition()) {
             case ALWAYS -> true;
@@ -203,7 +203,7 @@ final class Model {
             case VERSION -> before != null && before.endsWith("@" + put.version());
         };
         if (holds) {
-            map.put(key, Grid.text(put.value()) + "@" + index);
+            map.put(key, TestGrid.text(put.value()) + "@" + index);
         }
         return holds + " " + before;
     }
