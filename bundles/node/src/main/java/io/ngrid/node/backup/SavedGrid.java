@@ -8,7 +8,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapState;
 import io.ngrid.node.state.QueueState;
 import io.ngrid.node.state.SavedElement;
-import io.ngrid.node.state.SavedEntry;
+import io.ngrid.node.state.SavedItems;
 import io.ngrid.node.state.SavedProducer;
 import io.ngrid.node.state.StateCodec;
 import io.ngrid.spi.LogEntry;
@@ -269,7 +269,7 @@ public final class SavedGrid implements AutoCloseable {
                 .filter(map -> selection.hasMap(map.settings().name()))
                 .toJavaList();
         // A producer ID without the data that it wrote would make the cluster discard the producer's retry.
-        List<SavedProducer> producers = selection.equals(Selection.ALL) ? SavedProducer.all(state) : List.of();
+        List<SavedProducer> producers = selection.equals(Selection.ALL) ? SavedItems.producers(state) : List.of();
         to.begin(queues.size(), maps.size(), producers.size());
         for (QueueState queue : queues) {
             try {
@@ -289,7 +289,7 @@ public final class SavedGrid implements AutoCloseable {
                     saved.valueClasses(),
                     saved.ttl());
             to.map(new Content.Map(settings, state.level(), map.keyLevel(), map.size()));
-            SavedEntry.forEach(state, map, to::entry);
+            SavedItems.forEachEntry(state, map, to::entry);
         }
         producers.forEach(to::producer);
         to.end();
@@ -308,7 +308,8 @@ public final class SavedGrid implements AutoCloseable {
                         saved.fullPolicy(),
                         saved.deliveries().withDeadLetters(null))
                 : saved;
-        SavedState.BodySink withState = (sequence, body) -> to.element(SavedElement.of(state, queue, sequence, body));
+        SavedState.BodySink withState =
+                (sequence, body) -> to.element(SavedItems.element(state, queue, sequence, body));
         QueueState origin = origin(queue);
         if (queue.origin() == null) {
             to.queue(new Content.Queue(

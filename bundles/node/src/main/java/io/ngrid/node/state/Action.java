@@ -1,46 +1,76 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.state.ActionCodec.Opcode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated operation. The methods that limits and compatibility depend on have no default, so an action that omits one does not
- * compile.
+ * A replicated operation.
+ *
+ * <p>To add one, declare its record and a {@code Handler} method in the interface of its family, and add an {@link Opcode}. The
+ * compiler then requires the decoder in {@link ActionCodec} and the handler's implementation in the state machine. The methods
+ * that limits depend on deliberately have no default.
  */
 public sealed interface Action
         permits CatalogAction, QueueAction, DeliveryAction, MapAction, CompositeAction, RestoreAction {
-    /** The feature level that brought {@link QueueAction.Move}, and the actions that delete and redefine queues and maps. */
+    /** The feature level that introduced {@link QueueAction.Move} and the actions that delete or redefine queues and maps. */
     int SECOND_LEVEL = 1;
 
-    /** Maximum size of the elements, keys and values of one action. */
+    /** Maximum total size of the elements, keys and values in one action. */
     int MAX_BYTES = 8 << 20;
 
-    /**
-     * Size of the elements, keys and values that it brings.
-     *
-     * @return the size in bytes; 0 if it brings none
-     */
-    long bytes();
+    /** Provides the handler for each family of actions. Implemented by the state machine. */
+    interface Executor {
+        CatalogAction.Handler catalog();
 
-    /** The feature level from which it is executed. Below that level, every version refuses it in the same way [U1]. */
-    int level();
+        QueueAction.Handler queues();
 
-    /** The bounded resources that it would use if it were executed on the given state. */
-    Footprint footprint(GridState state);
+        DeliveryAction.Handler deliveries();
 
-    /** Writes its opcode and fields, as {@link ActionCodec#read} reads them. */
-    void encode(ByteWriter out);
+        MapAction.Handler maps();
 
-    /** Applies it as a part of a log entry. */
-    Result execute(Execution execution);
-
-    /** The queue that it only takes elements from, so that a read can answer it while none is ready [L1]; otherwise empty. */
-    default String takesFrom() {
-        return "";
+        CompositeAction.Handler composites();
     }
 
-    /** Whether it may be batched with other operations in one entry. */
+    Opcode opcode();
+
+    /** Total size of the elements, keys and values that this action carries. */
+    long bytes();
+
+    /** The bounded resources that this action would use if it were executed on the given state. */
+    Footprint footprint(StateView state);
+
+    /** Writes the fields that follow the opcode, in the order in which {@link ActionCodec} reads them. */
+    void encodeFields(ByteWriter out);
+
+    /** Dispatches to the handler method for this action. */
+    Result execute(Executor executor);
+
+    default void encode(ByteWriter out) {
+        out.u8(opcode().code);
+        encodeFields(out);
+    }
+
+    /** The minimum feature level. Below it, every release rejects the action in the same way [U1]. */
+    default int level() {
+        return opcode().level;
+    }
+
+    /** Whether this action may be batched with other operations in one entry. */
     default boolean mayShareAnEntry() {
-        return false;
+        return opcode().batchable;
+    }
+
+    /**
+     * The queue that this action consumes from, if that is its only effect; otherwise null. While that queue has no ready
+     * element, the leader can serve the action as a read [L1].
+     */
+    default @Nullable String sourceQueue() {
+        return null;
+    }
+
+    default String takesFrom() {
+        return java.util.Objects.requireNonNullElse(sourceQueue(), "");
     }
 
     static long total(List<byte[]> parts) {

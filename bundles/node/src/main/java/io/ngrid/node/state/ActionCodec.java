@@ -1,70 +1,75 @@
 package io.ngrid.node.state;
 
-import io.ngrid.api.DeliverySettings;
-import io.ngrid.api.MapSettings;
-import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Opcodes and decoding of an {@link Action}. The codes are stored and sent; never reuse one. */
 public final class ActionCodec {
-    static final int CREATE_QUEUE = 1;
-    static final int CREATE_MAP = 2;
-    static final int OFFER = 3;
-    static final int POLL = 4;
-    static final int CLEAR = 5;
-    static final int PUT = 6;
-    static final int PUT_ALL = 7;
-    static final int REMOVE = 8;
-    static final int CLEAR_MAP = 9;
-    static final int MOVE = 10;
-    static final int DEFINE_QUEUE = 11;
-    static final int DEFINE_MAP = 12;
-    static final int DELETE_QUEUE = 13;
-    static final int DELETE_MAP = 14;
-    static final int CREATE_QUEUE_WITH_DELIVERIES = 15;
-    static final int DEFINE_QUEUE_WITH_DELIVERIES = 16;
-    static final int CREATE_MAP_WITH_TTL = 17;
-    static final int DEFINE_MAP_WITH_TTL = 18;
-    static final int RESTORE_ELEMENTS = 19;
-    static final int RESTORE_ENTRIES = 20;
-    static final int RESTORE_PRODUCERS = 21;
-    static final int RECEIVE = 32;
-    static final int ACK = 33;
-    static final int NACK = 34;
-    static final int EXTEND = 35;
-    static final int REJECT = 36;
-    static final int OFFER_DELAYED = 37;
-    static final int REDRIVE = 38;
-    static final int REDRIVE_PAGE = 48;
-    static final int ONCE = 39;
-    static final int ATOMICALLY = 40;
-    static final int BURY = 41;
-    static final int PUT_WITH_TTL = 42;
+    private static final boolean BATCHABLE = true;
+    private static final boolean ALONE = false;
+
+    /** The stored code of each action, its minimum feature level, and whether it may share an entry with other operations. */
+    public enum Opcode {
+        CREATE_QUEUE(1, FeatureLevel.FIRST, ALONE),
+        CREATE_MAP(2, FeatureLevel.FIRST, ALONE),
+        OFFER(3, FeatureLevel.FIRST, BATCHABLE),
+        POLL(4, FeatureLevel.FIRST, BATCHABLE),
+        CLEAR(5, FeatureLevel.FIRST, ALONE),
+        PUT(6, FeatureLevel.FIRST, BATCHABLE),
+        PUT_ALL(7, FeatureLevel.FIRST, ALONE),
+        REMOVE(8, FeatureLevel.FIRST, BATCHABLE),
+        CLEAR_MAP(9, FeatureLevel.FIRST, ALONE),
+        MOVE(10, Action.SECOND_LEVEL, ALONE),
+        DEFINE_QUEUE(11, Action.SECOND_LEVEL, ALONE),
+        DEFINE_MAP(12, Action.SECOND_LEVEL, ALONE),
+        DELETE_QUEUE(13, Action.SECOND_LEVEL, ALONE),
+        DELETE_MAP(14, Action.SECOND_LEVEL, ALONE),
+        CREATE_QUEUE_WITH_DELIVERIES(15, FeatureLevel.DELIVERIES, ALONE),
+        DEFINE_QUEUE_WITH_DELIVERIES(16, FeatureLevel.DELIVERIES, ALONE),
+        CREATE_MAP_WITH_TTL(17, FeatureLevel.DELIVERIES, ALONE),
+        DEFINE_MAP_WITH_TTL(18, FeatureLevel.DELIVERIES, ALONE),
+        RESTORE_ELEMENTS(19, FeatureLevel.FULL_RESTORE, ALONE),
+        RESTORE_ENTRIES(20, FeatureLevel.FULL_RESTORE, ALONE),
+        RESTORE_PRODUCERS(21, FeatureLevel.FULL_RESTORE, ALONE),
+        RECEIVE(32, FeatureLevel.DELIVERIES, BATCHABLE),
+        ACK(33, FeatureLevel.DELIVERIES, BATCHABLE),
+        NACK(34, FeatureLevel.DELIVERIES, BATCHABLE),
+        EXTEND(35, FeatureLevel.DELIVERIES, BATCHABLE),
+        REJECT(36, FeatureLevel.DELIVERIES, BATCHABLE),
+        OFFER_DELAYED(37, FeatureLevel.DELIVERIES, BATCHABLE),
+        REDRIVE(38, FeatureLevel.DELIVERIES, ALONE),
+        IDEMPOTENT(39, FeatureLevel.DELIVERIES, ALONE),
+        ATOMICALLY(40, FeatureLevel.DELIVERIES, ALONE),
+        ADD_DEAD_LETTERS(41, FeatureLevel.DELIVERIES, ALONE),
+        PUT_WITH_TTL(42, FeatureLevel.DELIVERIES, ALONE),
+        REDRIVE_PAGE(48, FeatureLevel.PAGED_REDRIVE, ALONE);
+
+        private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
+
+        static {
+            for (Opcode opcode : values()) {
+                if (BY_CODE[opcode.code] != null) {
+                    throw new AssertionError("duplicate opcode " + opcode.code);
+                }
+                BY_CODE[opcode.code] = opcode;
+            }
+        }
+
+        final int code;
+        final int level;
+        final boolean batchable;
+
+        Opcode(int code, int level, boolean batchable) {
+            this.code = code;
+            this.level = level;
+            this.batchable = batchable;
+        }
+    }
 
     private ActionCodec() {}
-
-    /** Settings that every version knows are written so that every version can read them [U1]. */
-    static void write(ByteWriter out, int first, int withDeliveries, QueueSettings settings) {
-        if (settings.deliveries().equals(DeliverySettings.UNSET)) {
-            out.u8(first);
-            SettingsCodec.write(out, settings);
-        } else {
-            out.u8(withDeliveries);
-            SettingsCodec.writeAll(out, settings);
-        }
-    }
-
-    static void write(ByteWriter out, int first, int withTtl, MapSettings settings) {
-        if (settings.ttl() == null) {
-            out.u8(first);
-            SettingsCodec.write(out, settings);
-        } else {
-            out.u8(withTtl);
-            SettingsCodec.writeAll(out, settings);
-        }
-    }
 
     /**
      * Reads an action.
@@ -72,11 +77,20 @@ public final class ActionCodec {
      * @throws IllegalArgumentException if it is malformed
      */
     public static Action read(ByteReader in) {
-        return read(in.u8(), in);
+        return read(opcode(in), in);
     }
 
-    private static Action read(int code, ByteReader in) {
-        return switch (code) {
+    private static Opcode opcode(ByteReader in) {
+        int code = in.u8();
+        Opcode opcode = Opcode.BY_CODE[code];
+        if (opcode == null) {
+            throw new IllegalArgumentException("unknown action code " + code);
+        }
+        return opcode;
+    }
+
+    private static Action read(Opcode opcode, ByteReader in) {
+        return switch (opcode) { // no default, so that a new opcode needs a case
             case CREATE_QUEUE -> new CatalogAction.CreateQueue(SettingsCodec.readQueue(in));
             case CREATE_MAP -> new CatalogAction.CreateMap(SettingsCodec.readMap(in));
             case OFFER -> new QueueAction.Offer(in.string(), in.arrays());
@@ -107,21 +121,17 @@ public final class ActionCodec {
             case OFFER_DELAYED -> new QueueAction.OfferDelayed(in.string(), in.arrays(), in.varint());
             case REDRIVE_PAGE -> new DeliveryAction.RedrivePage(in.string(), in.integer(), in.varint(), in.varint());
             case REDRIVE -> new DeliveryAction.Redrive(in.string(), in.integer());
-            case BURY -> new DeliveryAction.Bury(in.string(), in.arrays(), in.string());
+            case ADD_DEAD_LETTERS -> new DeliveryAction.Bury(in.string(), in.arrays(), in.string());
             case PUT_WITH_TTL -> putWithTtl(in);
-            case ONCE -> new CompositeAction.Once(in.string(), in.varint(), part(in, true));
+            case IDEMPOTENT -> new CompositeAction.Once(in.string(), in.varint(), part(in, true));
             case ATOMICALLY -> new CompositeAction.Atomically(conditions(in), steps(in));
-            default -> throw new IllegalArgumentException("no action has code " + code);
         };
     }
 
-    /** Whether actions with a code may share an entry, as {@link Action#mayShareAnEntry} says. */
+    /** As {@link Action#mayShareAnEntry}, without decoding the action. False for an unknown code. */
     static boolean mayShareAnEntry(int code) {
-        return code == OFFER
-                || code == POLL
-                || code == PUT
-                || code == REMOVE
-                || code >= RECEIVE && code <= OFFER_DELAYED;
+        Opcode opcode = Opcode.BY_CODE[code];
+        return opcode != null && opcode.batchable;
     }
 
     static int conditionCode(MapAction.Condition condition) {
@@ -145,11 +155,11 @@ public final class ActionCodec {
 
     private static Action putWithTtl(ByteReader in) {
         long ttlNanos = in.varint();
-        int code = in.u8();
-        if (code != PUT) {
-            throw new IllegalArgumentException("an action of code " + code + " with a time to live");
+        Opcode opcode = opcode(in);
+        if (opcode != Opcode.PUT) {
+            throw new IllegalArgumentException("action " + opcode + " cannot have a TTL");
         }
-        return new MapAction.PutWithTtl((MapAction.Put) read(code, in), ttlNanos);
+        return new MapAction.PutWithTtl((MapAction.Put) read(opcode, in), ttlNanos);
     }
 
     private static DeliveryId delivery(ByteReader in) {
@@ -183,16 +193,19 @@ public final class ActionCodec {
         return count;
     }
 
-    /** An action within another; what cannot be there is refused before it is read, so that nothing nests without end. */
-    private static Action part(ByteReader in, boolean once) {
-        int code = in.u8();
-        boolean allowed = code == OFFER_DELAYED
-                || code == OFFER
-                || (once ? code == ATOMICALLY : code == ACK || code == PUT || code == REMOVE);
+    /** Reads a nested action. The opcode is checked first, which bounds the nesting depth. */
+    private static Action part(ByteReader in, boolean inIdempotent) {
+        Opcode opcode = opcode(in);
+        boolean allowed = switch (opcode) {
+            case OFFER, OFFER_DELAYED -> true;
+            case ATOMICALLY -> inIdempotent;
+            case ACK, PUT, REMOVE -> !inIdempotent;
+            default -> false;
+        };
         if (!allowed) {
-            throw new IllegalArgumentException("an action of code " + code + " within another");
+            throw new IllegalArgumentException("action " + opcode + " cannot be nested here");
         }
-        return read(code, in);
+        return read(opcode, in);
     }
 
     private static <T> List<T> items(ByteReader in, Function<ByteReader, T> item) {

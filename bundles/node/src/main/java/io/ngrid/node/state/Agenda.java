@@ -18,9 +18,6 @@ public record Agenda(OrderedMap<Deadline, Boolean> dues, long quietSince, long q
     /** What the name of a map begins with here; no queue's does. */
     static final String MAP = "/";
 
-    /** Ends are rounded up to this: an idle cluster has 100 ticks a second at most [Q7]. */
-    static final long GRAIN_NANOS = 10_000_000;
-
     /** After an empty entry nothing ends for so long: whoever finished while nobody led can still say so [Q8]. */
     static final long QUIET_NANOS = 5_000_000_000L;
 
@@ -36,10 +33,6 @@ public record Agenda(OrderedMap<Deadline, Boolean> dues, long quietSince, long q
             int order = Long.compare(time, other.time);
             return order != 0 ? order : queue.compareTo(other.queue);
         }
-    }
-
-    static long roundedUp(long time) {
-        return Math.addExact(time, GRAIN_NANOS - 1) / GRAIN_NANOS * GRAIN_NANOS;
     }
 
     /** After an empty entry. */

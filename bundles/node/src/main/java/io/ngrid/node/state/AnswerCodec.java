@@ -1,6 +1,5 @@
 package io.ngrid.node.state;
 
-import io.ngrid.api.DeliverySettings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,13 +27,8 @@ public final class AnswerCodec {
             out.varint(elements.queue());
             out.longs(elements.sequences());
         } else if (answer instanceof Answer.Queue queue) {
-            boolean first = queue.settings().deliveries().equals(DeliverySettings.UNSET);
-            out.u8(first ? QUEUE : QUEUE_WITH_DELIVERIES);
-            if (first) {
-                SettingsCodec.write(out, queue.settings());
-            } else {
-                SettingsCodec.writeAll(out, queue.settings());
-            }
+            out.u8(SettingsCodec.isExtended(queue.settings()) ? QUEUE_WITH_DELIVERIES : QUEUE);
+            SettingsCodec.writeCompact(out, queue.settings());
             out.varint(queue.size());
         } else if (answer instanceof Answer.Value value) {
             out.u8(VALUE);

@@ -135,6 +135,10 @@ public final class ByteReader {
         return bool() ? bytes() : null;
     }
 
+    public @Nullable String optionalString() {
+        return bool() ? string() : null;
+    }
+
     /** Reads a string. */
     public String string() {
         int length = length(ByteWriter.MAX_STRING);

@@ -105,6 +105,14 @@ public final class ByteWriter {
         bytes(utf8);
     }
 
+    /** Writes a presence flag, then the string if there is one. */
+    public void optionalString(@Nullable String value) {
+        bool(value != null);
+        if (value != null) {
+            string(value);
+        }
+    }
+
     /** Writes numbers as differences, so that a rising run costs about a byte a number. */
     public void longs(List<Long> values) {
         varint(values.size());

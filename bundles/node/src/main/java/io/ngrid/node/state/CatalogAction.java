@@ -1,9 +1,8 @@
 package io.ngrid.node.state;
 
-import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.node.state.ActionCodec.Opcode;
 
 /** Actions that create, change and delete queues and maps. */
 public sealed interface CatalogAction extends Action {
@@ -20,23 +19,23 @@ public sealed interface CatalogAction extends Action {
         }
 
         @Override
-        public int level() {
-            return settings.deliveries().equals(DeliverySettings.UNSET) ? FeatureLevel.FIRST : FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return SettingsCodec.isExtended(settings) ? Opcode.CREATE_QUEUE_WITH_DELIVERIES : Opcode.CREATE_QUEUE;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            ActionCodec.write(out, ActionCodec.CREATE_QUEUE, ActionCodec.CREATE_QUEUE_WITH_DELIVERIES, settings);
+        public void encodeFields(ByteWriter out) {
+            SettingsCodec.writeCompact(out, settings);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            return execution.definitions.open(settings);
+        public Result execute(Executor executor) {
+            return executor.catalog().execute(this);
         }
     }
 
@@ -53,23 +52,23 @@ public sealed interface CatalogAction extends Action {
         }
 
         @Override
-        public int level() {
-            return settings.ttl() == null ? FeatureLevel.FIRST : FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return SettingsCodec.isExtended(settings) ? Opcode.CREATE_MAP_WITH_TTL : Opcode.CREATE_MAP;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            ActionCodec.write(out, ActionCodec.CREATE_MAP, ActionCodec.CREATE_MAP_WITH_TTL, settings);
+        public void encodeFields(ByteWriter out) {
+            SettingsCodec.writeCompact(out, settings);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            return execution.definitions.open(settings);
+        public Result execute(Executor executor) {
+            return executor.catalog().execute(this);
         }
     }
 
@@ -87,24 +86,24 @@ public sealed interface CatalogAction extends Action {
         }
 
         @Override
-        public int level() {
-            return settings.deliveries().equals(DeliverySettings.UNSET) ? SECOND_LEVEL : FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return SettingsCodec.isExtended(settings) ? Opcode.DEFINE_QUEUE_WITH_DELIVERIES : Opcode.DEFINE_QUEUE;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            ActionCodec.write(out, ActionCodec.DEFINE_QUEUE, ActionCodec.DEFINE_QUEUE_WITH_DELIVERIES, settings);
+        public void encodeFields(ByteWriter out) {
+            SettingsCodec.writeCompact(out, settings);
             out.bool(exists);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            return exists ? execution.definitions.change(settings) : execution.definitions.createAgain(settings);
+        public Result execute(Executor executor) {
+            return executor.catalog().execute(this);
         }
     }
 
@@ -122,24 +121,24 @@ public sealed interface CatalogAction extends Action {
         }
 
         @Override
-        public int level() {
-            return settings.ttl() == null ? SECOND_LEVEL : FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return SettingsCodec.isExtended(settings) ? Opcode.DEFINE_MAP_WITH_TTL : Opcode.DEFINE_MAP;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            ActionCodec.write(out, ActionCodec.DEFINE_MAP, ActionCodec.DEFINE_MAP_WITH_TTL, settings);
+        public void encodeFields(ByteWriter out) {
+            SettingsCodec.writeCompact(out, settings);
             out.bool(exists);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            return exists ? execution.definitions.change(settings) : execution.definitions.createAgain(settings);
+        public Result execute(Executor executor) {
+            return executor.catalog().execute(this);
         }
     }
 
@@ -158,26 +157,25 @@ public sealed interface CatalogAction extends Action {
         }
 
         @Override
-        public int level() {
-            return SECOND_LEVEL;
+        public Opcode opcode() {
+            return Opcode.DELETE_QUEUE;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.DELETE_QUEUE);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.string(deadLetters);
             out.bool(force);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            return execution.definitions.delete(this);
+        public Result execute(Executor executor) {
+            return executor.catalog().execute(this);
         }
     }
 
@@ -194,25 +192,39 @@ public sealed interface CatalogAction extends Action {
         }
 
         @Override
-        public int level() {
-            return SECOND_LEVEL;
+        public Opcode opcode() {
+            return Opcode.DELETE_MAP;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.DELETE_MAP);
+        public void encodeFields(ByteWriter out) {
             out.string(map);
             out.bool(force);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            return execution.definitions.delete(this);
+        public Result execute(Executor executor) {
+            return executor.catalog().execute(this);
         }
+    }
+
+    /** Implemented by the state machine. */
+    interface Handler {
+        Result execute(CreateQueue action);
+
+        Result execute(CreateMap action);
+
+        Result execute(DefineQueue action);
+
+        Result execute(DefineMap action);
+
+        Result execute(DeleteQueue action);
+
+        Result execute(DeleteMap action);
     }
 }

@@ -6,11 +6,12 @@ import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Result.Reason;
 import io.ngrid.spi.FeatureLevel;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What an entry does with queues and maps as a whole: creates, changes and deletes them. */
-final class CatalogExecution {
+final class CatalogExecution implements CatalogAction.Handler {
     private final Execution execution;
     private final long index;
     private final int level;
@@ -22,26 +23,40 @@ final class CatalogExecution {
     }
 
     /** Opening a queue or map creates it, unless it was deleted. */
-    Result open(QueueSettings asked) {
+    @Override
+    public Result execute(CatalogAction.CreateQueue action) {
+        QueueSettings asked = action.settings();
         return execution.deleted().queues().containsKey(asked.name())
                 ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("queue", asked.name()))
                 : create(asked);
     }
 
-    Result open(MapSettings asked) {
+    @Override
+    public Result execute(CatalogAction.CreateMap action) {
+        MapSettings asked = action.settings();
         return execution.deleted().maps().containsKey(asked.name())
                 ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("map", asked.name()))
                 : create(asked);
     }
 
-    Result createAgain(QueueSettings asked) {
+    @Override
+    public Result execute(CatalogAction.DefineQueue action) {
+        QueueSettings asked = action.settings();
+        if (action.exists()) {
+            return change(asked);
+        }
         if (execution.queue(asked.name()) == null) {
             execution.store(execution.deleted().withoutQueue(asked.name(), index));
         }
         return create(asked);
     }
 
-    Result createAgain(MapSettings asked) {
+    @Override
+    public Result execute(CatalogAction.DefineMap action) {
+        MapSettings asked = action.settings();
+        if (action.exists()) {
+            return change(asked);
+        }
         if (execution.map(asked.name()) == null) {
             execution.store(execution.deleted().withoutMap(asked.name(), index));
         }
@@ -51,7 +66,7 @@ final class CatalogExecution {
     private Result create(QueueSettings asked) {
         QueueState there = execution.queue(asked.name());
         String obstacle = deadLettersObstacle(there, asked);
-        if (!obstacle.isEmpty()) {
+        if (obstacle != null) {
             return Execution.refused(Reason.OTHER_SETTINGS, obstacle);
         }
         if (there == null) {
@@ -73,25 +88,25 @@ final class CatalogExecution {
     }
 
     /** Why a queue cannot have the dead-letter queue that is asked for; empty if it can [Q13]. */
-    private String deadLettersObstacle(@Nullable QueueState there, QueueSettings asked) {
+    private @Nullable String deadLettersObstacle(@Nullable QueueState there, QueueSettings asked) {
         String letters = asked.deliveries().deadLetters();
         if (there == null && level >= FeatureLevel.DELIVERIES && DeadLetterNames.isReserved(asked.name())) {
             return "names that end in .dlq are kept for dead letters: there is no queue whose dead letters "
                     + asked.name() + " would have";
         }
         if (letters == null) {
-            return "";
+            return null;
         }
         if (there != null) {
             return letters.equals(there.deadLetters())
-                    ? ""
+                    ? null
                     : "queue " + asked.name() + " has its dead letters in " + there.deadLetters() + ", asked for was "
                             + letters;
         }
         return letters.equals(asked.name()) || execution.queue(letters) != null
                 ? "queue " + asked.name() + " cannot have its dead letters in " + letters
                         + ": there is a queue of that name"
-                : "";
+                : null;
     }
 
     /** A queue gets the queue for its dead letters, which share its sequences and bodies [Q13]. */
@@ -119,7 +134,7 @@ final class CatalogExecution {
         }
     }
 
-    Result change(QueueSettings asked) {
+    private Result change(QueueSettings asked) {
         QueueState there = execution.queue(asked.name());
         if (there == null) {
             return Execution.unknownQueue(asked.name());
@@ -130,15 +145,15 @@ final class CatalogExecution {
                     "queue " + asked.name() + " has the settings of queue " + there.origin() + ": change those");
         }
         String obstacle = deadLettersObstacle(there, asked);
-        if (obstacle.isEmpty()) {
+        if (obstacle == null) {
             obstacle = SettingsCompatibility.obstacle(there.settings(), asked, there.present());
         }
-        if (obstacle.isEmpty() && there.deadLetters() != null) {
+        if (obstacle == null && there.deadLetters() != null) {
             QueueState letters = execution.deadLetters(there);
             obstacle = SettingsCompatibility.obstacle(
                     letters.settings(), lettersOf(asked, there.deadLetters()), letters.present());
         }
-        if (!obstacle.isEmpty()) {
+        if (obstacle != null) {
             return Execution.refused(Reason.OTHER_SETTINGS, obstacle);
         }
         execution.store(execution.deleted().changed(index));
@@ -146,13 +161,13 @@ final class CatalogExecution {
         return new Result.Done();
     }
 
-    Result change(MapSettings asked) {
+    private Result change(MapSettings asked) {
         MapState there = execution.map(asked.name());
         if (there == null) {
             return Execution.unknownMap(asked.name());
         }
         String obstacle = SettingsCompatibility.obstacle(there.settings(), asked, there.size());
-        if (!obstacle.isEmpty()) {
+        if (obstacle != null) {
             return Execution.refused(Reason.OTHER_SETTINGS, obstacle);
         }
         execution.store(execution.deleted().changed(index));
@@ -160,7 +175,8 @@ final class CatalogExecution {
         return new Result.Done();
     }
 
-    Result delete(CatalogAction.DeleteQueue delete) {
+    @Override
+    public Result execute(CatalogAction.DeleteQueue delete) {
         QueueState queue = execution.queue(delete.queue());
         if (queue == null) {
             return Execution.unknownQueue(delete.queue());
@@ -173,7 +189,7 @@ final class CatalogExecution {
         QueueState own = queue.deadLetters() == null ? null : execution.deadLetters(queue);
         QueueState named = execution.queue(delete.deadLetters());
         boolean goes = named != null && named != queue && named != own && named.origin() == null;
-        List<QueueState> all = new java.util.ArrayList<>(List.of(queue));
+        List<QueueState> all = new ArrayList<>(List.of(queue));
         if (own != null) {
             all.add(own);
         }
@@ -192,7 +208,8 @@ final class CatalogExecution {
         return new Result.Done();
     }
 
-    Result delete(CatalogAction.DeleteMap delete) {
+    @Override
+    public Result execute(CatalogAction.DeleteMap delete) {
         MapState map = execution.map(delete.map());
         if (map == null) {
             return Execution.unknownMap(delete.map());

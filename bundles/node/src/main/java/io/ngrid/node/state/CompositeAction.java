@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.node.state.ActionCodec.Opcode;
 import java.util.List;
 
 /** Actions that contain other actions. Their level and footprint include those of their parts. */
@@ -20,30 +20,34 @@ public sealed interface CompositeAction extends Action {
         }
 
         @Override
-        public int level() {
-            return Math.max(FeatureLevel.DELIVERIES, action.level());
+        public Opcode opcode() {
+            return Opcode.IDEMPOTENT;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
-            Producers.Producer last = state.producers().forget(state.time()).get(producer);
+        public int level() {
+            return Math.max(opcode().level, action.level());
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+
             // A duplicate changes no state, but its payload is still written to the log.
-            return last != null && sequence <= last.sequence()
+            return state.isDuplicate(producer, sequence)
                     ? Footprint.DISK
                     : Footprint.DISK.plus(action.footprint(state));
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.ONCE);
+        public void encodeFields(ByteWriter out) {
             out.string(producer);
             out.varint(sequence);
             action.encode(out);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            return execution.steps().once(this);
+        public Result execute(Executor executor) {
+            return executor.composites().execute(this);
         }
     }
 
@@ -68,18 +72,22 @@ public sealed interface CompositeAction extends Action {
         }
 
         @Override
-        public int level() {
-            return steps.stream().mapToInt(Action::level).reduce(FeatureLevel.DELIVERIES, Math::max);
+        public Opcode opcode() {
+            return Opcode.ATOMICALLY;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public int level() {
+            return steps.stream().mapToInt(Action::level).reduce(opcode().level, Math::max);
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
             return steps.stream().map(step -> step.footprint(state)).reduce(Footprint.NONE, Footprint::plus);
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.ATOMICALLY);
+        public void encodeFields(ByteWriter out) {
             out.varint(conditions.size());
             for (CompositeAction.Condition condition : conditions) {
                 out.string(condition.map());
@@ -91,8 +99,8 @@ public sealed interface CompositeAction extends Action {
         }
 
         @Override
-        public Result execute(Execution execution) {
-            return execution.steps().atomically(this);
+        public Result execute(Executor executor) {
+            return executor.composites().execute(this);
         }
     }
 
@@ -104,4 +112,13 @@ public sealed interface CompositeAction extends Action {
      * @param version the version; 0: there is no value
      */
     record Condition(String map, byte[] key, long version) {}
+
+    /** Implemented by the state machine. */
+    interface Handler {
+        Result execute(Once action);
+
+        Result execute(Atomically action);
+
+        Result execute(RestoreAction.MergeProducers action);
+    }
 }

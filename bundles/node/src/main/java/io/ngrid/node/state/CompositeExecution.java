@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Steps of several parts that happen together or not at all [Q19], and actions of producers that repeat them [Q18]. */
-final class CompositeExecution {
+final class CompositeExecution implements CompositeAction.Handler {
     private final Execution execution;
     private final long index;
     private final long now;
@@ -19,7 +19,8 @@ final class CompositeExecution {
     }
 
     /** All conditions come first, then the acks, whose room the offers may use; then the rest in its order. */
-    Result atomically(CompositeAction.Atomically action) {
+    @Override
+    public Result execute(CompositeAction.Atomically action) {
         if (action.steps().isEmpty()) {
             return Execution.bad("a step without a part");
         }
@@ -67,7 +68,8 @@ final class CompositeExecution {
     }
 
     /** A refusal has no effect, so it settles nothing; any other result does, also that there was no room. */
-    Result once(CompositeAction.Once once) {
+    @Override
+    public Result execute(CompositeAction.Once once) {
         if (once.sequence() < 1) {
             return Execution.bad("an action of a producer under sequence " + once.sequence());
         }
@@ -98,9 +100,10 @@ final class CompositeExecution {
                 : used(producers, once, new Producers.Producer(once.sequence(), target, result, index, now));
     }
 
-    Result merge(List<SavedProducer> saved) {
+    @Override
+    public Result execute(RestoreAction.MergeProducers action) {
         Producers producers = execution.producers();
-        for (SavedProducer next : saved) {
+        for (SavedProducer next : action.producers()) {
             producers = producers.forget(now);
             Producers.Producer known = producers.get(next.name());
             if (known == null && producers.last().size() >= Producers.MOST) {

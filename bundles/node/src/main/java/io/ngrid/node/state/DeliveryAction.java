@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.node.state.ActionCodec.Opcode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,16 +31,6 @@ public sealed interface DeliveryAction extends Action {
         default long bytes() {
             return 0;
         }
-
-        @Override
-        default boolean mayShareAnEntry() {
-            return true;
-        }
-
-        @Override
-        default Result execute(Execution execution) {
-            return execution.deliveries.settle(this);
-        }
     }
 
     /**
@@ -62,40 +52,31 @@ public sealed interface DeliveryAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return Opcode.RECEIVE;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
-            boolean alreadyHeld = state.queues().get(queue).exists(target -> target.origin() != null);
+        public Footprint footprint(StateView state) {
+            boolean alreadyHeld = state.isDeadLetterQueue(queue);
             return alreadyHeld ? Footprint.NONE : Footprint.NONE.holding(max);
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.RECEIVE);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(max);
             out.varint(leaseNanos);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null
-                    ? Execution.unknownQueue(queue)
-                    : execution.deliveries.receive(target, this, execution.caller());
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
         }
 
         @Override
-        public String takesFrom() {
-            return isAllowed() ? queue : "";
-        }
-
-        @Override
-        public boolean mayShareAnEntry() {
-            return true;
+        public @Nullable String sourceQueue() {
+            return isAllowed() ? queue : null;
         }
     }
 
@@ -106,19 +87,23 @@ public sealed interface DeliveryAction extends Action {
      */
     record Ack(DeliveryId delivery) implements Settling {
         @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return Opcode.ACK;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE.holding(-1);
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.ACK);
+        public void encodeFields(ByteWriter out) {
             delivery.encode(out);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
         }
     }
 
@@ -132,22 +117,26 @@ public sealed interface DeliveryAction extends Action {
      */
     record Nack(DeliveryId delivery, long delayNanos, boolean counted, String reason) implements Settling {
         @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return Opcode.NACK;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.NACK);
+        public void encodeFields(ByteWriter out) {
             delivery.encode(out);
             out.varint(delayNanos);
             out.bool(counted);
             out.string(reason);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
         }
     }
 
@@ -159,20 +148,24 @@ public sealed interface DeliveryAction extends Action {
      */
     record Extend(DeliveryId delivery, long leaseNanos) implements Settling {
         @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return Opcode.EXTEND;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.EXTEND);
+        public void encodeFields(ByteWriter out) {
             delivery.encode(out);
             out.varint(leaseNanos);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
         }
     }
 
@@ -184,20 +177,24 @@ public sealed interface DeliveryAction extends Action {
      */
     record Reject(DeliveryId delivery, String reason) implements Settling {
         @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return Opcode.REJECT;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.REJECT);
+        public void encodeFields(ByteWriter out) {
             delivery.encode(out);
             out.string(reason);
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
         }
     }
 
@@ -215,27 +212,25 @@ public sealed interface DeliveryAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return Opcode.ADD_DEAD_LETTERS;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.POLLED_DEAD_LETTERS;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.BURY);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.arrays(bodies);
             out.string(reason);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null ? Execution.unknownQueue(queue) : execution.deliveries.bury(target, this);
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
         }
     }
 
@@ -253,26 +248,24 @@ public sealed interface DeliveryAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return Opcode.REDRIVE;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.REDRIVE);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(max);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null ? Execution.unknownQueue(queue) : execution.deliveries.redrive(target, max);
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
         }
     }
 
@@ -292,18 +285,17 @@ public sealed interface DeliveryAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.PAGED_REDRIVE;
+        public Opcode opcode() {
+            return Opcode.REDRIVE_PAGE;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.REDRIVE_PAGE);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(max);
             out.varint(from);
@@ -311,11 +303,8 @@ public sealed interface DeliveryAction extends Action {
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null
-                    ? Execution.unknownQueue(queue)
-                    : execution.deliveries.redrive(target, max, from, cutoff);
+        public Result execute(Executor executor) {
+            return executor.deliveries().execute(this);
         }
     }
 
@@ -327,5 +316,24 @@ public sealed interface DeliveryAction extends Action {
         }
         int end = Character.isHighSurrogate(text.charAt(MAX_REASON - 1)) ? MAX_REASON - 1 : MAX_REASON;
         return text.substring(0, end);
+    }
+
+    /** Implemented by the state machine. */
+    interface Handler {
+        Result execute(Receive action);
+
+        Result execute(Ack action);
+
+        Result execute(Nack action);
+
+        Result execute(Extend action);
+
+        Result execute(Reject action);
+
+        Result execute(Bury action);
+
+        Result execute(Redrive action);
+
+        Result execute(RedrivePage action);
     }
 }

@@ -6,10 +6,11 @@ import io.ngrid.node.state.SequenceTree.Node;
 import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What an entry does with deliveries: hands elements out, takes them back, and moves what ends by itself [Q4] [Q7]. */
-final class DeliveryExecution {
+final class DeliveryExecution implements DeliveryAction.Handler {
     /** Most elements that one receive hands out, whatever it asks for. */
     static final int MAX_RECEIVE = 1_000;
 
@@ -44,7 +45,13 @@ final class DeliveryExecution {
 
     // ---- handing out
 
-    Result receive(QueueState queue, DeliveryAction.Receive receive, String node) {
+    @Override
+    public Result execute(DeliveryAction.Receive action) {
+        QueueState queue = execution.queue(action.queue());
+        return queue == null ? Execution.unknownQueue(action.queue()) : receive(queue, action, execution.caller());
+    }
+
+    private Result receive(QueueState queue, DeliveryAction.Receive receive, String node) {
         if (!receive.isAllowed()) {
             return Execution.bad("a receive of " + receive.max() + " elements for " + receive.leaseNanos() + " ns");
         }
@@ -53,7 +60,7 @@ final class DeliveryExecution {
         int again = 0;
         QueueState after = queue;
         long receipt = queue.deliveries().totals().receipts() + 1;
-        long end = Agenda.roundedUp(now + receive.leaseNanos());
+        long end = Deadlines.roundUp(now + receive.leaseNanos());
         long next = queue.isBlocked() ? Long.MAX_VALUE : queue.readyFrom(0);
         while (next != Long.MAX_VALUE && sequences.size() < Math.min(receive.max(), MAX_RECEIVE)) {
             DeliveryRecord before = after.deliveries().records().get(next);
@@ -113,41 +120,69 @@ final class DeliveryExecution {
 
     // ---- taking back
 
-    Result settle(DeliveryAction.Settling action) {
-        String wrong = problem(action);
-        if (!wrong.isEmpty()) {
-            return Execution.bad(wrong);
-        }
+    @Override
+    public Result execute(DeliveryAction.Ack action) {
         DeliveryId id = action.delivery();
-        QueueState queue = execution.queue(id.queue());
-        DeliveryRecord record = queue == null ? null : valid(queue, id.created(), id.sequence(), id.receipt());
-        if (queue == null || record == null) {
+        QueueState queue = leasedFrom(id);
+        if (queue == null) {
             return STALE;
         }
-        if (action instanceof DeliveryAction.Ack) {
-            execution.store(queue, gone(queue, id.sequence(), 1, 0));
-        } else if (action instanceof DeliveryAction.Extend extend) {
-            DeliveryRecord longer = record.extended(Agenda.roundedUp(now + extend.leaseNanos()));
-            execution.store(queue, queue.with(queue.deliveries().with(id.sequence(), longer)));
-        } else if (action instanceof DeliveryAction.Reject reject && queue.deadLetters() != null) {
-            bury(queue, id.sequence(), record, reject.reason());
-        } else if (action instanceof DeliveryAction.Nack nack) {
-            giveBack(queue, id.sequence(), record, nack.counted(), nack.delayNanos(), nack.reason());
+        execution.store(queue, gone(queue, id.sequence(), 1, 0));
+        return DONE;
+    }
+
+    @Override
+    public Result execute(DeliveryAction.Nack action) {
+        if (action.delayNanos() < 0 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
+            return Execution.bad("a delay of " + action.delayNanos() + " ns");
+        }
+        DeliveryId id = action.delivery();
+        QueueState queue = leasedFrom(id);
+        if (queue == null) {
+            return STALE;
+        }
+        giveBack(queue, id.sequence(), lease(queue, id), action.counted(), action.delayNanos(), action.reason());
+        return DONE;
+    }
+
+    @Override
+    public Result execute(DeliveryAction.Extend action) {
+        if (action.leaseNanos() < 1 || action.leaseNanos() > DeliveryAction.MAX_LEASE_NANOS) {
+            return Execution.bad("a lease of " + action.leaseNanos() + " ns");
+        }
+        DeliveryId id = action.delivery();
+        QueueState queue = leasedFrom(id);
+        if (queue == null) {
+            return STALE;
+        }
+        DeliveryRecord longer = lease(queue, id).extended(Deadlines.roundUp(now + action.leaseNanos()));
+        execution.store(queue, queue.with(queue.deliveries().with(id.sequence(), longer)));
+        return DONE;
+    }
+
+    @Override
+    public Result execute(DeliveryAction.Reject action) {
+        DeliveryId id = action.delivery();
+        QueueState queue = leasedFrom(id);
+        if (queue == null) {
+            return STALE;
+        }
+        if (queue.deadLetters() == null) {
+            giveBack(queue, id.sequence(), lease(queue, id), true, 0, "");
         } else {
-            giveBack(queue, id.sequence(), record, true, 0, "");
+            bury(queue, id.sequence(), lease(queue, id), action.reason());
         }
         return DONE;
     }
 
-    private static String problem(DeliveryAction.Settling action) {
-        if (action instanceof DeliveryAction.Extend extend
-                && (extend.leaseNanos() < 1 || extend.leaseNanos() > DeliveryAction.MAX_LEASE_NANOS)) {
-            return "a lease of " + extend.leaseNanos() + " ns";
-        }
-        return action instanceof DeliveryAction.Nack nack
-                        && (nack.delayNanos() < 0 || nack.delayNanos() > DeliveryAction.MAX_DELAY_NANOS)
-                ? "a delay of " + nack.delayNanos() + " ns"
-                : "";
+    /** Returns the delivery's queue, or null if the lease is no longer valid [Q4]. */
+    private @Nullable QueueState leasedFrom(DeliveryId id) {
+        QueueState queue = execution.queue(id.queue());
+        return queue == null || valid(queue, id.created(), id.sequence(), id.receipt()) == null ? null : queue;
+    }
+
+    private static DeliveryRecord lease(QueueState queue, DeliveryId id) {
+        return Objects.requireNonNull(queue.deliveries().records().get(id.sequence()));
     }
 
     private Move giveBack(
@@ -178,7 +213,7 @@ final class DeliveryExecution {
                 queue,
                 delay > 0
                         ? queue.with(queue.deliveries()
-                                .with(sequence, record.returned(attempts, Agenda.roundedUp(now + delay))))
+                                .with(sequence, record.returned(attempts, Deadlines.roundUp(now + delay))))
                         : queue.ready(sequence, record.ready(attempts)));
         return Move.READY;
     }
@@ -209,7 +244,7 @@ final class DeliveryExecution {
     }
 
     /** Elements that come as dead letters have sequences of their queue too, so that they can go back into it. */
-    Result bury(QueueState queue, DeliveryAction.Bury action) {
+    private Result bury(QueueState queue, DeliveryAction.Bury action) {
         if (action.bodies().isEmpty() || queue.deadLetters() == null) {
             return action.bodies().isEmpty() ? Execution.bad("no dead letter") : hasLettersOfAnother(queue);
         }
@@ -227,6 +262,26 @@ final class DeliveryExecution {
         return DONE;
     }
 
+    @Override
+    public Result execute(DeliveryAction.Bury action) {
+        QueueState queue = execution.queue(action.queue());
+        return queue == null ? Execution.unknownQueue(action.queue()) : bury(queue, action);
+    }
+
+    @Override
+    public Result execute(DeliveryAction.Redrive action) {
+        QueueState queue = execution.queue(action.queue());
+        return queue == null ? Execution.unknownQueue(action.queue()) : redrive(queue, action.max());
+    }
+
+    @Override
+    public Result execute(DeliveryAction.RedrivePage action) {
+        QueueState queue = execution.queue(action.queue());
+        return queue == null
+                ? Execution.unknownQueue(action.queue())
+                : redrive(queue, action.max(), action.from(), action.cutoff());
+    }
+
     private static Result hasLettersOfAnother(QueueState queue) {
         return Execution.refused(
                 Reason.NOT_ALLOWED,
@@ -234,12 +289,12 @@ final class DeliveryExecution {
                         + ": name that one");
     }
 
-    Result redrive(QueueState queue, int max) {
+    private Result redrive(QueueState queue, int max) {
         Result result = redrive(queue, max, 0, Long.MAX_VALUE);
         return result instanceof Result.Redriven page ? new Result.Count(page.count()) : result;
     }
 
-    Result redrive(QueueState queue, int max, long from, long cutoff) {
+    private Result redrive(QueueState queue, int max, long from, long cutoff) {
         if (max < 1 || queue.deadLetters() == null) {
             return max < 1 ? Execution.bad("a redrive of " + max + " elements") : hasLettersOfAnother(queue);
         }

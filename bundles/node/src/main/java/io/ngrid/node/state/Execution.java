@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The execution of one command: begins with a state's parts, replaces them, and collects the changes of bodies. The caller
  * makes one new state of all that, so that mark and effect are one step.
  */
-final class Execution {
+final class Execution implements Action.Executor {
     private static final Result OFFERED = new Result.Flag(true);
 
     /** So many elements and entries end in one entry of the log at most; the next one comes at once [Q7]. */
@@ -24,10 +24,10 @@ final class Execution {
     private final long index;
     private final long now;
     private final int level;
-    final QueueExecution queueing;
-    final DeliveryExecution deliveries;
-    final CatalogExecution definitions;
-    final MapExecution mapping;
+    private final QueueExecution queueing;
+    private final DeliveryExecution deliveries;
+    private final CatalogExecution definitions;
+    private final MapExecution mapping;
     private final List<BodyChange> bodies = new ArrayList<>(2);
     private final List<MapChange> changes = new ArrayList<>(1);
     private Map<String, QueueState> queues;
@@ -139,7 +139,28 @@ final class Execution {
         return letters;
     }
 
-    CompositeExecution steps() {
+    @Override
+    public CatalogAction.Handler catalog() {
+        return definitions;
+    }
+
+    @Override
+    public QueueAction.Handler queues() {
+        return queueing;
+    }
+
+    @Override
+    public DeliveryAction.Handler deliveries() {
+        return deliveries;
+    }
+
+    @Override
+    public MapAction.Handler maps() {
+        return mapping;
+    }
+
+    @Override
+    public CompositeAction.Handler composites() {
         return new CompositeExecution(this, index, now);
     }
 

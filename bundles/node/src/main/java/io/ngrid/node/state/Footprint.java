@@ -21,11 +21,11 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, long held, boole
 
     record Entry(String map, Key key) {}
 
-    static Footprint ofEntries(GridState state, String map, List<byte[]> keys, List<byte[]> values) {
-        MapState target = state.maps().get(map).getOrNull();
+    static Footprint ofEntries(StateView state, String map, List<byte[]> keys, List<byte[]> values) {
+
         Map<Entry, Long> entries = HashMap.empty();
-        for (int i = 0; target != null && i < Math.min(keys.size(), values.size()); i++) {
-            entries = entries.put(new Entry(map, new Key(keys.get(i))), target.growth(keys.get(i), values.get(i)));
+        for (int i = 0; i < Math.min(keys.size(), values.size()); i++) {
+            entries = entries.put(new Entry(map, new Key(keys.get(i))), state.growth(map, keys.get(i), values.get(i)));
         }
         return new Footprint(true, entries, 0, false);
     }
@@ -43,7 +43,7 @@ public record Footprint(boolean disk, Map<Entry, Long> entries, long held, boole
                 heldReserve || later.heldReserve);
     }
 
-    /** The change of {@link GridState#mapsMemory}. */
+    /** The change of the estimated memory of all maps. */
     long mapBytes() {
         return entries.values().foldLeft(0L, Long::sum);
     }

@@ -49,7 +49,9 @@ public record GridState(
         boolean used,
         Agenda agenda,
         Producers producers,
-        long hash) {
+        long hash)
+        implements StateView {
+
     /** The state before the first entry. */
     public static final GridState EMPTY = new GridState(
             0,
@@ -448,5 +450,28 @@ public record GridState(
             case REJECT -> state.hasRoom(1, 0) ? state.room() : 0;
             case DROP_OLDEST -> state.settings().capacity();
         };
+    }
+
+    @Override
+    public boolean isDeadLetterQueue(String queue) {
+        return queues.get(queue).exists(target -> target.origin() != null);
+    }
+
+    @Override
+    public boolean isDuplicate(String producer, long sequence) {
+        Producers.Producer last = producers.forget(time).get(producer);
+        return last != null && sequence <= last.sequence();
+    }
+
+    @Override
+    public boolean conditionHolds(MapAction.Put put) {
+        MapState map = maps.get(put.map()).getOrNull();
+        return map != null && MapState.takes(put, map.entries().get(new Key(put.key())));
+    }
+
+    @Override
+    public long growth(String map, byte[] key, byte[] value) {
+        MapState target = maps.get(map).getOrNull();
+        return target == null ? 0 : target.growth(key, value);
     }
 }

@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.node.state.ActionCodec.Opcode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,21 +22,20 @@ public sealed interface MapAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FIRST;
+        public Opcode opcode() {
+            return Opcode.PUT;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
-            MapState target = state.maps().get(map).getOrNull();
-            return target != null && MapState.takes(this, target.entries().get(new Key(key)))
+        public Footprint footprint(StateView state) {
+
+            return state.conditionHolds(this)
                     ? Footprint.ofEntries(state, map, List.of(key), List.of(value))
                     : Footprint.DISK;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.PUT);
+        public void encodeFields(ByteWriter out) {
             out.string(map);
             out.bytes(key);
             out.bytes(value);
@@ -45,14 +44,8 @@ public sealed interface MapAction extends Action {
         }
 
         @Override
-        public Result execute(Execution execution) {
-            MapState target = execution.map(map);
-            return target == null ? Execution.unknownMap(map) : execution.mapping.put(target, this, 0);
-        }
-
-        @Override
-        public boolean mayShareAnEntry() {
-            return true;
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
         }
     }
 
@@ -69,29 +62,24 @@ public sealed interface MapAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return Opcode.PUT_WITH_TTL;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return put.footprint(state);
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.PUT_WITH_TTL);
+        public void encodeFields(ByteWriter out) {
             out.varint(ttlNanos);
             put.encode(out);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            if (ttlNanos < 1 || ttlNanos > DeliveryAction.MAX_DELAY_NANOS) {
-                return Execution.bad("a time to live of " + ttlNanos + " ns");
-            }
-            MapState target = execution.map(put.map());
-            return target == null ? Execution.unknownMap(put.map()) : execution.mapping.put(target, put, ttlNanos);
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
         }
     }
 
@@ -109,27 +97,25 @@ public sealed interface MapAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FIRST;
+        public Opcode opcode() {
+            return Opcode.PUT_ALL;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.ofEntries(state, map, keys, values);
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.PUT_ALL);
+        public void encodeFields(ByteWriter out) {
             out.string(map);
             out.arrays(keys);
             out.arrays(values);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            MapState target = execution.map(map);
-            return target == null ? Execution.unknownMap(map) : execution.mapping.putAll(target, this);
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
         }
     }
 
@@ -147,18 +133,17 @@ public sealed interface MapAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FIRST;
+        public Opcode opcode() {
+            return Opcode.REMOVE;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.REMOVE);
+        public void encodeFields(ByteWriter out) {
             out.string(map);
             out.bytes(key);
             out.bool(version != null);
@@ -168,14 +153,8 @@ public sealed interface MapAction extends Action {
         }
 
         @Override
-        public Result execute(Execution execution) {
-            MapState target = execution.map(map);
-            return target == null ? Execution.unknownMap(map) : execution.mapping.remove(target, this);
-        }
-
-        @Override
-        public boolean mayShareAnEntry() {
-            return true;
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
         }
     }
 
@@ -191,25 +170,23 @@ public sealed interface MapAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FIRST;
+        public Opcode opcode() {
+            return Opcode.CLEAR_MAP;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.CLEAR_MAP);
+        public void encodeFields(ByteWriter out) {
             out.string(map);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            MapState target = execution.map(map);
-            return target == null ? Execution.unknownMap(map) : execution.mapping.clear(target);
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
         }
     }
 
@@ -223,5 +200,20 @@ public sealed interface MapAction extends Action {
         PRESENT,
         /** If the key's value has a given version. */
         VERSION
+    }
+
+    /** Implemented by the state machine. */
+    interface Handler {
+        Result execute(Put action);
+
+        Result execute(PutWithTtl action);
+
+        Result execute(PutAll action);
+
+        Result execute(Remove action);
+
+        Result execute(ClearMap action);
+
+        Result execute(RestoreAction.PutEntries action);
     }
 }

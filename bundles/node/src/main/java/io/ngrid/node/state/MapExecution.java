@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What an entry does with the entries of maps. */
-final class MapExecution {
+final class MapExecution implements MapAction.Handler {
     private static final int ENDED = 7;
 
     private final Execution execution;
@@ -19,8 +19,48 @@ final class MapExecution {
         this.now = now;
     }
 
+    @Override
+    public Result execute(MapAction.Put action) {
+        MapState map = execution.map(action.map());
+        return map == null ? Execution.unknownMap(action.map()) : put(map, action, 0);
+    }
+
+    @Override
+    public Result execute(MapAction.PutWithTtl action) {
+        long ttlNanos = action.ttlNanos();
+        if (ttlNanos < 1 || ttlNanos > DeliveryAction.MAX_DELAY_NANOS) {
+            return Execution.bad("a time to live of " + ttlNanos + " ns");
+        }
+        MapState map = execution.map(action.put().map());
+        return map == null ? Execution.unknownMap(action.put().map()) : put(map, action.put(), ttlNanos);
+    }
+
+    @Override
+    public Result execute(MapAction.PutAll action) {
+        MapState map = execution.map(action.map());
+        return map == null ? Execution.unknownMap(action.map()) : putAll(map, action);
+    }
+
+    @Override
+    public Result execute(MapAction.Remove action) {
+        MapState map = execution.map(action.map());
+        return map == null ? Execution.unknownMap(action.map()) : remove(map, action);
+    }
+
+    @Override
+    public Result execute(MapAction.ClearMap action) {
+        MapState map = execution.map(action.map());
+        return map == null ? Execution.unknownMap(action.map()) : clear(map);
+    }
+
+    @Override
+    public Result execute(RestoreAction.PutEntries action) {
+        MapState map = execution.map(action.map());
+        return map == null ? Execution.unknownMap(action.map()) : restore(map, action.entries());
+    }
+
     /** @param ttlNanos how long the value lives; 0 for as long as the map's settings say */
-    Result put(MapState map, MapAction.Put put, long ttlNanos) {
+    private Result put(MapState map, MapAction.Put put, long ttlNanos) {
         Key key = new Key(put.key());
         Versioned before = map.entries().get(key);
         boolean holds = MapState.takes(put, before);
@@ -30,7 +70,7 @@ final class MapExecution {
         return previous(holds, before);
     }
 
-    Result restore(MapState map, List<SavedEntry> entries) {
+    private Result restore(MapState map, List<SavedEntry> entries) {
         MapState after = map;
         for (SavedEntry entry : entries) {
             Key key = new Key(entry.key());
@@ -41,13 +81,13 @@ final class MapExecution {
     }
 
     private long end(MapState map, long ttlNanos) {
-        return ttlNanos == 0 ? end(map.settings()) : Agenda.roundedUp(now + ttlNanos);
+        return ttlNanos == 0 ? end(map.settings()) : Deadlines.roundUp(now + ttlNanos);
     }
 
     /** When a value ends that is put now without a time of its own. */
     private long end(MapSettings settings) {
         Duration ttl = settings.ttl();
-        return ttl == null ? Versioned.NO_END : Agenda.roundedUp(now + ttl.toNanos());
+        return ttl == null ? Versioned.NO_END : Deadlines.roundUp(now + ttl.toNanos());
     }
 
     private MapState put(MapState map, Key key, @Nullable Versioned before, Versioned value) {
@@ -58,7 +98,7 @@ final class MapExecution {
         return after;
     }
 
-    Result putAll(MapState map, MapAction.PutAll all) {
+    private Result putAll(MapState map, MapAction.PutAll all) {
         if (all.keys().size() != all.values().size()) {
             return Execution.bad(
                     all.keys().size() + " keys with " + all.values().size() + " values");
@@ -75,7 +115,7 @@ final class MapExecution {
         return new Result.Done();
     }
 
-    Result remove(MapState map, MapAction.Remove remove) {
+    private Result remove(MapState map, MapAction.Remove remove) {
         Key key = new Key(remove.key());
         Versioned before = map.entries().get(key);
         Long version = remove.version();
@@ -91,7 +131,7 @@ final class MapExecution {
         execution.changed(new MapChange(map.settings().name(), index, key.bytes(), null));
     }
 
-    Result clear(MapState map) {
+    private Result clear(MapState map) {
         execution.store(map, map.clear(index));
         execution.changed(new MapChange(map.settings().name(), index, null, null));
         return new Result.Done();

@@ -1,7 +1,8 @@
 package io.ngrid.node.state;
 
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.node.state.ActionCodec.Opcode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Actions that add elements to a queue, or remove them without a lease. */
 public sealed interface QueueAction extends Action {
@@ -18,31 +19,24 @@ public sealed interface QueueAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FIRST;
+        public Opcode opcode() {
+            return Opcode.OFFER;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.DISK;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.OFFER);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.arrays(bodies);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null ? Execution.unknownQueue(queue) : execution.queueing.offer(target, bodies, 0);
-        }
-
-        @Override
-        public boolean mayShareAnEntry() {
-            return true;
+        public Result execute(Executor executor) {
+            return executor.queues().execute(this);
         }
     }
 
@@ -60,32 +54,25 @@ public sealed interface QueueAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.DELIVERIES;
+        public Opcode opcode() {
+            return Opcode.OFFER_DELAYED;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.DISK.holding(bodies.size());
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.OFFER_DELAYED);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.arrays(bodies);
             out.varint(delayNanos);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null ? Execution.unknownQueue(queue) : execution.queueing.offer(target, this);
-        }
-
-        @Override
-        public boolean mayShareAnEntry() {
-            return true;
+        public Result execute(Executor executor) {
+            return executor.queues().execute(this);
         }
     }
 
@@ -102,36 +89,29 @@ public sealed interface QueueAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FIRST;
+        public Opcode opcode() {
+            return Opcode.POLL;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.POLL);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(max);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null ? Execution.unknownQueue(queue) : execution.queueing.poll(target, max);
+        public Result execute(Executor executor) {
+            return executor.queues().execute(this);
         }
 
         @Override
-        public String takesFrom() {
-            return max > 0 ? queue : "";
-        }
-
-        @Override
-        public boolean mayShareAnEntry() {
-            return true;
+        public @Nullable String sourceQueue() {
+            return max > 0 ? queue : null;
         }
     }
 
@@ -151,18 +131,17 @@ public sealed interface QueueAction extends Action {
         }
 
         @Override
-        public int level() {
-            return SECOND_LEVEL;
+        public Opcode opcode() {
+            return Opcode.MOVE;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.DISK;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.MOVE);
+        public void encodeFields(ByteWriter out) {
             out.string(from);
             out.varint(first);
             out.string(to);
@@ -170,12 +149,8 @@ public sealed interface QueueAction extends Action {
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState source = execution.queue(from);
-            QueueState target = execution.queue(to);
-            return source == null || target == null
-                    ? Execution.unknownQueue(source == null ? from : to)
-                    : execution.queueing.move(source, target, this);
+        public Result execute(Executor executor) {
+            return executor.queues().execute(this);
         }
     }
 
@@ -191,25 +166,38 @@ public sealed interface QueueAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FIRST;
+        public Opcode opcode() {
+            return Opcode.CLEAR;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.NONE;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.CLEAR);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null ? Execution.unknownQueue(queue) : execution.queueing.clear(target);
+        public Result execute(Executor executor) {
+            return executor.queues().execute(this);
         }
+    }
+
+    /** Implemented by the state machine. */
+    interface Handler {
+        Result execute(Offer action);
+
+        Result execute(OfferDelayed action);
+
+        Result execute(Poll action);
+
+        Result execute(Move action);
+
+        Result execute(Clear action);
+
+        Result execute(RestoreAction.AddElements action);
     }
 }

@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes of a queue with its deliveries, in blocks as {@link StateCodec} has them: one for the queue, one for each run of ready
@@ -35,8 +34,8 @@ final class QueueCodec {
             block.varint(queue.tail());
             block.varint(queue.offered());
             block.varint(queue.polled());
-            optional(block, queue.deadLetters());
-            optional(block, queue.origin());
+            block.optionalString(queue.deadLetters());
+            block.optionalString(queue.origin());
             block.varint(deliveries.totals().receipts());
             block.varint(deliveries.totals().acked());
             block.varint(deliveries.totals().expired());
@@ -73,7 +72,7 @@ final class QueueCodec {
         out.varint(record.attempts());
         out.varint(record.receipt());
         out.varint(record.end());
-        optional(out, record.node());
+        out.optionalString(record.node());
         out.bool(record.lasting());
         DeadLetter letter = record.letter();
         out.bool(letter != null);
@@ -150,8 +149,8 @@ final class QueueCodec {
         long tail = block.varint();
         long offered = block.varint();
         long polled = block.varint();
-        String deadLetters = optional(block);
-        String origin = optional(block);
+        String deadLetters = block.optionalString();
+        String origin = block.optionalString();
         Deliveries.Totals totals =
                 new Deliveries.Totals(block.varint(), block.varint(), block.varint(), block.varint());
         long expiredBelow = block.varint();
@@ -175,7 +174,7 @@ final class QueueCodec {
         int attempts = block.integer();
         long receipt = block.varint();
         long end = block.varint();
-        String node = optional(block);
+        String node = block.optionalString();
         boolean lasting = block.bool();
         DeadLetter letter =
                 block.bool() ? new DeadLetter(block.string(), block.varint(), block.integer(), block.integer()) : null;
@@ -200,17 +199,6 @@ final class QueueCodec {
             case READY -> Status.READY;
             default -> throw new IllegalArgumentException("no place of an element has code " + code);
         };
-    }
-
-    static void optional(ByteWriter out, @Nullable String text) {
-        out.bool(text != null);
-        if (text != null) {
-            out.string(text);
-        }
-    }
-
-    static @Nullable String optional(ByteReader in) {
-        return in.bool() ? in.string() : null;
     }
 
     private static List<Long> boxed(long[] values) {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What an entry does with the elements of a queue: appends, takes and drops them. */
-final class QueueExecution {
+final class QueueExecution implements QueueAction.Handler {
     /** Most elements that one poll takes, whatever it asks for. */
     static final int MAX_POLL = 10_000;
 
@@ -20,6 +20,45 @@ final class QueueExecution {
         this.execution = execution;
         this.level = level;
         this.now = now;
+    }
+
+    @Override
+    public Result execute(QueueAction.Offer action) {
+        QueueState queue = execution.queue(action.queue());
+        return queue == null ? Execution.unknownQueue(action.queue()) : offer(queue, action.bodies(), 0);
+    }
+
+    @Override
+    public Result execute(QueueAction.OfferDelayed action) {
+        QueueState queue = execution.queue(action.queue());
+        return queue == null ? Execution.unknownQueue(action.queue()) : offer(queue, action);
+    }
+
+    @Override
+    public Result execute(QueueAction.Poll action) {
+        QueueState queue = execution.queue(action.queue());
+        return queue == null ? Execution.unknownQueue(action.queue()) : poll(queue, action.max());
+    }
+
+    @Override
+    public Result execute(QueueAction.Clear action) {
+        QueueState queue = execution.queue(action.queue());
+        return queue == null ? Execution.unknownQueue(action.queue()) : clear(queue);
+    }
+
+    @Override
+    public Result execute(RestoreAction.AddElements action) {
+        QueueState queue = execution.queue(action.queue());
+        return queue == null ? Execution.unknownQueue(action.queue()) : restore(queue, action.elements());
+    }
+
+    @Override
+    public Result execute(QueueAction.Move action) {
+        QueueState from = execution.queue(action.from());
+        QueueState to = execution.queue(action.to());
+        return from == null || to == null
+                ? Execution.unknownQueue(from == null ? action.from() : action.to())
+                : move(from, to, action);
     }
 
     /** Offers that need no look at each; false, and nothing happens, if they have to be looked at one by one. */
@@ -35,7 +74,7 @@ final class QueueExecution {
     }
 
     /** Appends elements; nobody gets them before a delay is over, if there is one. */
-    Result offer(QueueState queue, List<byte[]> elements, long delay) {
+    private Result offer(QueueState queue, List<byte[]> elements, long delay) {
         int count = elements.size();
         if (count == 0) {
             return Execution.bad("an offer without elements");
@@ -49,7 +88,7 @@ final class QueueExecution {
         }
         QueueState before = stamped(there);
         QueueState after =
-                delay == 0 ? before.append(count) : before.appendDelayed(count, Agenda.roundedUp(now + delay));
+                delay == 0 ? before.append(count) : before.appendDelayed(count, Deadlines.roundUp(now + delay));
         for (int i = 0; i < count; i++) {
             after = after.withSize(before.tail() + i, elements.get(i).length);
         }
@@ -61,7 +100,7 @@ final class QueueExecution {
         return new Result.Flag(true);
     }
 
-    Result offer(QueueState queue, QueueAction.OfferDelayed offer) {
+    private Result offer(QueueState queue, QueueAction.OfferDelayed offer) {
         long delay = offer.delayNanos();
         if (delay < 1 || delay > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.bad("an offer with a delay of " + delay + " ns");
@@ -76,7 +115,7 @@ final class QueueExecution {
     }
 
     /** Dead letters take a sequence of the queue too, so that a redrive returns them to their original positions [Q14]. */
-    Result restore(QueueState queue, List<SavedElement> elements) {
+    private Result restore(QueueState queue, List<SavedElement> elements) {
         if (queue.origin() != null) {
             return takesNoOffers(queue);
         }
@@ -91,7 +130,7 @@ final class QueueExecution {
         QueueState letters = execution.deadLetters(queue);
         for (SavedElement element : elements) {
             long sequence = after.tail();
-            DeliveryRecord record = element.toRecord(now);
+            DeliveryRecord record = SavedItems.toRecord(element, now);
             if (element.deadLetter() != null) {
                 after = after.passed(1);
                 letters = insert(letters, sequence, record);
@@ -161,7 +200,7 @@ final class QueueExecution {
         return null;
     }
 
-    Result poll(QueueState queue, int max) {
+    private Result poll(QueueState queue, int max) {
         if (max < 1) {
             return Execution.bad("a poll of " + max + " elements");
         }
@@ -172,7 +211,7 @@ final class QueueExecution {
         return new Result.Polled(queue.created(), taken);
     }
 
-    Result move(QueueState from, QueueState to, QueueAction.Move move) {
+    private Result move(QueueState from, QueueState to, QueueAction.Move move) {
         int count = move.bodies().size();
         if (count == 0 || from.created() == to.created()) {
             return Execution.bad("a move of " + count + " elements from " + move.from() + " to " + move.to());
@@ -189,7 +228,7 @@ final class QueueExecution {
         return offer(to, move.bodies(), 0);
     }
 
-    Result clear(QueueState queue) {
+    private Result clear(QueueState queue) {
         if (queue.present() > 0) {
             release(queue);
             execution.store(queue, queue.cleared());

@@ -133,7 +133,7 @@ public record QueueState(
     long expiry(long sequence) {
         long ttl = ttlNanos();
         long offered = ttl == 0 ? Long.MAX_VALUE : deliveries.stamps().offeredBy(sequence);
-        return offered == Long.MAX_VALUE ? DeliveryRecord.NO_END : Agenda.roundedUp(offered + ttl);
+        return offered == Long.MAX_VALUE ? DeliveryRecord.NO_END : Deadlines.roundUp(offered + ttl);
     }
 
     /** The next log time at which something in it ends; {@link DeliveryRecord#NO_END} if nothing does. */

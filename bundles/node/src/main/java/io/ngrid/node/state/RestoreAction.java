@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.spi.FeatureLevel;
+import io.ngrid.node.state.ActionCodec.Opcode;
 import java.util.List;
 
 /** Actions that load saved state into a running cluster [Q22]. */
@@ -30,28 +30,26 @@ public sealed interface RestoreAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FULL_RESTORE;
+        public Opcode opcode() {
+            return Opcode.RESTORE_ELEMENTS;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.DISK.holding(
                     elements.stream().filter(SavedElement::isHeld).count());
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.RESTORE_ELEMENTS);
+        public void encodeFields(ByteWriter out) {
             out.string(queue);
             out.varint(elements.size());
             elements.forEach(element -> element.encode(out));
         }
 
         @Override
-        public Result execute(Execution execution) {
-            QueueState target = execution.queue(queue);
-            return target == null ? Execution.unknownQueue(queue) : execution.queueing.restore(target, elements);
+        public Result execute(Executor executor) {
+            return executor.queues().execute(this);
         }
     }
 
@@ -76,27 +74,25 @@ public sealed interface RestoreAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FULL_RESTORE;
+        public Opcode opcode() {
+            return Opcode.RESTORE_ENTRIES;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return withoutTtl().footprint(state);
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.RESTORE_ENTRIES);
+        public void encodeFields(ByteWriter out) {
             out.string(map);
             out.varint(entries.size());
             entries.forEach(entry -> entry.encode(out));
         }
 
         @Override
-        public Result execute(Execution execution) {
-            MapState target = execution.map(map);
-            return target == null ? Execution.unknownMap(map) : execution.mapping.restore(target, entries);
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
         }
     }
 
@@ -114,25 +110,24 @@ public sealed interface RestoreAction extends Action {
         }
 
         @Override
-        public int level() {
-            return FeatureLevel.FULL_RESTORE;
+        public Opcode opcode() {
+            return Opcode.RESTORE_PRODUCERS;
         }
 
         @Override
-        public Footprint footprint(GridState state) {
+        public Footprint footprint(StateView state) {
             return Footprint.DISK;
         }
 
         @Override
-        public void encode(ByteWriter out) {
-            out.u8(ActionCodec.RESTORE_PRODUCERS);
+        public void encodeFields(ByteWriter out) {
             out.varint(producers.size());
             producers.forEach(producer -> producer.encode(out));
         }
 
         @Override
-        public Result execute(Execution execution) {
-            return execution.steps().merge(producers);
+        public Result execute(Executor executor) {
+            return executor.composites().execute(this);
         }
     }
 

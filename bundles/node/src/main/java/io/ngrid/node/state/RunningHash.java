@@ -69,8 +69,10 @@ final class RunningHash {
             }
         } else if (outcome instanceof Outcome.SessionUnknown) {
             add(SESSION_UNKNOWN);
-        } else {
+        } else if (outcome == null) {
             add(NOTHING);
+        } else {
+            throw new IllegalStateException("no hash is defined for " + outcome.getClass());
         }
     }
 
@@ -110,8 +112,10 @@ final class RunningHash {
             add(STEP);
             add(step.verdict().code());
             add(step.position());
+        } else if (result instanceof Result.Done || result instanceof Result.Redriven) {
+            add(DONE); // released versions hash no field of Redriven
         } else {
-            add(DONE);
+            throw new IllegalStateException("no hash is defined for " + result.getClass());
         }
     }
 

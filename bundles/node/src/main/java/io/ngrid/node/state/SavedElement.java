@@ -23,7 +23,7 @@ public record SavedElement(
         long ttlNanos,
         @Nullable String node,
         @Nullable DeadLetter deadLetter) {
-    private static final int MAX_ATTEMPTS = 1_000_000_000;
+    public static final int MAX_ATTEMPTS = 1_000_000_000;
 
     /**
      * How an element became a dead letter.
@@ -54,39 +54,6 @@ public record SavedElement(
         return new SavedElement(body, 0, 0, false, RestoreAction.DEFAULT_TTL, null, null);
     }
 
-    /** The element with a sequence in a queue or in its dead-letter queue. One that is in flight is saved as ready. */
-    public static SavedElement of(GridState state, QueueState queue, long sequence, byte[] body) {
-        String letters = queue.deadLetters();
-        QueueState owner = letters == null || queue.has(sequence)
-                ? queue
-                : state.queues().get(letters).get();
-        long now = state.time();
-        long expiry = owner.expiry(sequence);
-        long ttl = expiry == DeliveryRecord.NO_END
-                ? RestoreAction.DEFAULT_TTL
-                : Math.max(1, Math.min(expiry - now, owner.ttlNanos()));
-        DeliveryRecord record = owner.deliveries().records().get(sequence);
-        if (record == null) {
-            return new SavedElement(body, 0, 0, false, ttl, null, null);
-        }
-        boolean retry = record.place() == DeliveryRecord.Status.RETURNED;
-        boolean waits = retry || record.place() == DeliveryRecord.Status.DELAYED;
-        DeliveryRecord.DeadLetter letter = record.letter();
-        return new SavedElement(
-                body,
-                Math.min(record.attempts(), MAX_ATTEMPTS),
-                waits ? Math.max(1, Math.min(record.end() - now, DeliveryAction.MAX_DELAY_NANOS)) : 0,
-                retry,
-                record.lasting() ? RestoreAction.NO_TTL : ttl,
-                record.node(),
-                letter == null
-                        ? null
-                        : new DeadLetter(
-                                letter.reason(),
-                                Math.min(letter.attempts(), MAX_ATTEMPTS),
-                                Math.min(now - letter.time(), RestoreAction.MAX_NANOS)));
-    }
-
     /** Whether an offer would restore it completely. */
     public boolean isPlain() {
         return !isHeld() && attempts == 0 && ttlNanos == RestoreAction.DEFAULT_TTL;
@@ -97,28 +64,13 @@ public record SavedElement(
         return delayNanos > 0 || deadLetter != null;
     }
 
-    DeliveryRecord toRecord(long now) {
-        DeliveryRecord.Status waiting = retry ? DeliveryRecord.Status.RETURNED : DeliveryRecord.Status.DELAYED;
-        return new DeliveryRecord(
-                delayNanos == 0 ? DeliveryRecord.Status.READY : waiting,
-                attempts,
-                0,
-                delayNanos == 0 ? DeliveryRecord.NO_END : Agenda.roundedUp(now + delayNanos),
-                node,
-                ttlNanos == RestoreAction.NO_TTL,
-                deadLetter == null
-                        ? null
-                        : new DeliveryRecord.DeadLetter(
-                                deadLetter.reason, now - deadLetter.ageNanos, deadLetter.attempts, body.length));
-    }
-
     void encode(ByteWriter out) {
         out.bytes(body);
         out.varint(attempts);
         out.varint(delayNanos);
         out.bool(retry);
         out.varint(ttlNanos);
-        QueueCodec.optional(out, node);
+        out.optionalString(node);
         out.bool(deadLetter != null);
         if (deadLetter != null) {
             out.string(deadLetter.reason);
@@ -134,7 +86,7 @@ public record SavedElement(
                 in.varint(),
                 in.bool(),
                 in.varint(),
-                QueueCodec.optional(in),
+                in.optionalString(),
                 in.bool() ? new DeadLetter(in.string(), in.integer(), in.varint()) : null);
     }
 }

@@ -1,8 +1,5 @@
 package io.ngrid.node.state;
 
-import java.util.ArrayList;
-import java.util.List;
-
 /**
  * The last operation of a producer [Q18], in a form that is independent of its cluster.
  *
@@ -20,19 +17,6 @@ public record SavedProducer(String name, long sequence, String target, Result re
         if (!(target.isEmpty() ? result instanceof Result.Step : result instanceof Result.Flag)) {
             throw new IllegalArgumentException("a producer cannot have the result " + result);
         }
-    }
-
-    /** The producers whose retention has not expired, least recently used first. */
-    public static List<SavedProducer> all(GridState state) {
-        List<SavedProducer> all = new ArrayList<>();
-        for (SequenceTree.Node<String> used : state.producers().byUse()) {
-            Producers.Producer last = state.producers().known(used.value);
-            long idle = state.time() - last.time();
-            if (idle < Producers.RETENTION_NANOS) {
-                all.add(new SavedProducer(used.value, last.sequence(), last.target(), last.result(), idle));
-            }
-        }
-        return all;
     }
 
     void encode(ByteWriter out) {

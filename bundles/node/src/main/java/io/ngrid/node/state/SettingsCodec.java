@@ -16,6 +16,32 @@ import org.jspecify.annotations.Nullable;
 final class SettingsCodec {
     private SettingsCodec() {}
 
+    /** Whether the settings need the extended format, which older releases cannot read [U1]. */
+    static boolean isExtended(QueueSettings settings) {
+        return !settings.deliveries().equals(DeliverySettings.UNSET);
+    }
+
+    static boolean isExtended(MapSettings settings) {
+        return settings.ttl() != null;
+    }
+
+    /** Writes the extended format only if {@link #isExtended(QueueSettings)}. */
+    static void writeCompact(ByteWriter out, QueueSettings settings) {
+        if (isExtended(settings)) {
+            writeAll(out, settings);
+        } else {
+            write(out, settings);
+        }
+    }
+
+    static void writeCompact(ByteWriter out, MapSettings settings) {
+        if (isExtended(settings)) {
+            writeAll(out, settings);
+        } else {
+            write(out, settings);
+        }
+    }
+
     static void write(ByteWriter out, QueueSettings settings) {
         out.string(settings.name());
         out.string(settings.codec());
@@ -45,10 +71,7 @@ final class SettingsCodec {
         optional(out, nanos(deliveries.elementTtl()));
         optional(out, deliveries.capacityBytes());
         optional(out, deliveries.strict() == null ? null : deliveries.strict() ? 1L : 0L);
-        out.bool(deliveries.deadLetters() != null);
-        if (deliveries.deadLetters() != null) {
-            out.string(deliveries.deadLetters());
-        }
+        out.optionalString(deliveries.deadLetters());
     }
 
     static QueueSettings readAllOfQueue(ByteReader in) {
@@ -57,7 +80,7 @@ final class SettingsCodec {
         Long ttl = optional(in);
         Long bytes = optional(in);
         Long strict = optional(in);
-        String letters = in.bool() ? in.string() : null;
+        String letters = in.optionalString();
         try {
             return settings.with(new DeliverySettings(
                     most == null ? null : (Integer) Math.toIntExact(most),

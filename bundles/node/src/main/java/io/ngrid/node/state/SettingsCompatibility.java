@@ -70,7 +70,7 @@ final class SettingsCompatibility {
     }
 
     /** What keeps a queue from other settings, as a sentence; empty if nothing does. */
-    static String obstacle(QueueSettings there, QueueSettings asked, long size) {
+    static @Nullable String obstacle(QueueSettings there, QueueSettings asked, long size) {
         boolean readable = there.codec().equals(asked.codec())
                 && classes("", "classes", there.classes(), asked.classes()) == null
                 && asked.classes().size() >= there.classes().size();
@@ -80,17 +80,17 @@ final class SettingsCompatibility {
         }
         return asked.capacity() < size
                 ? "queue " + there.name() + " has " + size + " elements, more than capacity = " + asked.capacity()
-                : "";
+                : null;
     }
 
     /** What keeps a map from other settings, as a sentence; empty if nothing does. */
-    static String obstacle(MapSettings there, MapSettings asked, long size) {
+    static @Nullable String obstacle(MapSettings there, MapSettings asked, long size) {
         boolean readable = difference(there, asked) == null
                 && merge(there, asked).withTtl(asked.ttl()).equals(asked);
         return size > 0 && !readable
                 ? "map " + there.name() + " has " + size
                         + " entries: its codecs and their classes can change only while it is empty"
-                : "";
+                : null;
     }
 
     /** Whether asking would change nothing. */

@@ -16,7 +16,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.node.state.Result;
-import io.ngrid.node.state.SavedProducer;
+import io.ngrid.node.state.SavedItems;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
@@ -248,7 +248,7 @@ class ClusterLoaderTest {
         assertThatThrownBy(() -> JsonLinesFile.send(file(PRODUCER + QUEUE + ELEMENT + MAP + ENTRY), load))
                 .hasMessageContaining("map m: full");
         assertThat(load.counts()).isEqualTo("queue q = 1, map m = 0");
-        assertThat(SavedProducer.all(cluster.state())).isEmpty();
+        assertThat(SavedItems.producers(cluster.state())).isEmpty();
     }
 
     @ParameterizedTest

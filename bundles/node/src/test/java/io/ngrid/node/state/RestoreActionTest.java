@@ -68,7 +68,7 @@ class RestoreActionTest {
         }
         assertThat(grid.run(new CompositeAction.Once("p5", 2, TestGrid.offer("q", "next"))))
                 .isEqualTo(new Result.Flag(true));
-        assertThat(SavedProducer.all(grid.state)).hasSize(Producers.MOST);
+        assertThat(SavedItems.producers(grid.state)).hasSize(Producers.MOST);
         assertThat(((Result.Failed) merge(Producers.MOST, 1)).reason()).isEqualTo(Result.Reason.TOO_MANY);
         grid.pass(Producers.RETENTION_NANOS);
         assertThat(merge(Producers.MOST, 1)).isEqualTo(new Result.Done());

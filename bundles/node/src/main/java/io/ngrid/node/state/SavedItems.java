@@ -1,0 +1,89 @@
+package io.ngrid.node.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Converts between the replicated state and the cluster-independent form used by restore and export [Q22]. */
+public final class SavedItems {
+    private SavedItems() {}
+
+    /** Saves an element of a queue or of its dead-letter queue. An in-flight element is saved as ready. */
+    public static SavedElement element(GridState state, QueueState queue, long sequence, byte[] body) {
+        String letters = queue.deadLetters();
+        QueueState owner = letters == null || queue.has(sequence)
+                ? queue
+                : state.queues().get(letters).get();
+        long now = state.time();
+        long expiry = owner.expiry(sequence);
+        long ttl = expiry == DeliveryRecord.NO_END
+                ? RestoreAction.DEFAULT_TTL
+                : Math.max(1, Math.min(expiry - now, owner.ttlNanos()));
+        DeliveryRecord record = owner.deliveries().records().get(sequence);
+        if (record == null) {
+            return new SavedElement(body, 0, 0, false, ttl, null, null);
+        }
+        boolean retry = record.place() == DeliveryRecord.Status.RETURNED;
+        boolean waits = retry || record.place() == DeliveryRecord.Status.DELAYED;
+        DeliveryRecord.DeadLetter letter = record.letter();
+        return new SavedElement(
+                body,
+                Math.min(record.attempts(), SavedElement.MAX_ATTEMPTS),
+                waits ? Math.max(1, Math.min(record.end() - now, DeliveryAction.MAX_DELAY_NANOS)) : 0,
+                retry,
+                record.lasting() ? RestoreAction.NO_TTL : ttl,
+                record.node(),
+                letter == null
+                        ? null
+                        : new SavedElement.DeadLetter(
+                                letter.reason(),
+                                Math.min(letter.attempts(), SavedElement.MAX_ATTEMPTS),
+                                Math.min(now - letter.time(), RestoreAction.MAX_NANOS)));
+    }
+
+    static DeliveryRecord toRecord(SavedElement element, long now) {
+        SavedElement.DeadLetter deadLetter = element.deadLetter();
+        long delayNanos = element.delayNanos();
+        DeliveryRecord.Status waiting =
+                element.retry() ? DeliveryRecord.Status.RETURNED : DeliveryRecord.Status.DELAYED;
+        return new DeliveryRecord(
+                delayNanos == 0 ? DeliveryRecord.Status.READY : waiting,
+                element.attempts(),
+                0,
+                delayNanos == 0 ? DeliveryRecord.NO_END : Deadlines.roundUp(now + delayNanos),
+                element.node(),
+                element.ttlNanos() == RestoreAction.NO_TTL,
+                deadLetter == null
+                        ? null
+                        : new DeliveryRecord.DeadLetter(
+                                deadLetter.reason(),
+                                now - deadLetter.ageNanos(),
+                                deadLetter.attempts(),
+                                element.body().length));
+    }
+
+    /** Passes all entries of a map to a consumer, in key order. */
+    public static void forEachEntry(GridState state, MapState map, Consumer<SavedEntry> to) {
+        long permanent = map.settings().ttl() == null ? RestoreAction.DEFAULT_TTL : RestoreAction.NO_TTL;
+        map.entries().forEach(entry -> {
+            long end = entry.getValue().end();
+            long ttl = end == Versioned.NO_END
+                    ? permanent
+                    : Math.max(1, Math.min(end - state.time(), DeliveryAction.MAX_DELAY_NANOS));
+            to.accept(new SavedEntry(entry.getKey().bytes(), entry.getValue().value(), ttl));
+        });
+    }
+
+    /** The producers whose retention has not expired, least recently used first. */
+    public static List<SavedProducer> producers(GridState state) {
+        List<SavedProducer> all = new ArrayList<>();
+        for (SequenceTree.Node<String> used : state.producers().byUse()) {
+            Producers.Producer last = state.producers().known(used.value);
+            long idle = state.time() - last.time();
+            if (idle < Producers.RETENTION_NANOS) {
+                all.add(new SavedProducer(used.value, last.sequence(), last.target(), last.result(), idle));
+            }
+        }
+        return all;
+    }
+}
