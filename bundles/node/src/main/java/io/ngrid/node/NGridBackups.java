@@ -13,23 +13,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores and exports without a running node. A running one writes backups, restores and imports: see {@link
- * io.ngrid.spi.view.NodeView}, which every node of {@link NGridNodes#start} is.
+ * Restores and exports data offline, without a running node. To back up, restore or import on a running node, use
+ * {@link io.ngrid.spi.view.NodeView}, which every node returned by {@link NGridNodes#start} implements.
  */
 public final class NGridBackups {
     private NGridBackups() {}
 
     /**
-     * Makes the data directory of a node that is a new cluster of one, with all queues and maps of a backup. Start it with that
-     * directory and node ID, and without peers.
+     * Creates the data directory of a new single-node cluster that contains all queues and maps of a backup. Start the
+     * node with that directory and node ID, and without peers.
      *
-     * @param backup the backup, or the data directory of a node that is not running
-     * @param node ID of the new node
-     * @param dataDirectory its data directory, missing or empty
-     * @param progress told each file before it is read
-     * @throws IllegalArgumentException if one of the directories is not as it has to be
-     * @throws io.ngrid.spi.storage.StorageException if one cannot be read or written, or a file is damaged; nothing is left
-     *     behind
+     * @param backup the backup, or the data directory of a stopped node
+     * @param node the ID of the new node
+     * @param dataDirectory the data directory to create; must be missing or empty
+     * @param progress notified of each file before it is read
+     * @throws IllegalArgumentException if either directory is unsuitable
+     * @throws io.ngrid.spi.storage.StorageException if a directory cannot be read or written, or a file is corrupt; no
+     *     partial result is left
      */
     public static void restore(Path backup, NodeId node, Path dataDirectory, Consumer<String> progress) {
         StorageFactory storage = NGridNodes.part(StorageFactory.class);
@@ -41,15 +41,16 @@ public final class NGridBackups {
     }
 
     /**
-     * Writes queues and maps as JSON Lines, and changes nothing.
+     * Exports queues and maps as JSON Lines. The source is not modified.
      *
-     * @param directory a backup, or the data directory of a node that is not running
-     * @param selection which of them
-     * @param classes where the classes of codec {@code kryo} are, so that its objects are shown; null to write their bytes only
-     * @param out where to, in UTF-8; flushed, not closed
-     * @param notes told what may never have been acknowledged, and what cannot be read or shown
-     * @return whether everything could be read
-     * @throws IllegalArgumentException if the directory or the selection is not as it has to be
+     * @param directory a backup, or the data directory of a stopped node
+     * @param selection the queues and maps to export
+     * @param classes loads the classes used with the {@code kryo} codec, so that objects are exported in readable form;
+     *     null to export only their bytes
+     * @param out receives the UTF-8 output; flushed, but not closed
+     * @param notes notified of data that may never have been acknowledged, and of data that cannot be read or decoded
+     * @return whether all data could be read
+     * @throws IllegalArgumentException if the directory or the selection is invalid
      * @throws io.ngrid.spi.storage.StorageException if the directory cannot be read
      * @throws java.io.UncheckedIOException if {@code out} cannot be written
      */

@@ -23,11 +23,12 @@ public final class NGridNodes {
     private NGridNodes() {}
 
     /**
-     * Refuses settings that no node on this machine starts with, before anything is opened. Starting does so too.
+     * Validates a configuration for this machine without opening anything. {@code start} performs the same checks.
      *
-     * @param config the settings
-     * @throws ConfigurationException if the node would listen beyond loopback with neither {@linkplain NGridConfig#tls TLS} nor
-     *     {@linkplain NGridConfig#insecure leave} to do without, or if an {@linkplain NGridConfig#options option} is invalid
+     * @param config the configuration
+     * @throws ConfigurationException if the node would listen on a non-loopback address with neither
+     *     {@linkplain NGridConfig#tls TLS} nor {@link NGridConfig#insecure} set, or if an
+     *     {@linkplain NGridConfig#options option} is invalid
      */
     public static void check(NGridConfig config) {
         NodeOptions.check(config);
@@ -48,20 +49,20 @@ public final class NGridNodes {
     }
 
     /**
-     * Starts a node with the parts found on the class path. Returns when its storage is open and its port bound; the
-     * cluster may form later, and the node's queues and maps make their callers wait for it.
+     * Starts a node with the implementations found on the class path. Returns once its storage is open and its port is
+     * bound. The cluster may form later; operations on queues and maps wait until it has.
      *
-     * @param config its settings
-     * @return the node, to be closed by the caller
-     * @throws ConfigurationException if it cannot start with these settings: beyond loopback without leave, port taken,
-     *     directory unusable, another node's data
-     * @throws io.ngrid.spi.storage.StorageException if its storage cannot be read or written
+     * @param config the configuration
+     * @return the node, which the caller must close
+     * @throws ConfigurationException if the node cannot start with this configuration: the address requires TLS, the
+     *     port is in use, or the data directory is unusable or belongs to another node
+     * @throws io.ngrid.spi.storage.StorageException if the storage cannot be read or written
      */
     public static NGridNode start(NGridConfig config) {
         return start(config, new ThreadLanes(config.nodeId()));
     }
 
-    /** The same on given lanes, which a test may watch. */
+    /** Starts a node on the given lanes, so that tests can observe them. */
     static NGridNode start(NGridConfig config, Lanes lanes) {
         return start(
                 config,
@@ -73,15 +74,15 @@ public final class NGridNodes {
     }
 
     /**
-     * Starts a node with given parts.
+     * Starts a node with the given implementations.
      *
-     * @param config its settings
-     * @param transport makes its transport
-     * @param election makes its election core
-     * @param replication makes its replication and formation cores
-     * @param storage makes its storage
-     * @return the node; it also is an {@link io.ngrid.spi.view.NodeView}
-     * @throws ConfigurationException as {@link #start(NGridConfig)}
+     * @param config the configuration
+     * @param transport creates the transport
+     * @param election creates the election core
+     * @param replication creates the replication and formation cores
+     * @param storage opens the storage
+     * @return the node, which also implements {@link io.ngrid.spi.view.NodeView}
+     * @throws ConfigurationException see {@link #start(NGridConfig)}
      */
     public static NGridNode start(
             NGridConfig config,
@@ -101,7 +102,7 @@ public final class NGridNodes {
             StorageFactory storage) {
         check(config);
         SecureRandom random = new SecureRandom();
-        NodeDependencies seams = new NodeDependencies(
+        NodeDependencies dependencies = new NodeDependencies(
                 transport,
                 election,
                 replication,
@@ -109,7 +110,7 @@ public final class NGridNodes {
                 () -> Recovery.disk(storage, config.dataDirectory(), random),
                 lanes,
                 random);
-        RunningNode node = new RunningNode(config, storage, listener -> new NodeEngine(config, seams, listener));
+        RunningNode node = new RunningNode(config, storage, listener -> new NodeEngine(config, dependencies, listener));
         node.start();
         return node;
     }

@@ -7,7 +7,10 @@ import io.ngrid.spi.callback.ListenerThreads;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The {@link NGridListener}s of a node. Changes are merged while a listener is busy, so nothing queues up. Thread-safe. */
+/**
+ * The {@link NGridListener}s of a node. Notifications are coalesced while a listener is busy, so they never queue up.
+ * Thread-safe.
+ */
 final class NodeListeners {
     private final ListenerThreads threads;
     private final List<Registration> registrations = new CopyOnWriteArrayList<>();

@@ -58,17 +58,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node as its users hold it: getters read what the engine published last, operations go to its event loop. */
+/**
+ * The node as applications see it. Getters read the state that the engine last published; operations are submitted to
+ * its event loop.
+ */
 final class RunningNode implements NGridNode, NodeView, ListenerHost {
     private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
 
     /** How long an iteration waits for this node to catch up before it reads from the leader instead. */
     private static final long CATCH_UP_NANOS = 2_000_000_000L;
 
-    /** So long somebody who looks waits for what is new. */
-    private static final long PATIENCE_NANOS = 1_000_000_000L;
+    /** Maximum time that {@link #statusNow} waits for an up-to-date status. */
+    private static final long STATUS_TIMEOUT_NANOS = 1_000_000_000L;
 
-    /** So much later the event loop has answered, unless it is stuck. */
+    /** Additional time for the event loop to respond after that timeout. Only a stuck event loop needs longer. */
     private static final long GRACE_NANOS = 500_000_000L;
 
     private final NGridConfig config;
@@ -81,7 +84,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     private final CallbackExecutor callbacks;
     private final ListenerThreads listenerThreads;
 
-    /** The owner of a worker is the class of its listener. */
+    /** Workers are keyed by the class of their listener. */
     private final Workers<Class<?>> workers = new Workers<>();
 
     private final NodeListeners listeners;
@@ -94,7 +97,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
         this.listeners = new NodeListeners(listenerThreads);
         try {
             this.engine = engine.apply(listeners::changed);
-        } catch (RuntimeException e) { // in a shortage of threads, each failed start would otherwise leak one
+        } catch (RuntimeException e) { // Otherwise each failed start would leak a thread, just when threads are scarce.
             callbacks.close();
             throw e;
         }
@@ -105,11 +108,11 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
         this.engine.onCallback(client::enterCallbackThread);
     }
 
-    /** Starts the engine; returns when it is open. */
+    /** Starts the engine and waits until its storage and port are open. */
     void start() {
         CompletableFuture<@Nullable RuntimeException> opened = new CompletableFuture<>();
         engine.start(opened::complete);
-        RuntimeException failure = opened.join(); // uninterruptibly: the start is bounded by its own work
+        RuntimeException failure = opened.join(); // uninterruptible, but startup waits only for local work
         if (failure != null) {
             close();
             throw failure;
@@ -124,21 +127,21 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     @Override
     public NodeStatus statusNow() {
-        long end = System.nanoTime() + PATIENCE_NANOS;
+        long end = System.nanoTime() + STATUS_TIMEOUT_NANOS;
         NodeStatus last = status();
         long index = 0;
         if (last.leader() != null && last.state() != NodeState.DEGRADED) {
-            CompletableFuture<GridClient.Read> read = client.read(new Query.QueueSize("any"), PATIENCE_NANOS);
+            CompletableFuture<GridClient.Read> read = client.read(new Query.QueueSize("any"), STATUS_TIMEOUT_NANOS);
             client.awaited(read);
-            GridClient.Read answer = soon(read, end);
-            index = answer == null ? 0 : answer.index(); // everything that any node has acknowledged is at or below it
+            GridClient.Read answer = getOrNull(read, end);
+            index = answer == null ? 0 : answer.index(); // covers every write that any node has acknowledged
         }
-        NodeStatus present = soon(engine.operations().status(index, end - System.nanoTime()), end);
-        return present == null ? status() : present;
+        NodeStatus current = getOrNull(engine.operations().status(index, end - System.nanoTime()), end);
+        return current == null ? status() : current;
     }
 
-    /** An answer, or null if there is none soon after a time: somebody who looks is told what is known, whatever is wrong. */
-    private static <T> @Nullable T soon(CompletableFuture<T> answer, long endNanos) {
+    /** Returns null on failure or timeout, so that the caller can fall back to the last known status. */
+    private static <T> @Nullable T getOrNull(CompletableFuture<T> answer, long endNanos) {
         try {
             return answer.get(endNanos - System.nanoTime() + GRACE_NANOS, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
@@ -151,17 +154,17 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     @Override
     public StorageReport verify() {
-        return await(engine.operations().verify(), "while the files were verified");
+        return await(engine.operations().verify(), "while verifying the files");
     }
 
     @Override
     public Transferred transferLeadership(@Nullable NodeId to) {
-        return await(engine.operations().transferLeadership(to), "while the leadership was handed over");
+        return await(engine.operations().transferLeadership(to), "while transferring leadership");
     }
 
     @Override
     public String upgrade(boolean withoutAbsent) {
-        return await(engine.operations().upgrade(withoutAbsent), "while the cluster was upgraded");
+        return await(engine.operations().upgrade(withoutAbsent), "while upgrading the cluster");
     }
 
     @Override
@@ -172,23 +175,23 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     @Override
     public String promote(NodeId node) {
-        return await(engine.operations().promote(node), "while " + node + " was made a voter");
+        return await(engine.operations().promote(node), "while promoting " + node);
     }
 
     @Override
     public String remove(NodeId node) {
-        return await(engine.operations().remove(node), "while " + node + " was removed");
+        return await(engine.operations().remove(node), "while removing " + node);
     }
 
     @Override
     public String replicationQuorum(int value) {
-        return await(engine.operations().replicationQuorum(value), "while the replication quorum was changed");
+        return await(engine.operations().replicationQuorum(value), "while changing the replication quorum");
     }
 
     @Override
     public String forceRecover(boolean really) {
-        NodeOperations.Wish wish = (last, epoch) -> Recovery.want(storage, config.dataDirectory(), last, epoch);
-        return await(engine.operations().forceRecover(really ? wish : null), "while the voters were looked at");
+        NodeOperations.Wish marker = (last, epoch) -> Recovery.want(storage, config.dataDirectory(), last, epoch);
+        return await(engine.operations().forceRecover(really ? marker : null), "while inspecting the voters");
     }
 
     @Override
@@ -211,14 +214,14 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
         return backups.importLines(file, append, progress);
     }
 
-    private static <T> T await(CompletableFuture<T> answer, String when) {
+    private static <T> T await(CompletableFuture<T> answer, String activity) {
         try {
             return answer.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted " + when, e);
+            throw new IllegalStateException("interrupted " + activity, e);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException told ? told : new IllegalStateException(e.getCause());
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         }
     }
 
@@ -245,7 +248,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
     @Override
     public boolean canServe() {
         NodeStatus.QuorumView quorums = status().quorums();
-        // A full disk disallows writes, but consumers must be able to start and empty the queues.
+        // A full disk blocks writes, but consumers must still be able to start and drain the queues.
         return NGridNode.super.canServe() && (quorums.writesAllowed() || quorums.isEnough());
     }
 
@@ -308,7 +311,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
                 keys,
                 values,
                 client,
-                new Applied(settings.name()),
+                new LocalReplica(settings.name()),
                 config.operationTimeout().toNanos());
     }
 
@@ -381,11 +384,11 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
         listenerThreads.close();
     }
 
-    /** What this node has applied of a map. */
-    private final class Applied implements ClusterMap.Local {
+    /** The local replica of a map. */
+    private final class LocalReplica implements ClusterMap.Local {
         private final String map;
 
-        Applied(String map) {
+        LocalReplica(String map) {
             this.map = map;
         }
 

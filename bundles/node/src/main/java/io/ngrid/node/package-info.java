@@ -1,4 +1,4 @@
-/** One node: plain Java start. */
+/** Entry points for running a node, and for restoring and exporting its data, in plain Java. */
 @Export
 @Version("0.1.0")
 @NullMarked

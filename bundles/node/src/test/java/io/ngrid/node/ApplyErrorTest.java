@@ -46,9 +46,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** H20: what fails within a lane ends the node's service, and nobody waits for it. */
+/** H20: a failure on a lane degrades the node, and no call is left hanging. */
 class ApplyErrorTest {
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -58,7 +58,7 @@ class ApplyErrorTest {
     }
 
     private static NGridNode leaderOf(Nodes nodes) {
-        await().atMost(SOON).until(() -> nodes.all().stream().anyMatch(node -> node.state() == NodeState.LEADER));
+        await().atMost(TIMEOUT).until(() -> nodes.all().stream().anyMatch(node -> node.state() == NodeState.LEADER));
         return nodes.all().stream()
                 .filter(node -> node.state() == NodeState.LEADER)
                 .findFirst()
@@ -66,7 +66,7 @@ class ApplyErrorTest {
     }
 
     @Test
-    void H20_aLeaderThatThrowsAnErrorInApplySaysSoAndTheOthersGoOnWithWhatItHadCommitted() throws Exception {
+    void H20_errorInApplyDegradesLeaderAndOthersKeepCommittedEntries() throws Exception {
         Nodes nodes = new Nodes(directory, 3).start();
         NGridNode leader = leaderOf(nodes);
         List<NGridNode> others =
@@ -74,14 +74,14 @@ class ApplyErrorTest {
         queue(leader).put("a");
 
         nodes.memory(leader).usedUp = true;
-        CompletableFuture<Boolean> atTheLeader = queue(leader).offerAsync("b");
-        CompletableFuture<Boolean> elsewhere = queue(others.get(0)).offerAsync("c");
+        CompletableFuture<Boolean> onLeader = queue(leader).offerAsync("b");
+        CompletableFuture<Boolean> onFollower = queue(others.get(0)).offerAsync("c");
 
-        await().atMost(SOON).until(() -> leader.state() == NodeState.DEGRADED);
+        await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
         assertThat(leader.reason()).contains("OutOfMemoryError");
-        assertThat(elsewhere.get()).isTrue();
+        assertThat(onFollower.get()).isTrue();
         nodes.expireCalls(leader);
-        assertThatThrownBy(() -> atTheLeader.get())
+        assertThatThrownBy(() -> onLeader.get())
                 .as("it was in the log")
                 .hasCauseInstanceOf(OutcomeUnknownException.class)
                 .hasMessageContaining("OutOfMemoryError");
@@ -90,12 +90,12 @@ class ApplyErrorTest {
                 .isExactlyInstanceOf(NotExecutedException.class)
                 .hasMessageContaining(leader.id() + " is out of service: ")
                 .hasMessageContaining("OutOfMemoryError");
-        assertThat(CompletableFuture.runAsync(nodes::close)).succeedsWithin(SOON);
+        assertThat(CompletableFuture.runAsync(nodes::close)).succeedsWithin(TIMEOUT);
     }
 
-    /** Its replication core has the entry, its log does not: that core can be asked nothing more. */
+    /** The entry is in the replication core but not in the log, so the core must not be used again. */
     @Test
-    void H20_aLeaderThatThrowsAnErrorOnTheEventLoopBeforeAnEntryIsInItsLogGivesWayToAnother() throws Exception {
+    void H20_leaderStepsDownAfterErrorBeforeLogAppend() throws Exception {
         Nodes nodes = new Nodes(directory, 3).start();
         NGridNode leader = leaderOf(nodes);
         NGridNode other =
@@ -103,29 +103,29 @@ class ApplyErrorTest {
         queue(leader).put("a");
 
         nodes.memory(leader).logUsedUp = true;
-        CompletableFuture<Boolean> atTheLeader = queue(leader).offerAsync("b");
+        CompletableFuture<Boolean> onLeader = queue(leader).offerAsync("b");
 
-        await().atMost(SOON).until(() -> leader.state() == NodeState.DEGRADED);
+        await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
         assertThat(leader.reason()).contains("OutOfMemoryError");
         nodes.expireCalls(leader);
-        assertThatThrownBy(() -> atTheLeader.get())
+        assertThatThrownBy(() -> onLeader.get())
                 .hasCauseInstanceOf(OutcomeUnknownException.class)
                 .hasMessageContaining("OutOfMemoryError");
         assertThat(queue(other).offerAsync("c").get()).isTrue();
         assertThat(queue(other).pollBatch(10)).containsExactly("a", "c");
-        assertThat(CompletableFuture.runAsync(nodes::close)).succeedsWithin(SOON);
+        assertThat(CompletableFuture.runAsync(nodes::close)).succeedsWithin(TIMEOUT);
     }
 
-    private NGridConfig alone() {
+    private NGridConfig singleNodeConfig() {
         return Timeouts.config()
                 .port(Ports.free(1)[0])
                 .dataDirectory(directory.resolve("alone"))
                 .build();
     }
 
-    /** Not even its failure handler comes to an end. */
+    /** Even the node's failure handler throws. */
     @Test
-    void H02_aCallOfANodeThatFailsInEveryTurnEndsByItsDeadline() throws Exception {
+    void H02_callTimesOutWhenEveryTurnFails() throws Exception {
         AtomicBoolean fails = new AtomicBoolean();
         ElectionFactory failing = (options, random, now) -> {
             Election real = new CoreElectionFactory().create(options, random, now);
@@ -137,14 +137,14 @@ class ApplyErrorTest {
                         return method.invoke(real, arguments);
                     });
         };
-        SkippingLanes lanes = new SkippingLanes(alone().nodeId());
-        NGridNode node = Nodes.start(alone(), lanes, failing, new NqueueStorageFactory());
+        SkippingLanes lanes = new SkippingLanes(singleNodeConfig().nodeId());
+        NGridNode node = Nodes.start(singleNodeConfig(), lanes, failing, new NqueueStorageFactory());
         queue(node).put("a");
         fails.set(true);
         CompletableFuture<Boolean> offer = queue(node).offerAsync("b");
         lanes.expireCalls();
         assertThatThrownBy(offer::get).isInstanceOf(ExecutionException.class);
-        assertThat(CompletableFuture.runAsync(node::close)).succeedsWithin(SOON);
+        assertThat(CompletableFuture.runAsync(node::close)).succeedsWithin(TIMEOUT);
     }
 
     private static boolean isApplied(NodeStatus status) {
@@ -153,14 +153,14 @@ class ApplyErrorTest {
     }
 
     @Test
-    void anEntryThatCannotBeReadDegradesTheNodeAndSaysSoAnUnreadableRequestIsDropped() throws Exception {
+    void dropsMalformedRequestButDegradesOnMalformedEntry() throws Exception {
         AtomicReference<TransportListener> inbound = new AtomicReference<>();
-        TransportFactory heard = (options, listener) -> {
+        TransportFactory capturing = (options, listener) -> {
             inbound.set(listener);
             return new NettyTransportFactory().create(options, listener);
         };
         NGridNode node = NGridNodes.start(
-                alone(), heard, new CoreElectionFactory(), new CoreReplicationFactory(), new NqueueStorageFactory());
+                singleNodeConfig(), capturing, new CoreElectionFactory(), new CoreReplicationFactory(), new NqueueStorageFactory());
         Member stranger = new Member(new NodeId("node-9"), new StorageId(new UUID(9, 9)));
         byte[] unreadable = {9, 9};
         queue(node).put("a");
@@ -171,15 +171,15 @@ class ApplyErrorTest {
         inbound.get().received(stranger, new ClientResponse(unreadable));
         assertThat(queue(node).poll()).isEqualTo("a");
 
-        NodeStatus status = await().atMost(SOON)
+        NodeStatus status = await().atMost(TIMEOUT)
                 .until(
                         ((RunningNode) node)::status,
                         now -> isApplied(now) && now.queues().get(0).polled() == 1);
         LogPosition last = new LogPosition(status.epoch(), status.log().lastIndex());
         LogEntry entry = new LogEntry(last.index() + 1, last.epoch() + 1, 0, EntryKind.CONFIGURATION, unreadable);
         inbound.get().received(stranger, new ReplicationRequest(last.epoch() + 1, last, 0, List.of(entry)));
-        await().atMost(SOON).until(() -> node.state() == NodeState.DEGRADED);
+        await().atMost(TIMEOUT).until(() -> node.state() == NodeState.DEGRADED);
         assertThat(node.reason()).contains("configuration entry has version 9");
-        assertThat(CompletableFuture.runAsync(node::close)).succeedsWithin(SOON);
+        assertThat(CompletableFuture.runAsync(node::close)).succeedsWithin(TIMEOUT);
     }
 }

@@ -28,7 +28,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Producers on all nodes go on while each node writes a backup; each backup is one instant, and starts a new cluster. */
+/**
+ * Each node writes a backup while producers run on all nodes. Every backup is a consistent point in time and can seed a
+ * new cluster.
+ */
 class BackupUnderLoadTest {
     private static final int PRODUCERS = 6;
 
@@ -38,7 +41,7 @@ class BackupUnderLoadTest {
     private final AtomicLongArray acknowledged = new AtomicLongArray(PRODUCERS);
     private final AtomicBoolean stopped = new AtomicBoolean();
 
-    /** Offers its numbers from 1 on, and writes each into a map once it is in the queue. */
+    /** Offers increasing numbers from 1, and writes each to a map once it is in the queue. */
     private void produce(NGridNode node, int producer) {
         DistributedQueue<String> queue = node.queue("numbers", Codecs.string());
         DistributedMap<String, String> last = node.map("last", Codecs.string(), Codecs.string());
@@ -55,7 +58,7 @@ class BackupUnderLoadTest {
         return now;
     }
 
-    private static void assertOneInstant(NGridNode restored, String queue, long[] before) {
+    private static void assertPointInTime(NGridNode restored, String queue, long[] before) {
         long[] next = new long[PRODUCERS];
         Arrays.fill(next, 1);
         for (String element : restored.queue(queue, Codecs.string())) {
@@ -75,8 +78,8 @@ class BackupUnderLoadTest {
         }
     }
 
-    /** What of it was committed a node of several cannot know. */
-    private void assertTheLogBehindTheCheckpointIsExportedWithANote() throws IOException {
+    /** A member of a multi-node cluster cannot know on its own how much of its log tail is committed. */
+    private void assertLogTailIsExportedWithNote() throws IOException {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         List<String> notes = new ArrayList<>();
         Selection numbers = new Selection("numbers", null, null);
@@ -93,7 +96,7 @@ class BackupUnderLoadTest {
     }
 
     @Test
-    void aBackupOfAnyNodeIsOneInstantWithAllThatWasAcknowledgedBefore() throws Exception {
+    void backupOfAnyNodeIsConsistentAndContainsAllAcknowledgedWrites() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(PRODUCERS);
         List<long[]> before = new ArrayList<>();
         try (Nodes nodes = new Nodes(directory, 3).start()) {
@@ -112,8 +115,8 @@ class BackupUnderLoadTest {
                 assertThat(written).contains("queue numbers = ").contains("map last = " + PRODUCERS);
             }
             stopped.set(true);
-            for (Future<?> one : running) {
-                one.get();
+            for (Future<?> future : running) {
+                future.get();
             }
             ((NodeView) nodes.node(2))
                     .restore(directory.resolve("backup-1"), new Selection("numbers", null, "old"), false, line -> {});
@@ -125,7 +128,7 @@ class BackupUnderLoadTest {
             stopped.set(true);
             threads.shutdownNow();
         }
-        assertTheLogBehindTheCheckpointIsExportedWithANote();
+        assertLogTailIsExportedWithNote();
         for (int number = 1; number <= 3; number++) {
             Path data = directory.resolve("new-" + number);
             NGridConfig config = Timeouts.config()
@@ -135,7 +138,7 @@ class BackupUnderLoadTest {
                     .build();
             NGridBackups.restore(directory.resolve("backup-" + number), config.nodeId(), data, line -> {});
             try (NGridNode restored = NGridNodes.start(config)) {
-                assertOneInstant(restored, "numbers", before.get(number - 1));
+                assertPointInTime(restored, "numbers", before.get(number - 1));
                 assertThat(restored.queue("numbers", Codecs.string()).offer("more"))
                         .isTrue();
             }

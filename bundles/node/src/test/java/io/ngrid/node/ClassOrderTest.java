@@ -20,7 +20,7 @@ class ClassOrderTest {
     record Charge(long cents) {}
 
     @Test
-    void otherNodesRefuseAnotherOrderAndAcceptARename(@TempDir Path directory) {
+    void otherNodesRejectReorderedClassesButAcceptRenamedOnes(@TempDir Path directory) {
         ClassLoader loader = getClass().getClassLoader();
         Codec<Object> right = Codecs.kryo(loader, Debit.class, Credit.class);
         Codec<Object> swapped = Codecs.kryo(loader, Credit.class, Debit.class);

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Log time across restarts, backups and restores, on real disks and threads. Only the wall clock is injected. */
 class DowntimeTest {
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration WEEKEND = Duration.ofHours(60);
 
@@ -88,17 +88,17 @@ class DowntimeTest {
     }
 
     @Test
-    void aWeekendEndsDelaysAndTtlsButNoLease() throws Exception {
+    void downtimeExpiresDelaysAndTtlsButNotLeases() throws Exception {
         try (RunningNode node = start("data", Duration.ZERO)) {
             assertThat(jobs(node).offer("leased")).isTrue();
-            assertThat(jobs(node).receive(1, SOON, HOUR)).hasSize(1);
+            assertThat(jobs(node).receive(1, TIMEOUT, HOUR)).hasSize(1);
             jobs(node).offerDelayed("tomorrow", Duration.ofDays(1));
             jobs(node).offerDelayed("next week", Duration.ofDays(7));
             tokens(node).put("short", "x", HOUR);
             tokens(node).put("long", "x", Duration.ofDays(7));
         }
         try (RunningNode node = start("data", WEEKEND)) {
-            assertThat(jobs(node).poll(SOON)).isEqualTo("tomorrow");
+            assertThat(jobs(node).poll(TIMEOUT)).isEqualTo("tomorrow");
             assertThat(jobs(node).poll()).isNull();
             assertThat(tokens(node).get("short")).isNull();
             assertThat(tokens(node).get("long")).isEqualTo("x");
@@ -114,7 +114,7 @@ class DowntimeTest {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         try (RunningNode node = start("data", Duration.ofDays(31))) {
-            assertThat(await().atMost(SOON).until(() -> age(node), age -> !age.isZero()))
+            assertThat(await().atMost(TIMEOUT).until(() -> age(node), age -> !age.isZero()))
                     .isLessThan(HOUR);
         } finally {
             System.setErr(original);
@@ -124,11 +124,11 @@ class DowntimeTest {
     }
 
     @Test
-    void restoreAndForceRecoverKeepQuietUptimeAndBridgeNothing() {
+    void restoreAndForceRecoverKeepIdleUptimeAndCountNoDowntime() {
         Duration quiet = Duration.ofSeconds(3);
         try (RunningNode node = start("data", Duration.ZERO)) {
             assertThat(jobs(node).offer("a")).isTrue();
-            await().atMost(SOON).until(() -> age(node).compareTo(quiet) > 0);
+            await().atMost(TIMEOUT).until(() -> age(node).compareTo(quiet) > 0);
             node.backup(directory.resolve("backup"), line -> {});
         }
         restore("backup", "from-backup");
@@ -152,7 +152,7 @@ class DowntimeTest {
         }
         knownLevel = FeatureLevel.LATEST;
         try (RunningNode node = start("data", Duration.ZERO)) {
-            await().atMost(SOON).until(() -> node.status().featureLevel() == FeatureLevel.LATEST);
+            await().atMost(TIMEOUT).until(() -> node.status().featureLevel() == FeatureLevel.LATEST);
             assertThat(node.status().downtimeMax()).hasDays(days);
         }
         restore("data", "restored");
@@ -168,7 +168,7 @@ class DowntimeTest {
         "downtime.max, -1s, 0 to 3650d",
         "downtime, 1d, allowed: downtime.max"
     })
-    void anInvalidOptionIsRefused(String key, String value, String advice) {
+    void rejectsInvalidOption(String key, String value, String advice) {
         NGridConfig config = Timeouts.config().option(key, value).build();
         assertThatThrownBy(() -> NGridNodes.check(config))
                 .isInstanceOf(ConfigurationException.class)

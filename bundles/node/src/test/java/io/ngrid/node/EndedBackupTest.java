@@ -19,14 +19,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backup that would take a minute ends at once when its caller or the node does, and leaves nothing behind. */
+/** A slow backup is aborted promptly when its caller is interrupted or the node closes, and leaves no files. */
 class EndedBackupTest {
     @TempDir
     private Path directory;
 
     private NGridNode node;
     private Path backup;
-    private final CompletableFuture<@Nullable Throwable> ended = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable Throwable> outcome = new CompletableFuture<>();
 
     @BeforeEach
     void start() {
@@ -45,13 +45,13 @@ class EndedBackupTest {
         node.close();
     }
 
-    private Thread backUp() {
+    private Thread startBackup() {
         Thread caller = new Thread(() -> {
             try {
                 ((NodeView) node).backup(backup, line -> {});
-                ended.complete(null);
+                outcome.complete(null);
             } catch (RuntimeException e) {
-                ended.complete(e);
+                outcome.complete(e);
             }
         });
         caller.start();
@@ -60,29 +60,29 @@ class EndedBackupTest {
     }
 
     @Test
-    void anInterruptEndsIt() throws Exception {
-        Thread caller = backUp();
+    void interruptAbortsBackup() throws Exception {
+        Thread caller = startBackup();
         assertThatThrownBy(() -> ((NodeView) node).backup(directory.resolve("another"), line -> {}))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("a backup is being written already: try later");
         assertThat(node.queue("q", Codecs.bytes()).offer(new byte[1])).isTrue();
         caller.interrupt();
-        assertThat(ended.get())
+        assertThat(outcome.get())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("interrupted; nothing was left of the backup");
         assertThat(backup).doesNotExist();
     }
 
     @Test
-    void theEndOfTheNodeEndsIt() throws Exception {
-        backUp();
+    void closingTheNodeAbortsBackup() throws Exception {
+        startBackup();
         node.close();
-        assertThat(ended.get()).isInstanceOf(NodeClosedException.class);
+        assertThat(outcome.get()).isInstanceOf(NodeClosedException.class);
         assertThat(backup).doesNotExist();
     }
 
     @Test
-    void aFailingProgressConsumerEndsIt() {
+    void failingProgressConsumerAbortsBackup() {
         AssertionError failure = new AssertionError("from the consumer");
         assertThatThrownBy(() -> ((NodeView) node).backup(backup, line -> {
                     throw failure;

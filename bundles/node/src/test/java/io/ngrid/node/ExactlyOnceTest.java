@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Workers on three nodes, whose leader stops in the middle of their work. */
+/** Workers on three nodes process each element exactly once although the leader stops midway. */
 class ExactlyOnceTest {
     private static final Duration LEASE = Duration.ofSeconds(2);
     private static final int ORDERS = 300;
@@ -90,7 +90,7 @@ class ExactlyOnceTest {
     }
 
     @Test
-    void each_order_is_billed_once_though_the_leader_stops_meanwhile() throws Exception {
+    void billsEachOrderOnceWhenLeaderStops() throws Exception {
         NGridNode leader = leader();
         NGridNode customer = follower();
         queue(customer, "kept").offer("one");
@@ -115,7 +115,7 @@ class ExactlyOnceTest {
         assertThat(queue(customer, "orders").receive(1_000, Duration.ZERO, LEASE))
                 .isEmpty();
 
-        // a delivery outlives the leader, and the node that it came from
+        // A delivery survives the loss of the leader and of the node that received it.
         assertThat(queue(customer, "kept").receive(Duration.ZERO, LEASE)).isEmpty();
         queue(customer, "kept").resume(kept).ack();
         assertThat(((NodeView) customer).held("kept")).isEmpty();

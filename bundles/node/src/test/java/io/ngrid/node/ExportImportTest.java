@@ -33,9 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Queues and maps of every codec go out of one cluster and into another, by each of the ways there are. */
+/** Moves queues and maps of every codec between clusters, by export and import and by both kinds of restore. */
 class ExportImportTest {
-    /** An element. */
     record Order(int number, String text) {}
 
     private static final List<String> TEXTS = List.of(
@@ -106,7 +105,7 @@ class ExportImportTest {
     }
 
     @Test
-    void everythingComesBackByEachWay() throws IOException {
+    void importAndRestoreReproduceAllData() throws IOException {
         Path backup = directory.resolve("backup");
         Path lines = directory.resolve("lines");
         NGridConfig first = config("first");
@@ -156,13 +155,13 @@ class ExportImportTest {
 
     @ParameterizedTest
     @CsvSource({"kryo,1", "kryo,4", "own,4"})
-    void keysOfAnEarlierLevelAreTakenIfTheirFormatIsTheSame(String codec, int level) throws IOException {
+    void importsKeysFromEarlierLevelWithSameFormat(String codec, int level) throws IOException {
         Path file = Files.writeString(directory.resolve("lines"), """
                 {"map":"m","keyCodec":"%s","valueCodec":"string","level":%d,"entries":1}
                 {"map":"m","keyBase64":"AQ==","value":"one"}
                 """.formatted(codec, level));
         try (NGridNode node = NGridNodes.start(config("first"))) {
-            for (boolean append : List.of(false, true)) { // into a new map, and into one that exists
+            for (boolean append : List.of(false, true)) { // first into a new map, then into an existing one
                 assertThat(((NodeView) node).importLines(file, append, line -> {}))
                         .isEqualTo("put here: map m = 1");
             }
@@ -170,7 +169,7 @@ class ExportImportTest {
     }
 
     @Test
-    void theLinesAreForPeopleToo() {
+    void exportIsHumanReadable() {
         NGridConfig config = config("first");
         try (NGridNode node = NGridNodes.start(config)) {
             fill(node);
@@ -202,11 +201,11 @@ class ExportImportTest {
     }
 
     @Test
-    void aWrongLineChangesNothing() throws IOException {
+    void invalidLineLeavesClusterUnchanged() throws IOException {
         Path file = directory.resolve("lines");
         String settings = "{\"queue\":\"q\",\"codec\":\"string\",\"elements\":2}\n";
         String element = "{\"queue\":\"q\",\"element\":\"a\"}\n";
-        Map<String, String> wrong = Map.of(
+        Map<String, String> invalid = Map.of(
                 settings + element,
                 "line 2: queue q ends here with 1 of 2 lines: the file is cut short",
                 settings + element + element + element,
@@ -227,12 +226,12 @@ class ExportImportTest {
                 "map m would not find its entries");
         try (NGridNode node = NGridNodes.start(config("first"))) {
             NodeView view = (NodeView) node;
-            for (Map.Entry<String, String> one : wrong.entrySet()) {
-                Files.writeString(file, one.getKey());
+            for (Map.Entry<String, String> testCase : invalid.entrySet()) {
+                Files.writeString(file, testCase.getKey());
                 assertThatThrownBy(() -> view.importLines(file, false, line -> {}))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageStartingWith(file + ", line ")
-                        .hasMessageContaining(one.getValue());
+                        .hasMessageContaining(testCase.getValue());
             }
             Files.write(file, new byte[] {'{', (byte) 0xC3, '}'});
             assertThatThrownBy(() -> view.importLines(file, false, line -> {}))
@@ -247,7 +246,7 @@ class ExportImportTest {
     }
 
     @Test
-    void aBackupNeedsANewDirectoryAndADamagedOneIsRefused() throws IOException {
+    void backupRequiresNewDirectoryAndRestoreRejectsCorruption() throws IOException {
         Path backup = directory.resolve("backup");
         try (NGridNode node = NGridNodes.start(config("first"))) {
             NodeView view = (NodeView) node;

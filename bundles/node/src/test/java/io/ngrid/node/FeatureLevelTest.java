@@ -39,11 +39,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes go from one feature level to the next [U1]. */
+/** A rolling upgrade of three nodes to a higher feature level [U1]. */
 class FeatureLevelTest {
     private static final int OLD = FeatureLevel.FIRST;
     private static final int NEW = FeatureLevel.LATEST;
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -87,7 +87,7 @@ class FeatureLevelTest {
                 .upgradeSettle(settle)
                 .build();
         NqueueStorageFactory storage = new NqueueStorageFactory();
-        NodeDependencies seams = new NodeDependencies(
+        NodeDependencies dependencies = new NodeDependencies(
                 new NettyTransportFactory(),
                 new CoreElectionFactory(),
                 new CoreReplicationFactory(),
@@ -97,7 +97,7 @@ class FeatureLevelTest {
                 new Random(),
                 knownLevel);
         RunningNode node = new RunningNode(config, storage, listener -> {
-            NodeEngine engine = new NodeEngine(config, seams, listener);
+            NodeEngine engine = new NodeEngine(config, dependencies, listener);
             engines[number - 1] = engine;
             return engine;
         });
@@ -135,7 +135,7 @@ class FeatureLevelTest {
     }
 
     @Test
-    void theLevelRisesWhenTheLastNodeIsUpgradedAndFromThenOnOlderVersionsAreRefused() throws Exception {
+    void raisesLevelAfterLastUpgradeAndThenRejectsOlderVersions() throws Exception {
         for (int number = 1; number <= 3; number++) {
             start(number, OLD);
         }
@@ -145,26 +145,26 @@ class FeatureLevelTest {
         start(1, NEW);
         start(2, NEW);
         offerOn(2, "two");
-        start(2, OLD); // back again: nothing has been written that it does not know
+        start(2, OLD); // a downgrade works, because nothing newer has been written yet
         offerOn(2, "three");
         start(2, NEW);
         offerOn(1, "four");
         assertThat(level(1)).isEqualTo(OLD);
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThatThrownBy(
                                 () -> node(1).queue("q", Codecs.string()).receive(Duration.ZERO, Duration.ofSeconds(1)))
                         .isInstanceOf(NotExecutedException.class)
                         .hasMessage("not executed: the cluster is at feature level 0, which lacks deliveries: "
-                                + "node-3 knows level 0: upgrade it"));
+                                + "node-3 supports level 0: upgrade it"));
 
         assertThatThrownBy(() -> engine(1).operations().upgrade(false).join())
-                .hasMessageContaining("node-3 leads: do it there");
+                .hasMessageContaining("node-3 is the leader: run the command there");
         start(3, NEW);
-        await().atMost(SOON).until(() -> node(3).state() == NodeState.LEADER);
-        offerOn(3, "five"); // then it takes writes
+        await().atMost(TIMEOUT).until(() -> node(3).state() == NodeState.LEADER);
+        offerOn(3, "five"); // waits until it accepts writes
         assertThat(engine(3).operations().upgrade(false).join())
                 .isEqualTo("the cluster goes from feature level 0 to " + NEW);
-        await().atMost(SOON).until(() -> level(1) == NEW && level(2) == NEW && level(3) == NEW);
+        await().atMost(TIMEOUT).until(() -> level(1) == NEW && level(2) == NEW && level(3) == NEW);
         offerOn(3, "six");
 
         node(2).close();
@@ -187,26 +187,26 @@ class FeatureLevelTest {
         return node(1).map(name, keys, Codecs.kryo(getClass().getClassLoader()));
     }
 
-    /** A key's bytes never change while its map lives, elements and values take the newer format at once. */
+    /** A map keeps its key encoding for life, while elements and values switch to the newer format immediately. */
     @Test
-    void aMapKeepsTheKeysThatItHasAndALaterOneHasTheNewerFormat() throws Exception {
+    void existingMapKeepsKeyFormatAndNewMapUsesNewerOne() throws Exception {
         Reference list = new Reference(List.of("a", "b"));
         Reference equal = new Reference(new ArrayList<>(List.of("a", "b")));
         start(1, OLD, Duration.ZERO, 1);
         prices("old").put(list, List.of("1"));
         prices("old").putAsync(equal, List.of("2")).get();
         assertThat(prices("old").sizeAsLong())
-                .as("the first format tells equal lists apart")
+                .as("the first format encodes equal lists differently")
                 .isEqualTo(2);
 
         start(1, NEW, Duration.ZERO, 1);
-        await().atMost(SOON).until(() -> level(1) == NEW);
+        await().atMost(TIMEOUT).until(() -> level(1) == NEW);
         assertThat(prices("old").get(list)).isEqualTo(List.of("1"));
         assertThat(prices("old").getAsync(equal).get()).isEqualTo(List.of("2"));
         assertThat(prices("old").remove(list, List.of("1"))).isTrue();
 
         assertThat(prices("new").putAsync(list, List.of("1")).get())
-                .as("not known here yet")
+                .as("the map does not exist locally yet")
                 .isNull();
         assertThat(prices("new").put(equal, List.of("2"))).isEqualTo(List.of("1"));
         assertThat(prices("new").sizeAsLong()).isEqualTo(1);
@@ -214,21 +214,21 @@ class FeatureLevelTest {
     }
 
     @Test
-    void aClusterOfNewNodesFormsAtTheLatestLevel() {
+    void newClusterFormsAtLatestLevel() {
         for (int number = 1; number <= 3; number++) {
             start(number, NEW);
         }
         offerOn(1, "one");
         assertThat(level(1)).isEqualTo(NEW);
         await().until(() -> node(3).state() == NodeState.LEADER);
-        assertThat(engine(3).operations().upgrade(false).join()).contains("the latest that this version knows");
+        assertThat(engine(3).operations().upgrade(false).join()).contains("the highest that this version supports");
     }
 
     @Test
-    void theLevelRisesByItselfWhenTheUpgradeHasSettled() {
+    void raisesLevelAutomaticallyAfterSettlePeriod() {
         start(1, OLD, Duration.ZERO, 1);
         offerOn(1, "one");
         start(1, NEW, Duration.ZERO, 1);
-        await().atMost(SOON).until(() -> level(1) == NEW);
+        await().atMost(TIMEOUT).until(() -> level(1) == NEW);
     }
 }

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two of three disks are gone, and the third node goes on alone [M7]. */
+/** Forced recovery of the last node after two of three disks are lost [M7]. */
 class ForceRecoverTest {
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -54,7 +54,7 @@ class ForceRecoverTest {
                         .toArray(String[]::new))
                 .dataDirectory(directory.resolve(data))
                 .heartbeat(Duration.ofMillis(50))
-                .electionTimeout(Duration.ofMillis(500)) // a forced recovery waits for ten of them
+                .electionTimeout(Duration.ofMillis(500)) // forced recovery waits for ten election timeouts
                 .build();
         nodes.put(number, NGridNodes.start(config));
     }
@@ -75,17 +75,17 @@ class ForceRecoverTest {
         return view(number).node().queue("q", Codecs.string());
     }
 
-    /** What it says once the node may be asked. */
+    /** Returns the dry-run report as soon as the node allows one. */
     private String dryRun(int number) {
-        return await().atMost(SOON)
+        return await().atMost(TIMEOUT)
                 .ignoreExceptionsMatching(e -> String.valueOf(e.getMessage()).contains("has just started")
                         || String.valueOf(e.getMessage()).contains("has a leader")
-                        || String.valueOf(e.getMessage()).contains("there is no need"))
-                .until(() -> view(number).forceRecover(false), said -> said.contains("not reachable"));
+                        || String.valueOf(e.getMessage()).contains("recovery is not needed"))
+                .until(() -> view(number).forceRecover(false), report -> report.contains("not reachable"));
     }
 
     @Test
-    void theLastNodeGoesOnWithAllThatWasAcknowledgedAndTakesOthersInAgain() throws Exception {
+    void lastNodeKeepsAcknowledgedWritesAndAdmitsNewMembers() throws Exception {
         for (int number = 1; number <= 3; number++) {
             start(number);
         }
@@ -96,7 +96,7 @@ class ForceRecoverTest {
         }
         await().untilAsserted(() -> assertThatThrownBy(() -> view(3).forceRecover(true))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("the cluster has a leader, node-3: there is no need"));
+                .hasMessageContaining("the cluster has a leader, node-3: recovery is not needed"));
         String before = view(3).status().clusterId();
 
         stop(1);
@@ -104,14 +104,14 @@ class ForceRecoverTest {
         assertThat(dryRun(3))
                 .contains("node-3: its log ends at entry ", " (this node)")
                 .contains("node-1: not reachable", "node-2: not reachable")
-                .contains("do it here", "May be lost: what was acknowledged after entry ", "only on node-1, node-2.");
+                .contains("recover on this node", "May be lost: writes acknowledged after entry ", "only on node-1, node-2.");
         assertThat(directory.resolve("node-3/recovery")).doesNotExist();
         assertThat(view(3).forceRecover(true)).contains("node-3 becomes a new cluster at its next start");
         long epoch = view(3).status().epoch();
         stop(3);
 
         start(3);
-        await().atMost(SOON).until(() -> state(3) == NodeState.LEADER);
+        await().atMost(TIMEOUT).until(() -> state(3) == NodeState.LEADER);
         assertThat(view(3).status().clusterId()).isNotEqualTo(before);
         assertThat(view(3).status().epoch()).isGreaterThan(epoch);
         assertThat(view(3).status().voters()).containsExactly(new NodeId("node-3"));
@@ -121,8 +121,8 @@ class ForceRecoverTest {
                 .contains("of cluster " + before, "by ngrid:force-recover");
         assertThat(directory.resolve("node-3/given-up/" + before + "/identity")).exists();
 
-        start(2); // on its old data
-        await().atMost(SOON)
+        start(2); // with its old data
+        await().atMost(TIMEOUT)
                 .until(
                         () -> view(2).status().reason(),
                         reason -> reason.contains("another cluster ID")
@@ -131,8 +131,8 @@ class ForceRecoverTest {
         stop(2);
 
         start(2, "node-2-new");
-        await().atMost(SOON).until(() -> state(2) == NodeState.FOLLOWER);
-        assertThat(await().atMost(SOON)
+        await().atMost(TIMEOUT).until(() -> state(2) == NodeState.FOLLOWER);
+        assertThat(await().atMost(TIMEOUT)
                         .ignoreExceptionsInstanceOf(IllegalStateException.class) // until it has caught up
                         .until(() -> view(3).promote(new NodeId("node-2")), Objects::nonNull))
                 .contains("node-2 is a voter now");
@@ -140,7 +140,7 @@ class ForceRecoverTest {
     }
 
     @Test
-    void nothingChangesIfALeaderCameBackBeforeTheRestart() {
+    void skipsRecoveryIfLeaderWasElectedBeforeRestart() {
         for (int number = 1; number <= 3; number++) {
             start(number);
         }
@@ -150,7 +150,7 @@ class ForceRecoverTest {
         dryRun(3);
         assertThat(view(3).forceRecover(true)).contains("at its next start");
         start(2); // it was not lost after all
-        await().atMost(SOON).until(() -> state(3) == NodeState.LEADER);
+        await().atMost(TIMEOUT).until(() -> state(3) == NodeState.LEADER);
         String cluster = view(3).status().clusterId();
         assertThat(queue(3).offer("two")).isTrue();
         await().untilAsserted(() ->
@@ -158,8 +158,8 @@ class ForceRecoverTest {
 
         stop(3);
         start(3);
-        await().atMost(SOON).until(() -> state(3) == NodeState.LEADER || state(3) == NodeState.FOLLOWER);
-        assertThat(view(3).status().clusterId()).as("the wish was outdated").isEqualTo(cluster);
+        await().atMost(TIMEOUT).until(() -> state(3) == NodeState.LEADER || state(3) == NodeState.FOLLOWER);
+        assertThat(view(3).status().clusterId()).as("the recovery marker was stale").isEqualTo(cluster);
         assertThat(directory.resolve("node-3/recovery")).doesNotExist();
         assertThat(queue(3).pollBatch(10)).containsExactly("one", "two");
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** [E6] on real sockets and disks, with callers on other nodes all the time. */
+/** Leadership transfer [E6] on real sockets and disks, under continuous load from the other nodes. */
 class HandBackTest {
     private static final Logger LOG = LoggerFactory.getLogger(HandBackTest.class);
     private static final int ROUNDS = 4;
@@ -60,7 +60,7 @@ class HandBackTest {
         return nodes.get(node - 1).state();
     }
 
-    /** What one caller saw: when each offer was answered, none of them by an error. */
+    /** The completion times of one caller's offers, all of which succeeded. */
     private record Offered(List<Long> answeredNanos) {
         long longestGapMillis(long from, long to) {
             long longest = 0;
@@ -87,11 +87,11 @@ class HandBackTest {
     }
 
     @Test
-    void H26_H27_fourHandBacksUnderLoadFailNoCallAndLoseNothing() throws Exception {
+    void H26_H27_automaticTransfersUnderLoadFailNoCallAndLoseNothing() throws Exception {
         start();
         ExecutorService callers = Executors.newFixedThreadPool(2);
         AtomicBoolean done = new AtomicBoolean();
-        List<long[]> handBacks = new ArrayList<>();
+        List<long[]> transfers = new ArrayList<>();
         try {
             await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
             List<Future<Offered>> offered = List.of(callers.submit(offers(1, done)), callers.submit(offers(2, done)));
@@ -103,19 +103,19 @@ class HandBackTest {
                 await().until(() -> state(3) == NodeState.FOLLOWER || state(3) == NodeState.LEADER);
                 long from = System.nanoTime();
                 await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
-                assertThat(nodes.get(2).epoch()).as("one epoch a hand-back").isEqualTo(epoch + 1);
-                handBacks.add(new long[] {from, System.nanoTime()});
+                assertThat(nodes.get(2).epoch()).as("one epoch per transfer").isEqualTo(epoch + 1);
+                transfers.add(new long[] {from, System.nanoTime()});
             }
             done.set(true);
             for (int caller = 1; caller <= 2; caller++) {
                 Offered seen = offered.get(caller - 1).get();
-                for (long[] handBack : handBacks) {
+                for (long[] window : transfers) {
                     LOG.info(
-                            "caller on node-{}: longest time without an answer around a hand-back {} ms",
+                            "caller on node-{}: longest pause around a transfer {} ms",
                             caller,
-                            seen.longestGapMillis(handBack[0], handBack[1]));
+                            seen.longestGapMillis(window[0], window[1]));
                 }
-                assertAllThereInOrder(caller, seen.answeredNanos().size());
+                assertAllPresentInOrder(caller, seen.answeredNanos().size());
             }
         } finally {
             done.set(true);
@@ -124,9 +124,9 @@ class HandBackTest {
         }
     }
 
-    /** As before and during maintenance. {@code LeaderCloseTest} checks the length of the pause, in virtual time. */
+    /** The maintenance scenario. {@code LeaderCloseTest} checks the length of the pause, in virtual time. */
     @Test
-    void transfersAndACloseUnderLoadFailNoCall() throws Exception {
+    void manualTransfersAndShutdownUnderLoadFailNoCall() throws Exception {
         start();
         ExecutorService callers = Executors.newFixedThreadPool(2);
         AtomicBoolean done = new AtomicBoolean();
@@ -140,7 +140,7 @@ class HandBackTest {
             assertThat(transfer(3, id(2)).leader()).isEqualTo(id(2));
             assertThat(transfer(2, id(3)).leader()).isEqualTo(id(3));
             await().atMost(Timeouts.HANG).until(() -> state(3) == NodeState.LEADER);
-            long epoch = nodes.get(2).epoch(); // what the others publish may be older
+            long epoch = nodes.get(2).epoch(); // the other nodes' status may be stale
 
             nodes.get(2).close();
 
@@ -153,9 +153,9 @@ class HandBackTest {
             for (int caller = 1; caller <= 2; caller++) {
                 Offered seen = offered.get(caller - 1).get();
                 long gap = seen.longestGapMillis(from, to);
-                LOG.info("caller on node-{}: longest time without an answer {} ms", caller, gap);
+                LOG.info("caller on node-{}: longest pause {} ms", caller, gap);
 
-                assertAllThereInOrder(caller, seen.answeredNanos().size());
+                assertAllPresentInOrder(caller, seen.answeredNanos().size());
             }
         } finally {
             done.set(true);
@@ -174,7 +174,7 @@ class HandBackTest {
         return new NodeId("node-" + node);
     }
 
-    private void assertAllThereInOrder(int caller, int count) {
+    private void assertAllPresentInOrder(int caller, int count) {
         DistributedQueue<String> queue = nodes.get(2).queue("orders-" + caller, Codecs.string());
         assertThat(queue.sizeAsLong()).isEqualTo(count);
         int next = 0;

@@ -22,7 +22,7 @@ class IdempotentProducerTest {
     Path directory;
 
     @Test
-    void eightThreadsWithOneProducerNameEachAddEveryOrderOnce() {
+    void concurrentProducersAddEachOrderOnce() {
         try (Nodes nodes = new Nodes(directory, 1).start()) {
             DistributedQueue<String> orders = nodes.node(1).queue("orders", Codecs.string());
             IntStream.range(0, 8)
@@ -42,7 +42,7 @@ class IdempotentProducerTest {
     }
 
     @Test
-    void theElementIsNotComparedAndFalseIsRemembered() {
+    void retryIgnoresElementAndReturnsOriginalResult() {
         try (Nodes nodes = new Nodes(directory, 1).start()) {
             DistributedQueue<String> orders = nodes.node(1)
                     .queue(new QueueSettings("orders", "string", List.of(), 1, FullPolicy.REJECT), Codecs.string());

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Maps lie in memory, and take no more of it than is configured. */
+/** Maps are held in memory, up to {@code maps.memory.max}. */
 class MapsMemoryTest {
     private static final int MAX = 100_000;
     private static final byte[] VALUE = new byte[1_000];
@@ -39,7 +39,7 @@ class MapsMemoryTest {
     }
 
     @Test
-    void whatWouldMakeThemLargerThanTheBoundIsRefusedAndTheRestGoesOn() throws IOException {
+    void rejectsGrowthBeyondLimitAndAllowsOtherOperations() throws IOException {
         NGridConfig config = Timeouts.config()
                 .port(Ports.free(1)[0])
                 .dataDirectory(directory.resolve("data"))
@@ -50,7 +50,7 @@ class MapsMemoryTest {
             assertThat(fill(map))
                     .hasMessageContaining("not executed: maps are full")
                     .hasMessageContaining("maps.memory.max = " + MAX);
-            await().atMost(Timeouts.HANG) // it is shown once a second
+            await().atMost(Timeouts.HANG) // the status is refreshed once a second
                     .until(
                             () -> status(node).applied().mapsBytes(),
                             bytes -> bytes >= MAX && bytes < MAX + 2 * VALUE.length);
@@ -69,7 +69,7 @@ class MapsMemoryTest {
             DistributedMap<String, byte[]> map = node.map("prices", Codecs.string(), Codecs.bytes());
             assertThat(map.get("again")).isEqualTo(VALUE);
             assertThat(fill(map))
-                    .as("counted anew from the checkpoint and the log")
+                    .as("recomputed from the checkpoint and the log")
                     .isNotNull();
         }
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** First peers [M2] and removals [M5] on real sockets and disks. */
 class MembershipTest {
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -65,7 +65,7 @@ class MembershipTest {
     }
 
     private static void awaitThreeHealthyVoters(Nodes nodes) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes.all()).allSatisfy(node -> {
                     assertThat(HealthCheck.of(status(node))).allMatch(HealthCheck::ok);
                     assertThat(status(node).voters()).hasSize(3);
@@ -75,7 +75,7 @@ class MembershipTest {
     }
 
     @Test
-    void aNodeThatWasTriedAloneBecomesAClusterOfThreeVoters() {
+    void singleNodeWithDataGrowsToThreeVoters() {
         try (Nodes nodes = threeNodes()) {
             useAlone(nodes.config(1), "hello");
             awaitThreeHealthyVoters(nodes.start());
@@ -90,7 +90,7 @@ class MembershipTest {
             useAlone(nodes.config(1), "first");
             useAlone(nodes.config(2), "second");
             nodes.start();
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(nodes.all())
                             .allSatisfy(node -> assertThat(HealthCheck.of(status(node)))
                                     .filteredOn(check -> !check.ok())
@@ -134,7 +134,7 @@ class MembershipTest {
                             .map(Object::toString)
                             .toArray(String[]::new));
             try (NGridNode node = NGridNodes.start(separate.build())) {
-                await().atMost(SOON)
+                await().atMost(TIMEOUT)
                         .until(() -> status(node).quorums().warning().contains("another cluster answers"));
                 assertThat(queue(node).pollBatch(10)).containsExactly("own");
             }
@@ -149,15 +149,15 @@ class MembershipTest {
             try (NGridNode node = NGridNodes.start(alone(nodes.config(2))
                     .dataDirectory(directory.resolve("empty"))
                     .build())) {
-                await().atMost(SOON).until(() -> status(node).role() == MemberRole.LEARNER);
-                await().atMost(SOON).until(() -> status(node).reason().contains("ngrid:node-promote node-2"));
+                await().atMost(TIMEOUT).until(() -> status(node).role() == MemberRole.LEARNER);
+                await().atMost(TIMEOUT).until(() -> status(node).reason().contains("ngrid:node-promote node-2"));
                 assertThat(queue(node).poll()).isEqualTo("shared");
             }
         }
     }
 
     @Test
-    void aRemovedNodeServesNoCallAndIsDisconnected() {
+    void removedNodeRejectsCallsAndIsDisconnected() {
         try (Nodes nodes = threeNodes().start()) {
             NGridNode removed = nodes.node(1);
             NGridNode leader = nodes.node(3);
@@ -168,8 +168,8 @@ class MembershipTest {
             awaitThreeHealthyVoters(nodes);
             await().ignoreExceptionsMatching(e -> leader.state() != NodeState.LEADER) // an election may intervene
                     .until(() -> ((NodeView) leader).remove(removed.id()), Objects::nonNull);
-            await().atMost(SOON).until(() -> status(removed).role() == MemberRole.REMOVED);
-            await().atMost(SOON)
+            await().atMost(TIMEOUT).until(() -> status(removed).role() == MemberRole.REMOVED);
+            await().atMost(TIMEOUT)
                     .until(() -> status(removed).peers().stream().noneMatch(NodeStatus.PeerView::connected));
             for (Runnable call : new Runnable[] {queue::poll, () -> queue.offer("x"), () -> map.getLocal("key")}) {
                 assertThatThrownBy(call::run)

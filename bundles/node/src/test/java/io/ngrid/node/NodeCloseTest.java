@@ -39,7 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** A node that is closed, with much to end, or with a file that cannot be closed. */
+/** Closing a node that has many pending calls, or a file that fails to close. */
 class NodeCloseTest {
     private final AtomicBoolean closingFails = new AtomicBoolean();
 
@@ -74,59 +74,62 @@ class NodeCloseTest {
         return engine;
     }
 
-    /** Many more than a lane runs in one turn. */
+    /** Uses many more calls than a lane runs in one turn. */
     @Test
-    void allCallsHaveEndedWhenTheNodeIsClosed() {
+    void closeCompletesAllPendingCalls() {
         NodeEngine engine = start(new MemoryDisk(1), Ports.free(3));
         GridClient client = new LoopClient(engine, System::nanoTime);
         List<CompletableFuture<?>> calls = new ArrayList<>();
         for (int i = 0; i < 5_000; i++) {
             CompletableFuture<?> call = write(client);
             calls.add(call);
-            call.whenComplete((result, failure) -> LockSupport.parkNanos(200_000)); // what its caller does then
+            call.whenComplete((result, failure) -> LockSupport.parkNanos(200_000)); // simulates a slow callback
         }
         engine.close();
         assertThat(calls).allMatch(CompletableFuture::isDone);
     }
 
-    /** As when a bundle is replaced under load: what was sent has its answer, the rest can be sent to the next node. */
+    /**
+     * As in a bundle update under load: calls in flight get their response, and the rest can be retried on the next
+     * node.
+     */
     @Test
-    void noOutcomeIsUnknownIfTheClusterAnswers() throws InterruptedException {
+    void closeLeavesNoUnknownOutcomeWhenClusterResponds() throws InterruptedException {
         NodeEngine engine = start(new MemoryDisk(1), Ports.free(1));
         GridClient client = new LoopClient(engine, System::nanoTime);
-        Queue<Throwable> ends = new ConcurrentLinkedQueue<>();
-        CountDownLatch underWay = new CountDownLatch(1_000);
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        CountDownLatch running = new CountDownLatch(1_000);
         List<Thread> callers = new ArrayList<>();
         for (int i = 0; i < 16; i++) {
             Thread caller = new Thread(() -> {
                 try {
                     while (true) {
                         write(client).join();
-                        underWay.countDown();
+                        running.countDown();
                     }
                 } catch (CompletionException e) {
-                    ends.add(e.getCause());
+                    failures.add(e.getCause());
                 }
             });
             caller.start();
             callers.add(caller);
         }
-        assertThat(underWay.await(2, TimeUnit.MINUTES)).isTrue();
-        long began = System.nanoTime();
+        assertThat(running.await(2, TimeUnit.MINUTES)).isTrue();
+        long startNanos = System.nanoTime();
         engine.close();
-        // A closing node waits 2 s for answers. Only a machine that stalls for longer may leave an outcome unknown.
-        boolean stalled = System.nanoTime() - began >= TimeUnit.SECONDS.toNanos(2);
+        // A closing node waits 2 s for responses. Only a machine that stalls for longer may leave an outcome unknown.
+        boolean stalled = System.nanoTime() - startNanos >= TimeUnit.SECONDS.toNanos(2);
         for (Thread caller : callers) {
             caller.join();
         }
-        assertThat(ends)
+        assertThat(failures)
                 .hasSize(16)
-                .allMatch(end ->
-                        end instanceof NodeClosedException || (stalled && end instanceof OutcomeUnknownException));
+                .allMatch(failure ->
+                        failure instanceof NodeClosedException || (stalled && failure instanceof OutcomeUnknownException));
     }
 
     @Test
-    void anAnswerThatDoesNotComeIsNotWaitedForLong() {
+    void closeDoesNotWaitIndefinitelyForResponses() {
         int[] ports = Ports.free(2);
         NodeEngine engine = start(new MemoryDisk(1), ports[0], ports[1]);
         NodeEngine other = start(2, new MemoryDisk(2), ports[1], ports[0]);
@@ -138,9 +141,9 @@ class NodeCloseTest {
         assertThat(call).isCompletedExceptionally();
     }
 
-    /** As on a network file system, for what could not be written. */
+    /** Network file systems report failed writes on close. */
     @Test
-    void aNodeWithAFileThatCannotBeClosedCloses() {
+    void closeSucceedsWhenFileFailsToClose() {
         NodeEngine engine = start(failing(Disk.class, new MemoryDisk(1)), Ports.free(1));
         await().until(() -> engine.status() != null && engine.status().state() == NodeState.LEADER);
         closingFails.set(true);

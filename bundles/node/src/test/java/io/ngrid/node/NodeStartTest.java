@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starting, restarting, and refusing to start. */
+/** Starting and restarting a node, and the errors that prevent a start. */
 class NodeStartTest {
     @TempDir
     Path directory;
@@ -42,7 +42,7 @@ class NodeStartTest {
     }
 
     @Test
-    void aNodeAloneServesAtOnceAndKeepsItsDataAcrossARestart() throws IOException {
+    void singleNodeServesImmediatelyAndKeepsDataAcrossRestart() throws IOException {
         NGridConfig config = alone().build();
         try (NGridNode node = NGridNodes.start(config)) {
             DistributedQueue<String> queue = node.queue("orders", Codecs.string());
@@ -80,29 +80,29 @@ class NodeStartTest {
         try {
             return Stream.of(Files.readSymbolicLink(descriptor));
         } catch (IOException e) {
-            return Stream.empty(); // closed meanwhile
+            return Stream.empty(); // closed concurrently
         }
     }
 
-    /** Before any call has ended there. */
+    /** Even before any call has completed on the callback lane. */
     @Test
     void aListenerMayMakeBlockingCalls() throws Exception {
         try (NGridNode node = NGridNodes.start(alone().build())) {
-            CompletableFuture<Object> told = new CompletableFuture<>();
+            CompletableFuture<Object> result = new CompletableFuture<>();
             node.addListener(changed -> {
                 try {
-                    told.complete(changed.queue("orders", Codecs.string()).offer("one"));
+                    result.complete(changed.queue("orders", Codecs.string()).offer("one"));
                 } catch (RuntimeException e) {
-                    told.complete(e);
+                    result.complete(e);
                 }
             });
-            assertThat(told.get()).isEqualTo(true);
+            assertThat(result.get()).isEqualTo(true);
         }
     }
 
-    /** As a bundle with a part missing gives; whoever starts the node must not wait for ever. */
+    /** Simulates a bundle with a missing class. The caller of start must not hang. */
     @Test
-    void anErrorWhileOpeningIsToldToTheStarterAndEverythingIsClosed() {
+    void errorDuringStartIsThrownToCallerAndReleasesResources() {
         NGridConfig config = alone().build();
         LinkageError missing = new NoClassDefFoundError("io/netty/missing");
         assertTimeoutPreemptively(
@@ -118,7 +118,7 @@ class NodeStartTest {
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessageContaining("io/netty/missing")
                         .hasCause(missing));
-        try (NGridNode node = NGridNodes.start(config)) { // the directory is free again
+        try (NGridNode node = NGridNodes.start(config)) { // the directory lock was released
             assertThat(node.queue("orders", Codecs.string()).offer("one")).isTrue();
         }
     }
@@ -127,13 +127,14 @@ class NodeStartTest {
     void aProvisionalNodeThatIsGivenPeersDropsItsCluster() throws IOException {
         try (Nodes nodes = new Nodes(directory, 3)) {
             NGridConfig config = nodes.config(1);
-            NGridConfig lonely = Timeouts.config()
+            NGridConfig withoutPeers = Timeouts.config()
                     .nodeId("node-1")
                     .port(config.port())
                     .dataDirectory(config.dataDirectory())
                     .build();
-            try (NGridNode node = NGridNodes.start(lonely)) {
-                assertThat(node.queue("default", Codecs.string()).size()).isZero(); // creates it, which is no data
+            try (NGridNode node = NGridNodes.start(withoutPeers)) {
+                // creating a queue does not count as data
+                assertThat(node.queue("default", Codecs.string()).size()).isZero();
             }
             nodes.start();
             assertThat(nodes.node(1).queue("q", Codecs.string()).offer("x")).isTrue();
@@ -142,7 +143,7 @@ class NodeStartTest {
     }
 
     @Test
-    void aNodeWithDataKeepsItWhenItIsGivenPeersAndRefusesAnotherName() throws IOException {
+    void nodeWithDataAcceptsNewPeersButRejectsNewNodeId() throws IOException {
         NGridConfig config = alone().build();
         try (NGridNode node = NGridNodes.start(config)) {
             node.queue("orders", Codecs.string()).offer("one");
@@ -160,18 +161,18 @@ class NodeStartTest {
                 .hasMessageContaining("node-1");
     }
 
-    /** It looks for the others for as long as it takes. */
+    /** The node searches for its peers indefinitely. */
     @Test
-    void aNodeWithoutAClusterSaysAtOnceWhatItKnows() {
+    void statusDoesNotBlockWhileForming() {
         try (NGridNode node =
                 NGridNodes.start(alone().peers("127.0.0.1:" + Ports.free(1)[0]).build())) {
             NodeView view = (NodeView) node;
-            // statusNow gives up after a second. A busy machine delays some calls that long, a wait for the cluster all
-            // of them.
+            // statusNow times out after a second. A busy machine may delay some calls that long; waiting for the
+            // cluster would delay all of them.
             await().until(() -> {
-                long began = System.nanoTime();
+                long startNanos = System.nanoTime();
                 assertThat(view.statusNow().state()).isEqualTo(NodeState.FORMING);
-                return System.nanoTime() - began < TimeUnit.SECONDS.toNanos(1);
+                return System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(1);
             });
             node.close();
             assertThat(view.statusNow().state()).isEqualTo(NodeState.CLOSED);
@@ -179,7 +180,7 @@ class NodeStartTest {
     }
 
     @Test
-    void listeningBeyondLoopbackIsRefusedBeforeAnythingIsOpened() {
+    void rejectsNonLoopbackHostBeforeOpeningAnything() {
         NGridConfig open = alone().host("0.0.0.0").build();
         assertThatThrownBy(() -> NGridNodes.start(open))
                 .isInstanceOf(ConfigurationException.class)
@@ -191,7 +192,7 @@ class NodeStartTest {
     }
 
     @Test
-    void aHostThatNobodyKnowsIsOneClearError() {
+    void rejectsUnknownHost() {
         assertThatThrownBy(() ->
                         NGridNodes.start(alone().host("no-such-host.invalid").build()))
                 .isInstanceOf(ConfigurationException.class)
@@ -199,50 +200,50 @@ class NodeStartTest {
     }
 
     @Test
-    void aPortInUseIsOneClearError() throws IOException {
+    void rejectsPortInUse() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() ->
                             NGridNodes.start(alone().port(taken.getLocalPort()).build()))
                     .isInstanceOf(ConfigurationException.class)
                     .hasMessageContaining(String.valueOf(taken.getLocalPort()));
         }
-        try (NGridNode node = NGridNodes.start(alone().build())) { // the directory was given back
+        try (NGridNode node = NGridNodes.start(alone().build())) { // the directory lock was released
             assertThat(node.queue("q", Codecs.string()).offer("x")).isTrue();
         }
     }
 
     @Test
-    void aDirectoryThatCannotBeReadIsOneClearErrorWithAWayOut() throws IOException {
+    void rejectsCorruptDirectoryAndSuggestsRemedy() throws IOException {
         NGridConfig config = alone().build();
         try (NGridNode node = NGridNodes.start(config)) {
             node.queue("orders", Codecs.string()).offer("one");
         }
         Path identity = config.dataDirectory().resolve("identity");
-        byte[] sound = Files.readAllBytes(identity);
-        byte[] damaged = sound.clone();
+        byte[] intact = Files.readAllBytes(identity);
+        byte[] damaged = intact.clone();
         damaged[damaged.length / 2] ^= 1;
         Files.write(identity, damaged);
-        assertRefusedWithWayOut(config, "identity is corrupt");
+        assertStartFailsWithRemedy(config, "identity is corrupt");
 
-        Files.write(identity, sound);
+        Files.write(identity, intact);
         try (Stream<Path> log = Files.list(config.dataDirectory().resolve("group-0/log"))) {
             for (Path segment : log.toList()) {
                 Files.delete(segment);
             }
         }
-        assertRefusedWithWayOut(config, "group-0");
+        assertStartFailsWithRemedy(config, "group-0");
     }
 
-    private static void assertRefusedWithWayOut(NGridConfig config, String what) {
+    private static void assertStartFailsWithRemedy(NGridConfig config, String expected) {
         assertThatThrownBy(() -> NGridNodes.start(config))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining(what)
+                .hasMessageContaining(expected)
                 .hasMessageContaining("Keep a copy of " + config.dataDirectory())
                 .hasMessageContaining("restore the directory from a backup, or set it aside to start empty");
     }
 
     @Test
-    void aDirectoryThatIsAFileIsOneClearError() throws IOException {
+    void rejectsFileAsDataDirectory() throws IOException {
         Files.writeString(directory.resolve("data"), "a file");
         assertThatThrownBy(() -> NGridNodes.start(alone().build()))
                 .isInstanceOf(ConfigurationException.class)
@@ -250,7 +251,7 @@ class NodeStartTest {
     }
 
     @Test
-    void aDirectoryInUseIsOneClearError() throws IOException {
+    void rejectsDirectoryInUse() throws IOException {
         try (NGridNode node = NGridNodes.start(alone().build())) {
             assertThat(node.id().value()).isEqualTo("node-1");
             assertThatThrownBy(() -> NGridNodes.start(alone().build()))
@@ -259,9 +260,9 @@ class NodeStartTest {
         }
     }
 
-    /** {@code ClientProxyTest} shows in virtual time that the reason comes before the timeout. */
+    /** {@code ClientProxyTest} verifies in virtual time that the reason is reported before the timeout. */
     @Test
-    void H03_aLoneNodeOfThreeAcknowledgesNothingAndSaysWhy() throws IOException {
+    void H03_nodeWithoutQuorumRejectsWritesWithReason() throws IOException {
         try (Nodes nodes = new Nodes(directory, 3)) {
             NGridConfig config = nodes.config(1);
             SkippingLanes lanes = new SkippingLanes(config.nodeId());
@@ -279,7 +280,7 @@ class NodeStartTest {
     }
 
     @Test
-    void closingAgainDoesNothing() throws IOException {
+    void closeIsIdempotent() throws IOException {
         NGridNode node = NGridNodes.start(alone().build());
         node.close();
 
@@ -288,7 +289,7 @@ class NodeStartTest {
     }
 
     @Test
-    void tenStartsLeaveNoThreadBehind() throws IOException {
+    void restartsLeakNoThreads() throws IOException {
         NGridConfig config = alone().build();
         for (int i = 0; i < 10; i++) {
             try (NGridNode node = NGridNodes.start(config)) {

@@ -22,11 +22,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 
-/** Some nodes of one cluster in this JVM, with real sockets, threads and disks. */
+/** A cluster of nodes in this JVM, with real sockets, threads and disks. */
 final class Nodes implements AutoCloseable {
     private final List<NGridConfig> configs = new ArrayList<>();
     private final List<NGridNode> nodes = new ArrayList<>();
-    private final Map<NodeId, RottenMemory> memories = new HashMap<>();
+    private final Map<NodeId, RottenMemory> faults = new HashMap<>();
     private final Map<NodeId, SkippingLanes> lanes = new HashMap<>();
 
     Nodes(Path directory, int count) {
@@ -52,10 +52,10 @@ final class Nodes implements AutoCloseable {
     Nodes start() {
         for (NGridConfig config : configs) {
             RottenMemory memory = new RottenMemory();
-            memories.put(config.nodeId(), memory);
-            SkippingLanes own = new SkippingLanes(config.nodeId());
-            lanes.put(config.nodeId(), own);
-            nodes.add(start(config, own, new CoreElectionFactory(), memory));
+            faults.put(config.nodeId(), memory);
+            SkippingLanes nodeLanes = new SkippingLanes(config.nodeId());
+            lanes.put(config.nodeId(), nodeLanes);
+            nodes.add(start(config, nodeLanes, new CoreElectionFactory(), memory));
         }
         return this;
     }
@@ -84,9 +84,9 @@ final class Nodes implements AutoCloseable {
         return List.copyOf(nodes);
     }
 
-    /** The memory of a node, sound until told otherwise. */
+    /** The node's fault injector; no faults are active initially. */
     RottenMemory memory(NGridNode node) {
-        return Objects.requireNonNull(memories.get(node.id()));
+        return Objects.requireNonNull(faults.get(node.id()));
     }
 
     NGridNode node(int number) {

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A data directory is put back from a backup, or copied [M8]. */
+/** A data directory is rolled back to an older copy, or cloned [M8]. */
 class OldCopiesTest {
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -81,7 +81,7 @@ class OldCopiesTest {
     }
 
     @Test
-    void theLastLogWithAcknowledgedEntriesIsNotCut() throws IOException {
+    void lastLogWithAcknowledgedEntriesIsNotTruncated() throws IOException {
         Path data = directory.resolve("node-1");
         Path backup = directory.resolve("backup");
         start(1);
@@ -100,18 +100,18 @@ class OldCopiesTest {
         delete(data);
         copy(backup, data);
 
-        start(1); // and nobody who is there can know
+        start(1); // no running node can detect the rollback
         start(2);
         queue(nodes[1]).offer("on node-1 and node-2");
         start(3);
-        await().atMost(SOON).until(() -> nodes[2].state() == NodeState.DEGRADED);
+        await().atMost(TIMEOUT).until(() -> nodes[2].state() == NodeState.DEGRADED);
         assertThat(nodes[2].reason()).contains("node-1", "had acknowledged", "may be the last log");
-        await().atMost(SOON).until(() -> nodes[1].leader().isEmpty());
+        await().atMost(TIMEOUT).until(() -> nodes[1].leader().isEmpty());
         await().untilAsserted(() -> assertThat(nodes[1].reason()).contains("without a vote: node-3"));
     }
 
     @Test
-    void ofTwoCopiesTheSecondWaits() throws IOException {
+    void cloneOfRunningNodeIsNotAdmitted() throws IOException {
         start(1);
         start(2);
         start(3);
@@ -120,10 +120,10 @@ class OldCopiesTest {
         Path copied = directory.resolve("copied");
         copy(directory.resolve("node-1"), copied);
         start(1);
-        await().atMost(SOON).until(() -> nodes[0].state() == NodeState.FOLLOWER);
+        await().atMost(TIMEOUT).until(() -> nodes[0].state() == NodeState.FOLLOWER);
         try (NGridNode second =
                 NGridNodes.start(config(1).port(ports[3]).dataDirectory(copied).build())) {
-            await().atMost(SOON).until(() -> second.reason().contains("two nodes are called node-1"));
+            await().atMost(TIMEOUT).until(() -> second.reason().contains("two nodes are called node-1"));
             assertThat(second.leader()).isEmpty();
             await().until(() -> nodes[0].state() == NodeState.FOLLOWER);
             assertThat(queue(nodes[0]).pollBatch(2)).isEqualTo(List.of("a"));

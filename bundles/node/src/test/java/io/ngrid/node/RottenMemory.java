@@ -21,12 +21,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The real storage of a node with a fault in its memory: while it rots, an entry that holds the word {@code rot} changes by
- * one bit on its way from the log to where it is applied. Once it is used up, no body of an element fits into it; and while
- * the log is, no entry does.
+ * Wraps the real storage and injects memory faults. While {@link #flipsBits} is set, one bit is flipped in every entry
+ * that contains the word {@code rot} when it is read from the log. The other two flags make storing an element body, or
+ * appending to the log, throw an {@link OutOfMemoryError}.
  */
 final class RottenMemory implements StorageFactory {
-    private static final byte[] WORD = "rot".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MARKER = "rot".getBytes(StandardCharsets.US_ASCII);
 
     private final StorageFactory real = new NqueueStorageFactory();
     volatile boolean rots;
@@ -48,16 +48,16 @@ final class RottenMemory implements StorageFactory {
         return real.saved(directory, reading);
     }
 
-    private <T> T wrap(Class<T> type, Object part) {
+    private <T> T wrap(Class<T> type, Object target) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
-            if (usedUp && part instanceof Bodies && method.getName().equals("put")
+            if (usedUp && target instanceof Bodies && method.getName().equals("put")
                     || logUsedUp
-                            && part instanceof ChangeLog
+                            && target instanceof ChangeLog
                             && method.getName().equals("append")) {
                 throw new OutOfMemoryError("planned");
             }
             try {
-                Object result = method.invoke(part, args);
+                Object result = method.invoke(target, args);
                 if (result instanceof Group group) {
                     return wrap(Group.class, group);
                 }
@@ -67,15 +67,15 @@ final class RottenMemory implements StorageFactory {
                 if (result instanceof Bodies bodies) {
                     return wrap(Bodies.class, bodies);
                 }
-                return method.getName().equals("entries") ? spoilt((List<?>) result) : result;
+                return method.getName().equals("entries") ? corrupted((List<?>) result) : result;
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }
         }));
     }
 
-    private List<LogEntry> spoilt(List<?> entries) {
-        List<LogEntry> spoilt = new ArrayList<>();
+    private List<LogEntry> corrupted(List<?> entries) {
+        List<LogEntry> corrupted = new ArrayList<>();
         for (Object each : entries) {
             LogEntry entry = (LogEntry) each;
             int at = rots ? find(entry.payload()) : -1;
@@ -84,14 +84,14 @@ final class RottenMemory implements StorageFactory {
                 payload = payload.clone();
                 payload[at] ^= 1;
             }
-            spoilt.add(new LogEntry(entry.index(), entry.epoch(), entry.time(), entry.kind(), payload));
+            corrupted.add(new LogEntry(entry.index(), entry.epoch(), entry.time(), entry.kind(), payload));
         }
-        return spoilt;
+        return corrupted;
     }
 
     private static int find(byte[] bytes) {
-        for (int i = 0; i + WORD.length <= bytes.length; i++) {
-            if (bytes[i] == WORD[0] && bytes[i + 1] == WORD[1] && bytes[i + 2] == WORD[2]) {
+        for (int i = 0; i + MARKER.length <= bytes.length; i++) {
+            if (bytes[i] == MARKER[0] && bytes[i + 1] == MARKER[1] && bytes[i + 2] == MARKER[2]) {
                 return i;
             }
         }

@@ -19,7 +19,10 @@ final class SkippingLanes implements Lanes {
         threads = new ThreadLanes(node);
     }
 
-    /** Every call without an immediate answer times out from now on, because callers compute deadlines from the real clock. */
+    /**
+     * Makes every call without an immediate response time out from now on, because callers compute deadlines from the
+     * real clock.
+     */
     void expireCalls() {
         skippedNanos = Timeouts.HANG.toNanos();
         started.forEach(Lane::wake);

@@ -24,9 +24,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** H06, H43: a node whose state is not what the log says is found, and serves nobody [R6]. */
+/** H06, H43: a node whose state has diverged from the log is detected and stops serving [R6]. */
 class StateDivergenceTest {
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -40,7 +40,7 @@ class StateDivergenceTest {
     }
 
     private static NGridNode awaitLeader(Nodes nodes) {
-        await().atMost(SOON).until(() -> nodes.all().stream().anyMatch(node -> node.state() == NodeState.LEADER));
+        await().atMost(TIMEOUT).until(() -> nodes.all().stream().anyMatch(node -> node.state() == NodeState.LEADER));
         return nodes.all().stream()
                 .filter(node -> node.state() == NodeState.LEADER)
                 .findFirst()
@@ -48,7 +48,7 @@ class StateDivergenceTest {
     }
 
     @Test
-    void H43_aFollowerThatDiffersServesNoMoreAndTheOthersGoOn() throws IOException {
+    void H43_divergedFollowerStopsServingAndOthersContinue() throws IOException {
         try (Nodes nodes = new Nodes(directory, 3).start()) {
             NGridNode leader = awaitLeader(nodes);
             map(leader).put("a", "1");
@@ -58,23 +58,23 @@ class StateDivergenceTest {
                     .orElseThrow();
             nodes.memory(follower).rots = true;
             map(leader).put("b", "rot");
-            await().atMost(SOON).until(() -> follower.state() == NodeState.DEGRADED);
+            await().atMost(TIMEOUT).until(() -> follower.state() == NodeState.DEGRADED);
             assertThat(follower.reason())
                     .contains("majority")
-                    .contains("another state")
+                    .contains("state differs")
                     .contains(follower.id().value());
             assertThatThrownBy(() -> map(follower).getLocal("b"))
                     .isInstanceOf(NotExecutedException.class)
-                    .hasMessageContaining("another state");
+                    .hasMessageContaining("state differs");
             map(leader).put("c", "3");
             long last = status(leader).log().lastIndex();
-            List<NGridNode> right =
+            List<NGridNode> healthy =
                     nodes.all().stream().filter(node -> node != follower).toList();
-            await().atMost(SOON)
-                    .until(() -> right.stream()
+            await().atMost(TIMEOUT)
+                    .until(() -> healthy.stream()
                             .allMatch(node -> status(node).applied().agreedIndex() >= last));
-            await().atMost(SOON) // an entry without a write may follow, so they are compared where they are equally far
-                    .until(() -> right.stream()
+            await().atMost(TIMEOUT) // an empty entry may follow, so wait for equal indexes
+                    .until(() -> healthy.stream()
                                     .map(node -> status(node).applied())
                                     .map(applied -> applied.index() + " " + applied.hash())
                                     .distinct()
@@ -85,28 +85,31 @@ class StateDivergenceTest {
     }
 
     @Test
-    void H43_aLeaderThatDiffersHandsOver() throws IOException {
+    void H43_divergedLeaderStepsDown() throws IOException {
         try (Nodes nodes = new Nodes(directory, 3).start()) {
             NGridNode leader = awaitLeader(nodes);
-            NodeId wrong = leader.id();
+            NodeId diverged = leader.id();
             map(leader).put("a", "1");
             nodes.memory(leader).rots = true;
             map(leader).put("b", "rot");
-            await().atMost(SOON).until(() -> leader.state() == NodeState.DEGRADED);
+            await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
             NGridNode other = nodes.all().stream()
                     .filter(node -> node != leader)
                     .findFirst()
                     .orElseThrow();
-            await().atMost(SOON)
-                    .until(() -> other.leader().filter(id -> !id.equals(wrong)).isPresent());
+            await().atMost(TIMEOUT)
+                    .until(() -> other.leader().filter(id -> !id.equals(diverged)).isPresent());
             assertThat(map(other).get("b")).isEqualTo("rot");
             assertThat(map(other).put("b", "2")).isEqualTo("rot");
         }
     }
 
-    /** A call gets the reason at its timeout, so that is short here, and a call that a busy machine delays is repeated. */
+    /**
+     * A call reports the reason when it times out, so the timeout is short. Calls that a busy machine delays are
+     * retried.
+     */
     @Test
-    void H43_withoutAMajorityNobodyServesAndAllSaySo() throws IOException {
+    void H43_allNodesStopServingWithoutAgreeingMajority() throws IOException {
         try (Nodes nodes = new Nodes(directory, 2, Timeouts.ELECTION, Duration.ofSeconds(1)).start()) {
             NGridNode leader = awaitLeader(nodes);
             await().ignoreExceptionsInstanceOf(NGridException.class)

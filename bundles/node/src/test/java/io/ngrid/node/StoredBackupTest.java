@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A backup of format 1, written once: every later version opens it. Never write it anew; add one for each new format. */
+/** Every version must read this stored backup of format 1. Never regenerate it; add a backup for each new format. */
 class StoredBackupTest {
     private static Path resource(String name) throws URISyntaxException {
         return Path.of(
@@ -19,7 +19,7 @@ class StoredBackupTest {
     }
 
     @Test
-    void aBackupOfFormat1IsReadAsItWasWritten() throws Exception {
+    void readsBackupOfFormat1() throws Exception {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         ClassLoader classes = getClass().getClassLoader();
         assertThat(NGridBackups.export(resource("backup-1"), Selection.ALL, classes, lines, note -> {}))

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What users do with queues and maps, on three nodes at once. */
+/** Queue and map operations on a three-node cluster. */
 class ThreeNodesTest {
     @TempDir
     static Path directory;
@@ -60,7 +60,7 @@ class ThreeNodesTest {
         nodes.close();
     }
 
-    private static void atOnce(int count, IndexedWork work) throws Exception {
+    private static void concurrently(int count, IndexedWork work) throws Exception {
         List<Future<?>> running = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int number = i;
@@ -100,7 +100,7 @@ class ThreeNodesTest {
     }
 
     @Test
-    void aWaitingPutIsWokenByRoom() throws Exception {
+    void blockedPutResumesWhenCapacityIsFreed() throws Exception {
         QueueSettings settings = new QueueSettings("small", "string", List.of(), 1, FullPolicy.REJECT);
         DistributedQueue<String> producer = nodes.node(1).queue(settings, Codecs.string());
         DistributedQueue<String> consumer = nodes.node(2).queue(settings, Codecs.string());
@@ -117,7 +117,7 @@ class ThreeNodesTest {
     }
 
     @Test
-    void aQueueThatExistsKeepsItsSettingsUntilSomebodyChangesThem() {
+    void existingQueueKeepsItsSettingsUntilChanged() {
         QueueSettings one = new QueueSettings("agreed", "string", List.of(), 1, FullPolicy.REJECT);
         assertThat(nodes.node(1).queue(one, Codecs.string()).offer("x")).isTrue();
         QueueSettings two = new QueueSettings("agreed", "string", List.of(), 2, FullPolicy.REJECT);
@@ -155,8 +155,8 @@ class ThreeNodesTest {
     }
 
     @Test
-    void H04_manyQueuesOnAllNodesAtOnce() throws Exception {
-        atOnce(9, number -> {
+    void H04_concurrentOffersToManyQueuesOnAllNodes() throws Exception {
+        concurrently(9, number -> {
             DistributedQueue<String> queue = queue(number % 3 + 1, "many-" + number / 3);
             for (int i = 0; i < 50; i++) {
                 assertThat(queue.offer(number + "-" + i)).isTrue();
@@ -168,8 +168,8 @@ class ThreeNodesTest {
     }
 
     @Test
-    void H06_statesAreEqualAtEqualIndexWhateverSixteenWritersDo() throws Exception {
-        atOnce(16, number -> {
+    void H06_statesAreEqualAtEqualIndexUnderConcurrentWrites() throws Exception {
+        concurrently(16, number -> {
             DistributedQueue<String> queue = queue(number % 3 + 1, "equal");
             DistributedMap<String, String> map =
                     nodes.node(number % 3 + 1).map("equal", Codecs.string(), Codecs.string());
@@ -194,9 +194,9 @@ class ThreeNodesTest {
                         == 1);
     }
 
-    /** On the node that made the change, the leader, or another. */
+    /** Holds on the node that made the change, on the leader, and on any other node. */
     @Test
-    void whoeverLooksRightAfterAChangeSeesIt() {
+    void statusNowReflectsPrecedingChange() {
         for (int i = 1; i <= 30; i++) {
             QueueSettings settings = new QueueSettings("looked-after", "string", List.of(), i, FullPolicy.REJECT);
             if (i == 1) {
@@ -205,10 +205,10 @@ class ThreeNodesTest {
                 nodes.node(i % 3 + 1).changeQueue(settings);
             }
             NodeView view = (NodeView) nodes.node(i / 3 % 3 + 1);
-            long began = System.nanoTime();
+            long startNanos = System.nanoTime();
             NodeStatus status = view.statusNow();
-            if (System.nanoTime() - began
-                    >= TimeUnit.SECONDS.toNanos(1)) { // its timeout, after which it may return an older status
+            if (System.nanoTime() - startNanos
+                    >= TimeUnit.SECONDS.toNanos(1)) { // it timed out, and may have returned a stale status
                 long capacity = i;
                 status = await().until(
                                 view::status,
@@ -238,19 +238,19 @@ class ThreeNodesTest {
         }
         assertThat(producer.offerAll(batch)).isTrue();
         Set<String> taken = ConcurrentHashMap.newKeySet();
-        List<String> doubled = Collections.synchronizedList(new ArrayList<>());
-        atOnce(16, number -> {
+        List<String> duplicates = Collections.synchronizedList(new ArrayList<>());
+        concurrently(16, number -> {
             int last = -1;
             DistributedQueue<String> queue = queue(number % 3 + 1, "busy");
             for (String element = queue.poll(); element != null; element = queue.poll()) {
                 if (!taken.add(element)) {
-                    doubled.add(element);
+                    duplicates.add(element);
                 }
                 assertThat(Integer.parseInt(element)).isGreaterThan(last);
                 last = Integer.parseInt(element);
             }
         });
-        assertThat(doubled).isEmpty();
+        assertThat(duplicates).isEmpty();
         assertThat(taken).hasSize(count);
     }
 
@@ -259,7 +259,7 @@ class ThreeNodesTest {
         Set<String> previous = ConcurrentHashMap.newKeySet();
         DistributedMap<String, String> first = nodes.node(1).map("chain", Codecs.string(), Codecs.string());
         first.put("key", "start");
-        atOnce(12, number -> {
+        concurrently(12, number -> {
             DistributedMap<String, String> map =
                     nodes.node(number % 3 + 1).map("chain", Codecs.string(), Codecs.string());
             for (int i = 0; i < 20; i++) {
@@ -271,7 +271,7 @@ class ThreeNodesTest {
 
     @Test
     void mapsAreAtomic() throws Exception {
-        atOnce(6, number -> {
+        concurrently(6, number -> {
             DistributedMap<String, String> map =
                     nodes.node(number % 3 + 1).map("sums", Codecs.string(), Codecs.string());
             for (int i = 0; i < 10; i++) {
@@ -286,9 +286,9 @@ class ThreeNodesTest {
         assertThat(map.containsKey("sum")).isFalse();
     }
 
-    /** What JMX and shell do to look at things. */
+    /** Uses the operations behind JMX and the shell. */
     @Test
-    void lookingAtQueuesAndMapsWritesNothing() {
+    void inspectingQueuesAndMapsWritesNoEntries() {
         MapSettings settings = MapSettings.of("looked-at", "string", "string");
         nodes.node(1).map(settings, Codecs.string(), Codecs.string()).put("key", "value");
         for (int node = 1; node <= 3; node++) {
@@ -297,11 +297,11 @@ class ThreeNodesTest {
                     .isTrue();
         }
         for (int node = 1; node <= 3; node++) {
-            NGridNode looking = nodes.node(node);
+            NGridNode reader = nodes.node(node);
             await().atMost(Timeouts.HANG)
                     .until(() ->
-                            looking.queues().size() == nodes.node(1).queues().size()
-                                    && looking.maps().contains(settings));
+                            reader.queues().size() == nodes.node(1).queues().size()
+                                    && reader.maps().contains(settings));
         }
         long before = indexOfAnOffer();
         for (int node = 1; node <= 3; node++) {
@@ -327,7 +327,7 @@ class ThreeNodesTest {
     }
 
     @Test
-    void aNodeAtWorkVerifiesItsFiles() {
+    void runningNodeVerifiesItsFiles() {
         DistributedQueue<String> queue = queue(1, "verified");
         for (int node = 1; node <= 3; node++) {
             assertThat(queue.offer("x")).isTrue();
@@ -337,9 +337,9 @@ class ThreeNodesTest {
         }
     }
 
-    /** A batch whose bodies do not fit one response is still one operation. */
+    /** A batch whose bodies exceed one response is still a single operation. */
     @Test
-    void aLargeBatchArrivesWhole() {
+    void largeBatchIsDeliveredCompletely() {
         DistributedQueue<byte[]> queue = nodes.node(1).queue("large", Codecs.bytes());
         for (int i = 0; i < 12; i++) {
             byte[] body = new byte[1 << 20];
@@ -352,10 +352,10 @@ class ThreeNodesTest {
     }
 
     @Test
-    void theLargestElementAndValueGoThroughEveryNode() {
+    void maximumSizeElementAndValueWorkOnEveryNode() {
         byte[] body = new byte[8 << 20];
         body[body.length - 1] = 7;
-        byte[] value = Arrays.copyOfRange(body, 1, body.length); // a key of one byte beside it
+        byte[] value = Arrays.copyOfRange(body, 1, body.length); // leaves room for a one-byte key
         for (int node = 1; node <= 3; node++) {
             assertThat(nodes.node(node).queue("largest", Codecs.bytes()).offer(body))
                     .isTrue();
@@ -372,7 +372,7 @@ class ThreeNodesTest {
     }
 
     @Test
-    void H44_interruptedCallersHarmNothing() throws Exception {
+    void H44_interruptedCallersDoNotAffectTheNode() throws Exception {
         for (int i = 0; i < 200; i++) {
             Future<?> call = threads.submit((Callable<?>) () -> {
                 queue(1, "storm").put("x");

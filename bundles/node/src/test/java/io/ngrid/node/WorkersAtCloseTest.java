@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@link NGridNode#close} in plain Java, with consumers that the application has left open. */
 class WorkersAtCloseTest {
-    private static final Duration LONG = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir
     Path directory;
@@ -50,24 +50,24 @@ class WorkersAtCloseTest {
                 queue.add("running");
                 QueueConsumer.start(queue, ConsumerSettings.DEFAULT.withPrefetch(1), element -> {
                     queue.add("prefetched");
-                    await().atMost(LONG).until(queue::isEmpty);
+                    await().atMost(TIMEOUT).until(queue::isEmpty);
                     busy.countDown();
                     await("both consumers have released their prefetched element")
-                            .atMost(LONG)
+                            .atMost(TIMEOUT)
                             .until(() -> queues.stream().noneMatch(DistributedQueue::isEmpty));
                 });
             }
             busy.await();
         }
-        await().atMost(LONG).until(() -> threads("drained-"), List::isEmpty);
+        await().atMost(TIMEOUT).until(() -> threads("drained-"), List::isEmpty);
 
         try (NGridNode node = NGridNodes.start(config().build())) {
             for (DistributedQueue<String> queue : queues(node)) {
-                var delivery = queue.receive(Duration.ZERO, LONG).orElseThrow();
+                var delivery = queue.receive(Duration.ZERO, TIMEOUT).orElseThrow();
                 assertThat(delivery.element()).isEqualTo("prefetched");
                 assertThat(delivery.attempt()).isEqualTo(1);
                 delivery.ack();
-                node.deleteQueue(queue.name(), false); // refused while an element is in flight
+                node.deleteQueue(queue.name(), false); // fails while an element is in flight
             }
         }
     }
@@ -83,7 +83,7 @@ class WorkersAtCloseTest {
             interrupted.complete(Thread.interrupted());
         });
         assertThat(interrupted.get()).isFalse();
-        await().atMost(LONG).until(() -> threads("closing-"), List::isEmpty);
+        await().atMost(TIMEOUT).until(() -> threads("closing-"), List::isEmpty);
     }
 
     @Test
@@ -97,7 +97,7 @@ class WorkersAtCloseTest {
             QueueConsumer consumer = QueueConsumer.start(
                     node.queue("forming", Codecs.string()), ConsumerSettings.DEFAULT, element -> {});
             Thread receiver = threads("forming-receive").get(0);
-            await().atMost(LONG)
+            await().atMost(TIMEOUT)
                     .until(() -> Arrays.toString(receiver.getStackTrace()).contains("ClusterCalls.result"));
             consumer.close();
             assertThat(receiver.isAlive()).isFalse();

@@ -5,37 +5,34 @@ import io.ngrid.node.loop.snapshot.Headway;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a follower is with the entries that it has missed. It has caught up once it has all that its leader's heartbeat names;
- * what it lacks later is its lag, and not told here. Event loop only.
+ * Reports a follower's progress through the entries that it missed. The follower has caught up once its log reaches the
+ * last index in the leader's heartbeat; any later gap is ordinary lag and is not reported here. Event loop only.
  */
 final class CatchingUp {
     private @Nullable NodeId leader;
-    private @Nullable Headway headway;
+    private @Nullable Headway estimate;
 
     /**
-     * Looks at the log anew.
+     * Updates the progress and describes it for the status; empty if there is nothing to report.
      *
-     * @param from the leader that is heard, or null
-     * @param has last entry here
-     * @param all last entry of the leader
-     * @return a sentence; empty if there is nothing to tell
+     * @param currentLeader the leader, or null if none is reachable
      */
-    String look(@Nullable NodeId from, long has, long all, long now) {
-        if (from == null) {
+    String look(@Nullable NodeId currentLeader, long lastIndex, long leaderLastIndex, long now) {
+        if (currentLeader == null) {
             leader = null;
-            headway = null;
+            estimate = null;
             return "";
         }
-        if (!from.equals(leader)) {
-            leader = from;
-            headway = new Headway(has, now);
+        if (!currentLeader.equals(leader)) {
+            leader = currentLeader;
+            estimate = new Headway(lastIndex, now);
         }
-        if (has >= all) {
-            headway = null;
+        if (lastIndex >= leaderLastIndex) {
+            estimate = null;
         }
-        Headway present = headway;
-        return present == null || !present.isLong(now)
+        Headway current = estimate;
+        return current == null || !current.isLong(now)
                 ? ""
-                : "catching up with " + from + ": " + has + " of " + all + " entries" + present.left(has, all, now);
+                : "catching up with " + currentLeader + ": " + lastIndex + " of " + leaderLastIndex + " entries" + current.left(lastIndex, leaderLastIndex, now);
     }
 }

@@ -7,64 +7,64 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ends callers' calls, in order. Those of a turn go to the callback lane together, because each time that a thread is woken costs more than
- * a call. Where only a few threads wait for their results, the event loop wakes them itself: the callback lane would do no more. Event loop
- * only.
+ * Completes calls in order. Waking a thread costs more than a call, so all completions of a turn go to the callback
+ * lane as one batch. If a turn only has to wake a few blocked threads, the event loop wakes them directly, since the
+ * callback lane would do nothing more. Event loop only.
  */
 final class Completions {
-    private static final int FEW = 16;
+    private static final int MAX_INLINE_WAKES = 16;
 
     private final Lane callback;
 
-    /** Handed over in earlier turns, and not run yet. */
-    private final AtomicInteger underWay = new AtomicInteger();
+    /** Number of batches submitted in earlier turns that have not finished yet. */
+    private final AtomicInteger batchesInFlight = new AtomicInteger();
 
-    private List<Runnable> turn = new ArrayList<>();
+    private List<Runnable> pending = new ArrayList<>();
     private boolean onlyWakes = true;
 
     Completions(Lane callback) {
         this.callback = callback;
     }
 
-    /** Adds one that may start further calls. Application code never runs here: it has a separate executor. */
+    /** Adds a completion that may start further calls. Application code never runs here: it has a separate executor. */
     void add(Runnable completion) {
-        turn.add(completion);
+        pending.add(completion);
         onlyWakes = false;
     }
 
-    /** Adds one that only wakes a thread. */
+    /** Adds a completion that only wakes a blocked thread. */
     void addWake(Runnable completion) {
-        turn.add(completion);
+        pending.add(completion);
     }
 
-    /** Runs those of this turn, or has them run. */
+    /** Runs this turn's completions inline, or submits them to the callback lane. */
     void endTurn() {
-        if (turn.isEmpty()) {
+        if (pending.isEmpty()) {
             return;
         }
-        List<Runnable> all = turn;
-        boolean here = onlyWakes && all.size() <= FEW && underWay.get() == 0;
-        turn = new ArrayList<>();
+        List<Runnable> batch = pending;
+        boolean inline = onlyWakes && batch.size() <= MAX_INLINE_WAKES && batchesInFlight.get() == 0;
+        pending = new ArrayList<>();
         onlyWakes = true;
-        if (here) {
-            all.forEach(Runnable::run);
+        if (inline) {
+            batch.forEach(Runnable::run);
         } else {
-            underWay.incrementAndGet();
-            Iterator<Runnable> rest = all.iterator();
-            callback.execute(() -> run(rest));
+            batchesInFlight.incrementAndGet();
+            Iterator<Runnable> remaining = batch.iterator();
+            callback.execute(() -> run(remaining));
         }
     }
 
-    private void run(Iterator<Runnable> all) {
+    private void run(Iterator<Runnable> batch) {
         try {
-            while (all.hasNext()) {
-                all.next().run();
+            while (batch.hasNext()) {
+                batch.next().run();
             }
         } finally {
-            if (all.hasNext()) { // one has failed
-                callback.execute(() -> run(all));
+            if (batch.hasNext()) { // a completion threw
+                callback.execute(() -> run(batch));
             } else {
-                underWay.decrementAndGet();
+                batchesInFlight.decrementAndGet();
             }
         }
     }

@@ -44,7 +44,7 @@ final class ConfiguredPeers {
         }
     }
 
-    /** The nodes that answered last at the addresses, without this node, which may be listed under another name. */
+    /** The nodes last seen at the addresses, excluding this node, which may be listed under another host name. */
     List<Member> members(Member self) {
         return addresses.stream()
                 .map(members::get)

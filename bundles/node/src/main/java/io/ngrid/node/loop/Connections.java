@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which members are connected, and how often each node was, so that a new connection is told from the old one. */
+/** The connected members. A generation per node distinguishes a new connection from an earlier one. */
 final class Connections {
     private final Map<NodeId, Member> open = new HashMap<>();
     private final Map<NodeId, Long> generations = new HashMap<>();
@@ -31,7 +31,7 @@ final class Connections {
         return open.get(node);
     }
 
-    /** Rises with every connection to that node. */
+    /** Increases with every new connection to the node. */
     long generation(NodeId node) {
         return generations.getOrDefault(node, 0L);
     }

@@ -5,27 +5,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How long this node's disk takes to make changes of the log durable. One change at a time is timed. A disk is slow after some
- * slow changes in a row: a single delay says nothing. Event loop only.
+ * Measures how long log writes take to become durable, timing one write at a time. The disk counts as slow only after
+ * several consecutive slow writes, since a single delay is not significant. Event loop only.
  */
 final class DiskPace {
     private static final Logger LOG = LoggerFactory.getLogger(DiskPace.class);
-    private static final int FEWEST = 3;
-    private static final int ENOUGH = 8;
+    private static final int MIN_SLOW_WRITES = 3;
+    private static final int SLOW_WRITES = 8;
     private static final long MILLI = 1_000_000L;
 
     private final NodeId self;
     private final long timeoutNanos;
     private final long slowNanos;
     private final long hungNanos;
-    private int slowChanges;
-    private long slowChangesTook;
+    private int slowWrites;
+    private long slowWritesNanos;
     private boolean timing;
     private long ticket;
-    private long sinceNanos;
+    private long startNanos;
     private String note = "";
 
-    /** A change is slow if it takes a fifth of an election time-out, and hangs if it takes two of them. */
+    /** A write is slow if it takes a fifth of the election timeout, and hung if it takes twice the timeout. */
     DiskPace(NodeId self, long electionTimeoutNanos) {
         this.self = self;
         timeoutNanos = electionTimeoutNanos;
@@ -33,39 +33,39 @@ final class DiskPace {
         hungNanos = 2 * electionTimeoutNanos;
     }
 
-    void staged(long change, long nowNanos) {
+    void staged(long writeTicket, long nowNanos) {
         if (!timing) {
             timing = true;
-            ticket = change;
-            sinceNanos = nowNanos;
+            ticket = writeTicket;
+            startNanos = nowNanos;
         }
     }
 
-    /** The log waits for a shortage to end [D3]. That time says nothing about the disk. */
+    /** The log is waiting for a resource shortage to end [D3]. That time is not attributed to the disk. */
     void stalled(long nowNanos) {
-        sinceNanos = nowNanos;
+        startNanos = nowNanos;
     }
 
     void flushed(long upTo, long nowNanos) {
         if (timing && upTo >= ticket) {
             timing = false;
-            boolean isSlow = nowNanos - sinceNanos >= slowNanos;
-            slowChanges = isSlow ? slowChanges + 1 : 0;
-            slowChangesTook = isSlow ? slowChangesTook + nowNanos - sinceNanos : 0;
+            boolean isSlow = nowNanos - startNanos >= slowNanos;
+            slowWrites = isSlow ? slowWrites + 1 : 0;
+            slowWritesNanos = isSlow ? slowWritesNanos + nowNanos - startNanos : 0;
         }
     }
 
-    /** Whether a change has been on its way for so long that it may never be durable. */
+    /** Whether a write has been in flight for so long that it may never complete. */
     boolean hangs(long nowNanos) {
-        return timing && nowNanos - sinceNanos >= hungNanos;
+        return timing && nowNanos - startNanos >= hungNanos;
     }
 
-    /** Eight slow changes are enough, or three that took as long as eight have to. */
+    /** True after eight consecutive slow writes, or at least three that together exceed eight times the threshold. */
     boolean isSlow() {
-        return slowChanges >= FEWEST && slowChangesTook >= ENOUGH * slowNanos;
+        return slowWrites >= MIN_SLOW_WRITES && slowWritesNanos >= SLOW_WRITES * slowNanos;
     }
 
-    /** Logs when the disk becomes slow or hangs, and when that ends. */
+    /** Logs when the disk becomes slow or hangs, and when it recovers. */
     void judge(boolean hangs) {
         String next = "";
         if (hangs) {
@@ -84,7 +84,7 @@ final class DiskPace {
         }
     }
 
-    /** What {@link #judge} found, in one sentence; empty if the disk is quick. */
+    /** The problem last passed to the log by {@link #report}, if any. */
     String note() {
         return note;
     }

@@ -6,23 +6,23 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The results that a follower gives to its own callers [R5]. Each needs two things, which come in either order: its entry is applied, and
- * the follower knows it to be on enough disks. Event loop only.
+ * Completes a follower's local calls without waiting for the leader's response [R5]. A call completes once its entry is
+ * applied and is known to be on enough disks; these can happen in either order. Event loop only.
  */
 final class FollowerAnswers {
-    /** The callers of this node. */
+    /** The local calls of this node. */
     interface Callers {
-        /** Whether some may still wait for the results of a command. */
+        /** Whether a call may still be waiting for the command's outcome. */
         boolean await(AppliedCommand command);
 
-        /** A command was applied, and is on as many disks as an answer to it promises. */
+        /** The command is applied, and is on as many disks as an acknowledgement guarantees. */
         void answerable(AppliedCommand command);
     }
 
     private final Callers callers;
 
-    /** Applied before they were answerable. The window of the callers' writes limits them. */
-    private final Deque<AppliedCommand> early = new ArrayDeque<>();
+    /** Commands applied before they became answerable. Bounded by the client's write window. */
+    private final Deque<AppliedCommand> pending = new ArrayDeque<>();
 
     private long answerableIndex;
 
@@ -30,10 +30,10 @@ final class FollowerAnswers {
         this.callers = callers;
     }
 
-    /** Commands were applied; they come in the order of the log. */
+    /** Called with applied commands, in log order. */
     void applied(List<AppliedCommand> commands) {
-        while (!early.isEmpty() && !callers.await(early.element())) {
-            early.remove(); // the leader has answered
+        while (!pending.isEmpty() && !callers.await(pending.element())) {
+            pending.remove(); // the leader has already responded
         }
         for (AppliedCommand command : commands) {
             if (!command.outcome().isWhole()) {
@@ -42,16 +42,16 @@ final class FollowerAnswers {
             if (command.index() <= answerableIndex) {
                 callers.answerable(command);
             } else if (callers.await(command)) {
-                early.add(command);
+                pending.add(command);
             }
         }
     }
 
-    /** Enough disks have the log up to an index. */
+    /** The log is on enough disks up to the given index. */
     void answerable(long index) {
         answerableIndex = index;
-        while (!early.isEmpty() && early.element().index() <= index) {
-            callers.answerable(early.remove());
+        while (!pending.isEmpty() && pending.element().index() <= index) {
+            callers.answerable(pending.remove());
         }
     }
 }

@@ -10,41 +10,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the bodies of other nodes' messages. One that cannot be read is dropped, since it is no reason to stop serving the rest, and
- * the log hears of it once a minute, since whoever sends one sends many. Event loop only.
+ * Decodes the payloads of peer messages. A malformed payload is dropped, because it is no reason to stop serving other
+ * requests. Drops are logged at most once a minute, because a peer that sends one usually sends many. Event loop only.
  */
 final class ForeignBodies {
     private static final Logger LOG = LoggerFactory.getLogger(ForeignBodies.class);
-    private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final NodeId self;
-    private long toldNanos;
+    private long loggedNanos;
     private long dropped;
 
     ForeignBodies(NodeId self) {
         this.self = self;
     }
 
-    /** Null if the body is malformed, for which its codec throws an IllegalArgumentException. */
+    /** Returns null if the codec rejects the payload with an {@link IllegalArgumentException}. */
     <T> @Nullable T read(Member from, byte[] body, Function<byte[], T> codec, long now) {
         try {
             return codec.apply(body);
         } catch (IllegalArgumentException e) {
             dropped++;
-            if (dropped == 1 || now - toldNanos >= REPEAT_NANOS) {
+            if (dropped == 1 || now - loggedNanos >= LOG_INTERVAL_NANOS) {
                 LOG.warn(
-                        "node={} dropped_messages={}: it cannot read what other nodes send, the last one of {}: {}",
+                        "node={} dropped_messages={}: cannot decode messages from peers, most recently from {}: {}",
                         self,
                         dropped,
                         from,
                         Printable.message(e.getMessage()));
-                toldNanos = now;
+                loggedNanos = now;
             }
             return null;
         }
     }
 
-    /** How many could not be read since start. */
+    /** Number of payloads dropped since startup. */
     long dropped() {
         return dropped;
     }

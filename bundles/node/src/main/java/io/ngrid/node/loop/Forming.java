@@ -34,31 +34,34 @@ final class Forming {
         this.adopt = adopt;
     }
 
-    /** Begins, again after a provisional cluster was dropped. */
-    void begin(NodeDependencies seams, @Nullable LogEntry formedBy) {
-        formation = seams.replication()
+    /** Starts formation, or restarts it after a provisional cluster was dropped. */
+    void begin(NodeDependencies dependencies, @Nullable LogEntry formedBy) {
+        formation = dependencies.replication()
                 .createFormation(
                         new FormationOptions(
                                 node.self(),
                                 peers,
                                 config.replicationQuorum(),
-                                seams.knownLevel(),
+                                dependencies.knownLevel(),
                                 formedBy,
                                 RETRY_NANOS),
-                        seams.random(),
+                        dependencies.random(),
                         node.now());
         admits = 0;
         handle(new FormationEvent.Tick());
     }
 
-    /** Keeps a node without peers from forming another cluster of one before it has joined the cluster that names it [M1]. */
+    /**
+     * Prevents a node without peers from forming another single-node cluster before it joins the cluster that lists it
+     * [M1].
+     */
     void awaitClusterAt(String address) {
         if (!MemberStart.namesOthers(config)) {
             peers = List.of(PeerAddress.parse(address));
         }
     }
 
-    /** The cluster of this node takes learners in [M2]: at this feature level, or not at 0. */
+    /** Sets the feature level at which this node's cluster admits learners, or 0 if it admits none [M2]. */
     void admits(int level) {
         if (level != admits) {
             admits = level;
@@ -73,7 +76,7 @@ final class Forming {
         }
     }
 
-    /** Returns when to be called again. */
+    /** Returns the time of the next tick. */
     long tick(long now) {
         if (nextTickNanos != Long.MAX_VALUE && nextTickNanos - now <= 0) {
             handle(new FormationEvent.Tick());
@@ -81,18 +84,17 @@ final class Forming {
         return nextTickNanos;
     }
 
-    /** Stops for good. */
     void end() {
         formation = null;
         nextTickNanos = Long.MAX_VALUE;
     }
 
-    /** What it waits for. */
+    /** Describes what formation is waiting for. */
     String reason() {
         return formation == null ? "" : formation.reason();
     }
 
-    /** Why the cluster has formed without this node, empty if it has not. */
+    /** The reason why the cluster formed without this node, if it did. */
     String excluded() {
         return formation != null && formation.isExcluded() ? formation.reason() : "";
     }
@@ -102,10 +104,10 @@ final class Forming {
             Transport transport = node.transport();
             if (effect instanceof FormationEffect.Send send && transport != null) {
                 transport.send(send.to(), send.notice());
-            } else if (effect instanceof FormationEffect.Adopt forms) {
-                adopt.accept(forms.entry());
-            } else if (effect instanceof FormationEffect.Excluded out) {
-                LOG.warn("state=refused node={}: {}", config.nodeId(), out.reason());
+            } else if (effect instanceof FormationEffect.Adopt adoption) {
+                adopt.accept(adoption.entry());
+            } else if (effect instanceof FormationEffect.Excluded exclusion) {
+                LOG.warn("state=refused node={}: {}", config.nodeId(), exclusion.reason());
             }
         }
     }

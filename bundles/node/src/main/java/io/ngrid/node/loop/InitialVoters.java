@@ -13,15 +13,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the voters of a one-voter cluster that gets its first peers [M2]. Like a formation, this needs every listed node: with a part
- * of them the leadership could move to a node that does not know which of the others are fresh. Event loop only.
+ * Chooses the voters when a single-voter cluster gets its first peers [M2]. Like formation, this requires every listed
+ * node: with only some of them, leadership could move to a node that does not know which of the others are fresh. Event
+ * loop only.
  */
 final class InitialVoters {
     private final ConfiguredPeers peers;
     private final int replicationQuorum;
     private final Set<Member> fresh = new HashSet<>();
 
-    /** By node ID, so that a learner stays one when its disk is replaced. */
+    /** Keyed by node ID, so that a learner remains a learner when its disk is replaced. */
     private final Set<NodeId> existing = new HashSet<>();
 
     InitialVoters(NGridConfig config, ConfiguredPeers peers) {
@@ -30,18 +31,21 @@ final class InitialVoters {
     }
 
     /**
-     * A node sends a heartbeat before it takes entries. The handshake does not show whether it is fresh, because another learner may
-     * already have sent it the formation entry.
+     * A node sends a heartbeat before it accepts entries. The handshake does not show whether it is fresh, because
+     * another learner may already have sent it the formation entry.
      */
-    void heard(Member from, Heartbeat beat) {
-        if (beat.last().index() <= 1) {
+    void heard(Member from, Heartbeat heartbeat) {
+        if (heartbeat.last().index() <= 1) {
             fresh.add(from);
         } else if (!fresh.contains(from)) {
             existing.add(from.node());
         }
     }
 
-    /** The only voter and all listed nodes, with W from this node's file; null unless all of them are known to be fresh. */
+    /**
+     * The only voter plus all listed nodes, with W from this node's configuration; null unless all are known to be
+     * fresh.
+     */
     @Nullable
     VoterSet choose(Configuration configuration) {
         if (configuration.allVoters().size() > 1

@@ -10,30 +10,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what a cluster without a quorum still has, and what may be lost if this node goes on alone [M7]. It knows the other nodes by
- * their heartbeats, also while it is degraded. Event loop only.
+ * Reports which data a cluster without a quorum still has, and which may be lost if this node is force-recovered [M7].
+ * Uses the peers' heartbeats, which are tracked even while this node is degraded. Event loop only.
  */
 final class LostQuorum {
-    /** So many election time-outs the nodes may take to find each other after a start. */
-    private static final int START = 10;
+    /** Number of election timeouts that nodes may take to connect after a start. */
+    private static final int STARTUP_TIMEOUTS = 10;
 
-    private final long patienceNanos;
+    private final long graceNanos;
     private final long startedNanos;
     private final PeerBoard peers;
 
     LostQuorum(PeerBoard peers, long electionTimeoutNanos, long nowNanos) {
         this.peers = peers;
-        patienceNanos = START * electionTimeoutNanos;
+        graceNanos = STARTUP_TIMEOUTS * electionTimeoutNanos;
         startedNanos = nowNanos;
     }
 
     /**
-     * What there is.
+     * The result of an analysis.
      *
-     * @param report a line for each voter, and what follows from them
+     * @param report one line per voter, followed by a recommendation
      * @param last the end of this node's log
-     * @param epoch the highest epoch that is known
-     * @param better a node that can be reached and has more, or null
+     * @param epoch the highest known epoch
+     * @param better a reachable node that is a better choice for recovery, or null
      */
     record Found(
             String report,
@@ -42,14 +42,14 @@ final class LostQuorum {
             @Nullable NodeId better) {}
 
     /**
-     * What this node knows of itself.
+     * The state of this node.
      *
-     * @param member its name and its storage
-     * @param configuration the latest one in its log
+     * @param member its node and storage IDs
+     * @param configuration the latest configuration in its log
      * @param last the end of its log
      * @param epoch its epoch
-     * @param leader the leader that it knows, or null
-     * @param isSound whether it could vote
+     * @param leader the leader that it knows of, or null
+     * @param isHealthy whether it can vote
      */
     record Own(
             Member member,
@@ -57,65 +57,65 @@ final class LostQuorum {
             LogPosition last,
             long epoch,
             @Nullable NodeId leader,
-            boolean isSound) {
-        static Own of(Member member, ReplicatedGroup group, boolean isSound) {
+            boolean isHealthy) {
+        static Own of(Member member, ReplicatedGroup group, boolean isHealthy) {
             return new Own(
                     member,
                     group.replicationView().configuration(),
                     group.log().last(),
                     group.epoch(),
-                    isSound ? group.leader() : null,
-                    isSound);
+                    isHealthy ? group.leader() : null,
+                    isHealthy);
         }
     }
 
     /**
-     * Looks at all voters.
+     * Compares the logs of all voters.
      *
      * @throws IllegalStateException if the cluster has a leader, or could elect one
      */
-    Found look(Own own, Connections connections, long now) {
-        refuseLeader(own.leader());
-        if (now - startedNanos < patienceNanos) {
+    Found look(Own local, Connections connections, long now) {
+        requireNoLeader(local.leader());
+        if (now - startedNanos < graceNanos) {
             throw new IllegalStateException(
-                    "this node has just started, and the others may still be on their way: wait "
-                            + ((patienceNanos - (now - startedNanos)) / 1_000_000_000L + 1) + " s");
+                    "this node has just started, and its peers may still be connecting: wait "
+                            + ((graceNanos - (now - startedNanos)) / 1_000_000_000L + 1) + " s");
         }
-        if (own.configuration()
-                .canElect(voter -> voter.equals(own.member()) ? own.isSound() : canVote(voter, connections))) {
+        if (local.configuration()
+                .canElect(voter -> voter.equals(local.member()) ? local.isHealthy() : canVote(voter, connections))) {
             throw new IllegalStateException(
-                    "enough voters can be reached to elect a leader: there is no need, wait for the election");
+                    "enough voters are reachable to elect a leader: recovery is not needed, wait for the election");
         }
-        return report(own, connections);
+        return report(local, connections);
     }
 
-    private void refuseLeader(@Nullable NodeId own) {
-        NodeId leader = own;
+    private void requireNoLeader(@Nullable NodeId local) {
+        NodeId leader = local;
         for (Heartbeat beat : peers.beats()) {
             leader = leader == null && !beat.lostLeader() ? beat.leader() : leader;
         }
         if (leader != null) {
-            throw new IllegalStateException("the cluster has a leader, " + leader + ": there is no need");
+            throw new IllegalStateException("the cluster has a leader, " + leader + ": recovery is not needed");
         }
     }
 
-    /** One that has said nothing yet may be sound. */
+    /** A connected voter that has not sent a heartbeat yet is assumed to be healthy. */
     private boolean canVote(Member voter, Connections connections) {
         Heartbeat beat = peers.beat(voter.node());
         return connections.isConnected(voter) && (beat == null || beat.fit());
     }
 
-    private Found report(Own own, Connections connections) {
-        LogPosition most = own.last();
-        long epoch = own.epoch();
+    private Found report(Own local, Connections connections) {
+        LogPosition longest = local.last();
+        long epoch = local.epoch();
         NodeId better = null;
         List<String> missing = new ArrayList<>();
         StringBuilder lines = new StringBuilder(line(
-                own.member(),
-                "its log ends at entry " + most + " (this node" + (own.isSound() ? ")" : ", which is damaged)")));
-        for (Member voter : own.configuration().allVoters()) {
+                local.member(),
+                "its log ends at entry " + longest + " (this node" + (local.isHealthy() ? ")" : ", which is damaged)")));
+        for (Member voter : local.configuration().allVoters()) {
             Heartbeat beat = connections.isConnected(voter) ? peers.beat(voter.node()) : null;
-            if (voter.equals(own.member())) {
+            if (voter.equals(local.member())) {
                 continue;
             }
             if (beat == null) {
@@ -130,23 +130,23 @@ final class LostQuorum {
                 missing.add(voter.node().value());
                 continue;
             }
-            int more = beat.last().compareTo(most);
-            if (more > 0 || more == 0 && better == null && !own.isSound()) {
-                most = beat.last();
+            int comparison = beat.last().compareTo(longest);
+            if (comparison > 0 || comparison == 0 && better == null && !local.isHealthy()) {
+                longest = beat.last();
                 better = voter.node();
             }
         }
         lines.append(
                 better == null
-                        ? "No other node that can be reached has more: do it here.\n"
-                        : better + " has the most, or is the sound one: do it there.\n");
-        lines.append("May be lost: what was acknowledged after entry ")
-                .append(most)
-                .append(missing.isEmpty() ? "." : " and is only on " + String.join(", ", missing) + ".");
-        return new Found(lines.toString(), own.last(), epoch, better);
+                        ? "No reachable node has a longer log: recover on this node.\n"
+                        : better + " has the longest undamaged log: recover on that node.\n");
+        lines.append("May be lost: writes acknowledged after entry ")
+                .append(longest)
+                .append(missing.isEmpty() ? "." : " and stored only on " + String.join(", ", missing) + ".");
+        return new Found(lines.toString(), local.last(), epoch, better);
     }
 
-    private static String line(Member voter, String what) {
-        return voter.node() + ": " + what + "\n";
+    private static String line(Member voter, String description) {
+        return voter.node() + ": " + description + "\n";
     }
 }

@@ -22,38 +22,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins changes of the voters and of W while this node leads [M3]: for an operator, for learners that are to be voters [M2], and
- * for a node whose disk was lost [M4]. The replication core ends them. Event loop only.
+ * Proposes changes of the voters and of W while this node leads [M3]: on an operator's request, to promote learners
+ * automatically [M2], and to replace a lost disk [M4]. The replication core completes the changes. Event loop only.
  */
 final class MemberChanges {
     private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
     static final int MAX_VOTERS = 7;
 
-    /** A learner that lacks no more than this has caught up. */
-    private static final long CLOSE_BYTES = 1 << 20;
+    /** A learner that lags by no more than this has caught up. */
+    private static final long MAX_PROMOTION_LAG_BYTES = 1 << 20;
 
-    private static final long CHECK_NANOS = 100_000_000L;
+    private static final long CHECK_INTERVAL_NANOS = 100_000_000L;
 
-    /** So long an operator waits until a change is complete. */
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
+    /** Maximum time that an operator waits for a change to complete. */
+    private static final long CHANGE_TIMEOUT_NANOS = 30_000_000_000L;
 
-    private record Asked(Configuration target, String done, long deadlineNanos, CompletableFuture<String> answer) {}
+    private record PendingChange(Configuration target, String successMessage, long deadlineNanos, CompletableFuture<String> result) {}
 
     private final NodeId self;
     private final Membership policy;
     private final InitialVoters initial;
     private final long startedNanos;
 
-    /** When each storage was last connected. */
+    /** When each member last connected or disconnected. */
     private final Map<Member, Long> seen = new HashMap<>();
 
-    /** Learners that this node has made initial voters. A script may still ask for their promotion, and expects success. */
+    /**
+     * Learners that this node promoted as initial voters. A script may still request their promotion, and expects
+     * success.
+     */
     private List<Member> promoted = List.of();
 
-    private @Nullable Asked asked;
+    private @Nullable PendingChange pending;
 
-    /** Whether the log has had the change that an operator waits for. */
-    private boolean hasBegun;
+    /** Whether the pending change has appeared in the log. */
+    private boolean proposed;
 
     private long checkedNanos;
 
@@ -65,54 +68,54 @@ final class MemberChanges {
         this.checkedNanos = nowNanos;
     }
 
-    /** A connection to a node began or ended. */
+    /** Called when a member connects or disconnects. */
     void seen(Member member, long now) {
         seen.put(member, now);
     }
 
     void tick(ReplicatedGroup group, Connections connections, long now) {
-        answer(group, now);
-        if (now - checkedNanos < CHECK_NANOS || !mayBegin(group)) {
+        result(group, now);
+        if (now - checkedNanos < CHECK_INTERVAL_NANOS || !canPropose(group)) {
             return;
         }
         checkedNanos = now;
-        Configuration present = group.replicationView().configuration();
-        if (promoteInitialVoters(group, present)) {
+        Configuration current = group.replicationView().configuration();
+        if (promoteInitialVoters(group, current)) {
             return;
         }
         List<Member> learners = connections.members().stream()
-                .filter(member -> !present.isVoter(member) && !present.removed().contains(member))
+                .filter(member -> !current.isVoter(member) && !current.removed().contains(member))
                 .sorted(Comparator.comparing(Member::node))
                 .toList();
         for (Member learner : learners) {
-            Member lost = present.voter(learner.node());
-            boolean isWanted = lost != null
+            Member lost = current.voter(learner.node());
+            boolean shouldPromote = lost != null
                     ? policy.replace() == Replace.AUTO
-                            && silentNanos(lost, now) >= policy.replaceAfter().toNanos()
+                            && absentNanos(lost, now) >= policy.replaceAfter().toNanos()
                     : policy.promote().contains(learner.node())
-                            && present.voters().size() < MAX_VOTERS;
-            VoterSet next = with(present, learner);
-            if (isWanted && lacks(group, learner).isEmpty() && canWork(next, connections)) {
+                            && current.voters().size() < MAX_VOTERS;
+            VoterSet next = with(current, learner);
+            if (shouldPromote && promotionObstacle(group, learner).isEmpty() && hasQuorum(next, connections)) {
                 LOG.info(
                         "state={} node={} storage={}",
                         lost == null ? "promoting" : "replacing",
                         learner.node(),
                         learner);
-                group.configure(present.changedTo(next, null));
+                group.configure(current.changedTo(next, null));
                 return;
             }
         }
     }
 
-    private boolean promoteInitialVoters(ReplicatedGroup group, Configuration present) {
-        VoterSet voters = initial.choose(present);
+    private boolean promoteInitialVoters(ReplicatedGroup group, Configuration current) {
+        VoterSet voters = initial.choose(current);
         if (voters == null) {
             return false;
         }
         List<Member> learners = voters.members().stream()
-                .filter(member -> !present.isVoter(member))
+                .filter(member -> !current.isVoter(member))
                 .toList();
-        if (!learners.stream().allMatch(learner -> lacks(group, learner).isEmpty())) {
+        if (!learners.stream().allMatch(learner -> promotionObstacle(group, learner).isEmpty())) {
             return false;
         }
         LOG.info(
@@ -121,160 +124,158 @@ final class MemberChanges {
                 names(voters),
                 voters.quorums().replication());
         promoted = learners;
-        group.configure(present.changedTo(voters, null));
+        group.configure(current.changedTo(voters, null));
         return true;
     }
 
-    private long silentNanos(Member voter, long now) {
+    private long absentNanos(Member voter, long now) {
         return now - seen.getOrDefault(voter, startedNanos);
     }
 
-    private static boolean mayBegin(ReplicatedGroup group) {
+    private static boolean canPropose(ReplicatedGroup group) {
         return group.mayConfigure()
                 && !group.replicationView().configuration().isJoint()
                 && group.replicationView().configuration().level() >= FeatureLevel.MEMBERS;
     }
 
-    /** The voters with one more, in the place of the one that has its ID. */
-    private static VoterSet with(Configuration present, Member added) {
-        List<Member> voters = new ArrayList<>(present.voters());
+    /** The current voters plus the given member, which replaces any voter with the same node ID. */
+    private static VoterSet with(Configuration current, Member added) {
+        List<Member> voters = new ArrayList<>(current.voters());
         voters.removeIf(voter -> voter.node().equals(added.node()));
         voters.add(added);
-        return new VoterSet(voters, present.replicationQuorum());
+        return new VoterSet(voters, current.replicationQuorum());
     }
 
-    /** Whether the cluster can elect and take writes with these voters, as far as they are connected now. */
-    private boolean canWork(VoterSet next, Connections connections) {
-        long there = next.members().stream()
+    /** Whether enough of these voters are connected to elect a leader and accept writes. */
+    private boolean hasQuorum(VoterSet next, Connections connections) {
+        long connected = next.members().stream()
                 .filter(voter -> voter.node().equals(self) || connections.isConnected(voter))
                 .count();
-        return there >= Math.max(next.quorums().election(), next.quorums().replication());
+        return connected >= Math.max(next.quorums().election(), next.quorums().replication());
     }
 
-    /** What a learner lacks to be a voter, as a sentence; empty if nothing. */
-    private static String lacks(ReplicatedGroup group, Member learner) {
+    /** The reason why a learner cannot be promoted yet, if any. */
+    private static String promotionObstacle(ReplicatedGroup group, Member learner) {
         for (ReplicationView.Progress progress : group.progress()) {
             if (progress.member().equals(learner) && progress.connected()) {
-                long has = Math.max(progress.matchIndex(), group.log().firstIndex() - 1);
-                long bytes = group.log().bytesBehind(has);
+                long matchIndex = Math.max(progress.matchIndex(), group.log().firstIndex() - 1);
+                long bytes = group.log().bytesBehind(matchIndex);
                 boolean hasCaughtUp =
-                        progress.matchIndex() >= group.replicationView().noOpIndex() && bytes <= CLOSE_BYTES;
+                        progress.matchIndex() >= group.replicationView().noOpIndex() && bytes <= MAX_PROMOTION_LAG_BYTES;
                 return hasCaughtUp
                         ? ""
-                        : learner.node() + " has not everything yet: " + (bytes >> 10) + " KiB of the log are left";
+                        : learner.node() + " has not caught up yet: " + (bytes >> 10) + " KiB of the log remain";
             }
         }
         return learner.node() + " is not connected";
     }
 
-    // ---- for an operator
+    // ---- operator requests
 
-    /** Makes a learner a voter, also in the place of a lost storage. */
+    /** Promotes a learner to voter, replacing a lost storage with the same node ID if there is one. */
     void promote(
-            NodeId node, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> answer) {
+            NodeId node, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> result) {
         Member learner = connections.member(node);
         Configuration latest = group.replicationView().configuration();
-        if (asked == null
+        if (pending == null
                 && learner != null
                 && promoted.contains(learner)
                 && latest.voters().contains(learner)) {
-            hasBegun = true;
-            asked = new Asked(latest.settled(), node + " is a voter now", now + PATIENCE_NANOS, answer);
+            proposed = true;
+            pending = new PendingChange(latest.settled(), node + " is a voter now", now + CHANGE_TIMEOUT_NANOS, result);
             return;
         }
-        Configuration present = ready(group);
-        if (present.voter(node) != null && (learner == null || present.isVoter(learner))) {
+        Configuration current = requireReady(group);
+        if (current.voter(node) != null && (learner == null || current.isVoter(learner))) {
             throw new IllegalStateException(node + " is a voter already");
         }
-        if (learner == null ? present.hasRemoved(node) : present.removed().contains(learner)) {
+        if (learner == null ? current.hasRemoved(node) : current.removed().contains(learner)) {
             throw new IllegalStateException(Refusal.removed(node.value()));
         }
         if (learner == null) {
             throw new IllegalStateException(
                     node + " is not connected: start it with the address of a member in its peers");
         }
-        if (present.voter(node) == null && present.voters().size() >= MAX_VOTERS) {
-            throw new IllegalStateException("the cluster has " + MAX_VOTERS + " voters, the most that there may be");
+        if (current.voter(node) == null && current.voters().size() >= MAX_VOTERS) {
+            throw new IllegalStateException("the cluster has " + MAX_VOTERS + " voters, which is the maximum");
         }
-        String lacks = lacks(group, learner);
-        if (!lacks.isEmpty()) {
-            throw new IllegalStateException(lacks);
+        String promotionObstacle = promotionObstacle(group, learner);
+        if (!promotionObstacle.isEmpty()) {
+            throw new IllegalStateException(promotionObstacle);
         }
-        begin(group, connections, present, with(present, learner), null, node + " is a voter now", now, answer);
+        propose(group, connections, current, with(current, learner), null, node + " is a voter now", now, result);
     }
 
-    /** Takes a node out of the cluster. */
     void remove(
-            NodeId node, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> answer) {
-        Configuration present = ready(group);
-        Member voter = present.voter(node);
+            NodeId node, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> result) {
+        Configuration current = requireReady(group);
+        Member voter = current.voter(node);
         Member member = voter != null ? voter : connections.member(node);
-        if (member == null && present.hasRemoved(node)) { // a retry after a lost answer
-            answer.complete(node + " is removed");
+        if (member == null && current.hasRemoved(node)) { // a retry after a lost response
+            result.complete(node + " is removed");
             return;
         }
         if (member == null) {
             throw new IllegalStateException(
-                    node + " is neither a voter nor connected; voters: " + names(present.present()));
+                    node + " is neither a voter nor connected; voters: " + names(current.present()));
         }
-        List<Member> rest = new ArrayList<>(present.voters());
-        rest.remove(member);
-        if (rest.isEmpty()) {
+        List<Member> remaining = new ArrayList<>(current.voters());
+        remaining.remove(member);
+        if (remaining.isEmpty()) {
             throw new IllegalStateException(node + " is the only voter");
         }
-        if (present.replicationQuorum() > rest.size()) {
-            throw new IllegalStateException("replication.quorum = " + present.replicationQuorum()
-                    + " needs as many voters: set it to " + rest.size() + " or less before, with ngrid:quorum-set");
+        if (current.replicationQuorum() > remaining.size()) {
+            throw new IllegalStateException("replication.quorum = " + current.replicationQuorum()
+                    + " needs as many voters: set it to " + remaining.size() + " or less first, with ngrid:quorum-set");
         }
-        VoterSet next = new VoterSet(rest, present.replicationQuorum());
+        VoterSet next = new VoterSet(remaining, current.replicationQuorum());
         Member removed =
-                present.removed().contains(member) ? null : member; // once is enough, if the first answer was lost
-        begin(group, connections, present, next, removed, node + " is removed", now, answer);
+                current.removed().contains(member) ? null : member; // already listed if this is a retry
+        propose(group, connections, current, next, removed, node + " is removed", now, result);
     }
 
-    /** Sets W. */
     void replicationQuorum(
-            int value, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> answer) {
-        Configuration present = ready(group);
-        if (value < 0 || value > present.voters().size()) {
+            int value, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> result) {
+        Configuration current = requireReady(group);
+        if (value < 0 || value > current.voters().size()) {
             throw new IllegalStateException("replication.quorum = " + value + " is not allowed: majority, or 1 to "
-                    + present.voters().size() + ", the number of voters");
+                    + current.voters().size() + ", the number of voters");
         }
-        VoterSet next = new VoterSet(present.voters(), value);
+        VoterSet next = new VoterSet(current.voters(), value);
         int disks = next.quorums().replication();
-        String done =
+        String successMessage =
                 "each write is on " + disks + (disks == 1 ? " disk" : " disks") + " now before it is acknowledged";
-        begin(group, connections, present, next, null, done, now, answer);
+        propose(group, connections, current, next, null, successMessage, now, result);
     }
 
-    private Configuration ready(ReplicatedGroup group) {
-        Configuration present = group.replicationView().configuration();
-        if (present.level() < FeatureLevel.MEMBERS) {
-            throw new IllegalStateException("the cluster is at feature level " + present.level()
+    private Configuration requireReady(ReplicatedGroup group) {
+        Configuration current = group.replicationView().configuration();
+        if (current.level() < FeatureLevel.MEMBERS) {
+            throw new IllegalStateException("the cluster is at feature level " + current.level()
                     + ": its members can change from level " + FeatureLevel.MEMBERS + " on, see ngrid:upgrade");
         }
-        if (asked != null || !mayBegin(group)) {
-            throw new IllegalStateException("another change is under way, or the leader is not ready: try again");
+        if (pending != null || !canPropose(group)) {
+            throw new IllegalStateException("another change is in progress, or the leader is not ready: try again");
         }
-        return present;
+        return current;
     }
 
-    private void begin(
+    private void propose(
             ReplicatedGroup group,
             Connections connections,
-            Configuration present,
+            Configuration current,
             VoterSet next,
             @Nullable Member removed,
-            String done,
+            String successMessage,
             long now,
-            CompletableFuture<String> answer) {
-        if (!canWork(next, connections)) {
-            throw new IllegalStateException("the cluster could not take writes with the voters " + names(next)
+            CompletableFuture<String> result) {
+        if (!hasQuorum(next, connections)) {
+            throw new IllegalStateException("the cluster could not accept writes with the voters " + names(next)
                     + ", since too few of them are connected");
         }
-        Configuration change = present.changedTo(next, removed);
-        if (change.equals(present)) {
-            answer.complete(done);
+        Configuration change = current.changedTo(next, removed);
+        if (change.equals(current)) {
+            result.complete(successMessage);
             return;
         }
         LOG.info(
@@ -282,38 +283,38 @@ final class MemberChanges {
                 self,
                 names(next),
                 next.replicationQuorum());
-        hasBegun = false;
-        asked = new Asked(change.settled(), done, now + PATIENCE_NANOS, answer);
+        proposed = false;
+        pending = new PendingChange(change.settled(), successMessage, now + CHANGE_TIMEOUT_NANOS, result);
         group.configure(change);
     }
 
-    private void answer(ReplicatedGroup group, long now) {
-        Asked waiting = asked;
-        if (waiting == null) {
+    private void result(ReplicatedGroup group, long now) {
+        PendingChange change = pending;
+        if (change == null) {
             return;
         }
         Configuration latest = group.replicationView().configuration();
-        hasBegun |= latest.isJoint();
-        if (waiting.target().equals(group.state().configuration())) {
-            asked = null;
-            waiting.answer()
-                    .complete(waiting.done() + "; voters: "
-                            + names(waiting.target().present()));
+        proposed |= latest.isJoint();
+        if (change.target().equals(group.state().configuration())) {
+            pending = null;
+            change.result()
+                    .complete(change.successMessage() + "; voters: "
+                            + names(change.target().present()));
         } else if (group.leadership() == null) {
-            end(new IllegalStateException("the leader changed meanwhile; ngrid:node-list shows whether it is done"));
-        } else if (hasBegun && mayBegin(group) && !latest.equals(waiting.target())) {
-            end(new IllegalStateException("the change was taken back: too few of the new voters could follow"));
-        } else if (now - waiting.deadlineNanos() >= 0) {
-            end(new IllegalStateException("the change is under way and not complete yet: it waits for a voter"));
+            end(new IllegalStateException("the leader changed; ngrid:node-list shows whether the change completed"));
+        } else if (proposed && canPropose(group) && !latest.equals(change.target())) {
+            end(new IllegalStateException("the change was reverted: too few of the new voters could replicate the log"));
+        } else if (now - change.deadlineNanos() >= 0) {
+            end(new IllegalStateException("the change is still in progress: it is waiting for a voter"));
         }
     }
 
-    /** Whoever waits is told why it was in vain. */
+    /** Fails the pending operator request, if any. */
     void end(RuntimeException reason) {
-        Asked waiting = asked;
-        asked = null;
-        if (waiting != null) {
-            waiting.answer().completeExceptionally(reason);
+        PendingChange change = pending;
+        pending = null;
+        if (change != null) {
+            change.result().completeExceptionally(reason);
         }
     }
 

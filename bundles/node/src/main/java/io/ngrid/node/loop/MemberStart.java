@@ -31,16 +31,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a member starts from: its storage recovered, its state as of the last checkpoint, the latest configuration in its
- * log. The log behind the checkpoint is applied as it is learnt to be committed.
+ * The state that a replicated group starts from: the recovered storage, the last checkpoint and the configurations in
+ * the log. Entries after the checkpoint are applied later, once they are known to be committed.
  *
- * @param group the storage of its group
- * @param state its state
- * @param applied the configuration of its state; before anything is applied, the one that formed the cluster
- * @param configurations the configuration entries of its log behind that
- * @param provisional whether it is a cluster of one whose log, including what is not yet applied, has never held data [M1]
- * @param dropsProvisional whether instead it drops its one-node cluster, which holds nothing, to join others [M1]; the
- *     group is closed then
+ * @param group the group's storage
+ * @param state the state at the last checkpoint
+ * @param applied the configuration of that state, or the formation configuration if nothing has been applied
+ * @param configurations the configuration entries after the checkpoint
+ * @param provisional whether this is a single-node cluster whose log, including unapplied entries, has never held data
+ *     [M1]
+ * @param dropsProvisional whether the node must instead drop its empty single-node cluster to join its peers [M1]; if
+ *     so, the group's storage is already closed
  */
 record MemberStart(
         Group group,
@@ -53,10 +54,13 @@ record MemberStart(
     private static final int SCAN_BYTES = 1 << 20;
     private static final Duration DEFAULT_DOWNTIME_MAX = Duration.ofDays(30);
 
-    /** So many election time-outs a leader waits for a connected voter that is too far behind and takes nothing [R7]. */
-    private static final int PATIENCE_TIMEOUTS = 5;
+    /**
+     * Number of election timeouts that a leader waits for a connected voter that lags too far and makes no progress
+     * [R7].
+     */
+    private static final int STALLED_VOTER_TIMEOUTS = 5;
 
-    /** A member of a cluster that has just formed. */
+    /** The starting state of a cluster that has just formed. */
     static MemberStart fresh(Group group, Configuration configuration) {
         return new MemberStart(group, GridState.EMPTY, configuration, List.of(), true, false);
     }
@@ -114,7 +118,7 @@ record MemberStart(
     private static Configuration applied(GridState state, List<LogEntry> configurations) {
         Configuration applied = state.configuration();
         if (applied == null && configurations.isEmpty()) {
-            throw new CorruptionException("log", 0, "the node has a cluster, but no entry that formed it");
+            throw new CorruptionException("log", 0, "the node belongs to a cluster, but its log has no formation entry");
         }
         return applied != null
                 ? applied
@@ -137,50 +141,50 @@ record MemberStart(
         if (!renamed && !givenPeers) {
             return false;
         }
-        boolean takesOthersIn = configuration.level() >= FeatureLevel.MEMBERS; // they join as learners [M2]
-        GridState whole = isAlone ? replay(log, state, any -> true) : state;
-        if (isAlone && whole.isProvisional()) {
+        boolean admitsLearners = configuration.level() >= FeatureLevel.MEMBERS; // the peers join as learners [M2]
+        GridState replayed = isAlone ? replay(log, state, any -> true) : state;
+        if (isAlone && replayed.isProvisional()) {
             return true;
         }
-        if (!renamed && takesOthersIn) {
+        if (!renamed && admitsLearners) {
             LOG.warn(
                     "node={} is a cluster of one and holds {}: its peers join it, and become voters if all of them are fresh; see ngrid:status",
                     config.nodeId(),
-                    contents(whole));
+                    contents(replayed));
             return false;
         }
-        // What of its log has been committed only the others of a larger cluster know: a count could be too low.
+        // In a larger cluster only the other nodes know how much of the log is committed, so a count could be too low.
         String holdings = isAlone
-                ? contents(whole)
+                ? contents(replayed)
                 : "the data of a cluster of " + configuration.voters().size() + " nodes";
         throw new ConfigurationException(
                 renamed
                         ? "node.id = " + config.nodeId() + " is not allowed: data.directory " + config.dataDirectory()
                                 + " belongs to node " + storage.identity().node() + " of cluster "
                                 + configuration.cluster() + " and holds " + holdings
-                                + "; give the old node.id back, or name another data.directory"
+                                + "; restore the old node.id, or use another data.directory"
                         : "peers = " + config.peers() + " is not allowed: this node is the one-node cluster "
                                 + configuration.cluster() + " and holds " + holdings
-                                + "; take peers out again, or drain it, stop it, and set aside data.directory "
+                                + "; remove peers, or drain and stop the node and set aside data.directory "
                                 + config.dataDirectory());
     }
 
-    /** Whether a list of peers names another address than the node's own. */
+    /** Whether {@code peers} lists any address other than this node's. */
     static boolean namesOthers(NGridConfig config) {
         return !ConfiguredPeers.otherThanOwn(config).isEmpty();
     }
 
-    /** In a one-node cluster all of the log is committed. Applies it for as long as a condition holds. */
+    /** Applies the log while the condition holds. In a single-node cluster the whole log is committed. */
     private static GridState replay(ChangeLog log, GridState state, Predicate<GridState> proceed) {
-        GridState whole = state;
-        for (long index = state.appliedIndex() + 1; index <= log.last().index() && proceed.test(whole); ) {
+        GridState replayed = state;
+        for (long index = state.appliedIndex() + 1; index <= log.last().index() && proceed.test(replayed); ) {
             List<LogEntry> entries = log.entries(index, SCAN_BYTES);
             for (LogEntry entry : entries) {
-                whole = whole.apply(entry).state();
+                replayed = replayed.apply(entry).state();
             }
             index += entries.size();
         }
-        return whole;
+        return replayed;
     }
 
     private static String contents(GridState state) {
@@ -221,7 +225,7 @@ record MemberStart(
                 ReplicationOptions.DEFAULT_MAX_IN_FLIGHT_BYTES,
                 config.electionCatchupMax(),
                 config.replicationLagMax(),
-                PATIENCE_TIMEOUTS * config.electionTimeout().toNanos(),
+                STALLED_VOTER_TIMEOUTS * config.electionTimeout().toNanos(),
                 config.electionTimeout().toNanos());
     }
 

@@ -5,25 +5,23 @@ import io.ngrid.spi.transport.Transport;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What the parts of a node see of the rest of it. Event loop only. */
+/** The view that a node's components have of the node. Event loop only. */
 interface NodeContext {
-    /** This node, with its present storage ID. */
+    /** This node, with its current storage ID. */
     Member self();
 
-    /** The transport, or null while there is none. */
+    /** The transport, or null if it is not open. */
     @Nullable
     Transport transport();
 
-    /** The replicated group, or null while this node is no member of one. */
+    /** The replicated group, or null if none is open. */
     @Nullable
     ReplicatedGroup group();
 
-    /** The open connections. */
     Connections connections();
 
-    /** A random UUID. */
     UUID newUuid();
 
-    /** Monotonic time. */
+    /** Monotonic time in nanoseconds. */
     long now();
 }

@@ -12,16 +12,16 @@ import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
 /**
- * All that a node takes from outside: in production the real parts, in the simulator those of virtual time.
+ * The environment of a node: real implementations in production, simulated ones on virtual time in the simulator.
  *
- * @param transport makes the transport
- * @param election makes the election core
- * @param replication makes the replication and formation cores
+ * @param transport creates the transport
+ * @param election creates the election core
+ * @param replication creates the replication and formation cores
  * @param storage opens the storage
- * @param disk the disk
- * @param lanes threads and time
- * @param random random numbers, asked by the event loop only
- * @param knownLevel the highest {@link FeatureLevel} that the node knows
+ * @param disk opens the disk
+ * @param lanes threads and monotonic time
+ * @param random the source of random numbers, used on the event loop only
+ * @param knownLevel the highest {@link FeatureLevel} that the node supports
  * @param wallClock the wall clock, used only to estimate downtime [T3]
  */
 public record NodeDependencies(
@@ -34,7 +34,7 @@ public record NodeDependencies(
         RandomGenerator random,
         int knownLevel,
         InstantSource wallClock) {
-    /** The parts of a node that uses the system's wall clock. */
+    /** Uses the system's wall clock. */
     public NodeDependencies(
             TransportFactory transport,
             ElectionFactory election,
@@ -47,17 +47,7 @@ public record NodeDependencies(
         this(transport, election, replication, storage, disk, lanes, random, knownLevel, InstantSource.system());
     }
 
-    /**
-     * The parts of a node that knows all feature levels of this version.
-     *
-     * @param transport makes the transport
-     * @param election makes the election core
-     * @param replication makes the replication and formation cores
-     * @param storage opens the storage
-     * @param disk the disk
-     * @param lanes threads and time
-     * @param random random numbers
-     */
+    /** Uses the system's wall clock, and supports all feature levels of this version. */
     public NodeDependencies(
             TransportFactory transport,
             ElectionFactory election,
@@ -69,14 +59,13 @@ public record NodeDependencies(
         this(transport, election, replication, storage, disk, lanes, random, FeatureLevel.LATEST);
     }
 
-    /** Opens a disk. */
+    /** Opens the node's disk. */
     @FunctionalInterface
     public interface DiskSource {
         /**
-         * Opens it.
+         * Opens the disk.
          *
-         * @return the disk
-         * @throws IOException if it cannot be used; the message says what to do
+         * @throws IOException if it is unusable; the message includes the remedy
          */
         Disk open() throws IOException;
     }

@@ -11,43 +11,43 @@ import io.ngrid.spi.storage.StorageReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node is in its life, and why. Event loop only.
+ * The lifecycle state of a node, and the reason for it. Event loop only.
  *
  * <pre>
- *   STARTING -> FORMING   storage and port are open; a member's node shows its group's state from here on
- *   any      -> DEGRADED  a storage fault [D1], [D2], or a state that differs [R6]
+ *   STARTING -> FORMING   storage and port are open; from here on, a member reports the state of its group
+ *   any      -> DEGRADED  a storage fault [D1], [D2], or diverged state [R6]
  *   any      -> CLOSED
  * </pre>
  */
 final class NodeLifecycle {
     private NodeState stage = NodeState.STARTING;
-    private String why = "starting";
+    private String stageReason = "starting";
     private String refusal = "";
     private boolean refusedByCluster;
     private boolean removed;
 
-    /** Storage and port are open. */
+    /** Called once storage and port are open. */
     void opened() {
         if (stage == NodeState.STARTING) {
             stage = NodeState.FORMING;
-            why = "";
+            stageReason = "";
         }
     }
 
-    /** False if it had no more to lose. */
+    /** Returns false if the node was already degraded or closed. */
     boolean degrade(String reason) {
         if (stage == NodeState.DEGRADED || stage == NodeState.CLOSED) {
             return false;
         }
         stage = NodeState.DEGRADED;
-        why = reason;
+        stageReason = reason;
         return true;
     }
 
     void close(String reason) {
         if (stage != NodeState.CLOSED) {
             stage = NodeState.CLOSED;
-            why = reason;
+            stageReason = reason;
         }
     }
 
@@ -59,7 +59,7 @@ final class NodeLifecycle {
         return stage == NodeState.DEGRADED;
     }
 
-    /** A peer refused this node until the next connection, or its cluster did for good. */
+    /** Records a refusal. A peer's refusal lasts until the next connection; the cluster's refusal is permanent. */
     void refused(String message, boolean byCluster) {
         if (!removed && (byCluster || !refusedByCluster)) {
             refusal = message;
@@ -67,12 +67,12 @@ final class NodeLifecycle {
         refusedByCluster |= byCluster;
     }
 
-    /** An operator has removed this node from its cluster [M5]. Returns whether that is news. */
+    /** Records that an operator removed this node from its cluster [M5]. Returns false if that was already known. */
     boolean removed(String message) {
-        boolean isNews = !removed;
+        boolean changed = !removed;
         refusal = message;
         removed = true;
-        return isNews;
+        return changed;
     }
 
     boolean isRemoved() {
@@ -80,29 +80,29 @@ final class NodeLifecycle {
     }
 
     void connected() {
-        if (!refusedByCluster && !removed) { // one node that refuses speaks for its cluster, whoever else connects
+        if (!refusedByCluster && !removed) { // such a refusal stands even if other peers connect
             refusal = "";
         }
     }
 
-    /** This node's cluster has formed. */
+    /** Called when this node has formed or joined a cluster. */
     void adopted() {
         refusedByCluster = false;
         removed = false;
         refusal = "";
     }
 
-    /** The node has given up what it had of its cluster, and begins anew. */
+    /** Called when the node has discarded its cluster's data and starts from scratch. */
     void begunAnew() {
         if (stage == NodeState.DEGRADED) {
             stage = NodeState.FORMING;
-            why = "";
+            stageReason = "";
         }
         adopted();
     }
 
-    /** What others see. */
-    NodeState state(NodeId self, Forming forming, @Nullable ReplicatedGroup group) {
+    /** The externally visible state. */
+    NodeState state(NodeId self, Forming formation, @Nullable ReplicatedGroup group) {
         if (stage != NodeState.FORMING) {
             return stage;
         }
@@ -110,7 +110,7 @@ final class NodeLifecycle {
             return NodeState.REFUSED;
         }
         if (group == null) {
-            return refusedByCluster || !forming.excluded().isEmpty() ? NodeState.REFUSED : NodeState.FORMING;
+            return refusedByCluster || !formation.excluded().isEmpty() ? NodeState.REFUSED : NodeState.FORMING;
         }
         if (!group.agreement().division().isEmpty()) {
             return NodeState.DEGRADED;
@@ -122,7 +122,7 @@ final class NodeLifecycle {
         return leader.equals(self) ? NodeState.LEADER : NodeState.FOLLOWER;
     }
 
-    /** What failed, and what to do about it. */
+    /** Describes a failure and its remedy. */
     static String reason(Throwable failure, NGridConfig config) {
         if (failure instanceof CorruptionException) {
             return failure.getMessage() + ". Keep a copy of " + config.dataDirectory() + ". "
@@ -131,11 +131,11 @@ final class NodeLifecycle {
                             : StorageReport.WAY_OUT_OF_ONE);
         }
         if (failure instanceof StorageException) {
-            return failure.getMessage() + ". NGrid does not repeat a failed write: check the disk of "
+            return failure.getMessage() + ". NGrid does not retry a failed write: check the disk of "
                     + config.dataDirectory() + ", then restart the node";
         }
         if (failure instanceof LostEntriesException && config.durability() == Durability.OS) {
-            return "a power cut has taken writes from other nodes that this node has applied (durability = os): "
+            return "a power failure made other nodes lose writes that this node has applied (durability = os): "
                     + failure.getMessage()
                     + ". The cluster continues without them and without this node. Keep a copy of "
                     + config.dataDirectory() + ": it has the lost writes";
@@ -143,11 +143,11 @@ final class NodeLifecycle {
         return "internal error, see the log: " + failure;
     }
 
-    /** The state as a sentence; empty where it speaks for itself. */
-    String reason(NodeId self, Forming forming, @Nullable ReplicatedGroup group) {
-        return switch (state(self, forming, group)) {
-            case FORMING -> refusal.isEmpty() ? forming.reason() : forming.reason() + "; " + refusal;
-            case REFUSED -> removed || forming.excluded().isEmpty() ? refusal : forming.excluded();
+    /** The reason for the current state; empty if the state needs no explanation. */
+    String reason(NodeId self, Forming formation, @Nullable ReplicatedGroup group) {
+        return switch (state(self, formation, group)) {
+            case FORMING -> refusal.isEmpty() ? formation.reason() : formation.reason() + "; " + refusal;
+            case REFUSED -> removed || formation.excluded().isEmpty() ? refusal : formation.excluded();
             case ELECTING -> {
                 String missing = group == null ? "" : group.electionView().reason();
                 yield refusal.isEmpty() || missing.isEmpty() ? missing + refusal : missing + "; " + refusal;
@@ -155,9 +155,9 @@ final class NodeLifecycle {
             case FOLLOWER, LEADER -> "";
             case DEGRADED ->
                 stage == NodeState.DEGRADED || group == null
-                        ? why
+                        ? stageReason
                         : group.agreement().division();
-            case STARTING, CLOSED -> why;
+            case STARTING, CLOSED -> stageReason;
         };
     }
 }

@@ -19,46 +19,44 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators and tools ask of a node; the event loop begins it. Any thread. An {@link IllegalStateException} as the answer says
- * why nothing was done.
+ * Administrative operations for operators and tools. They may be called from any thread and run on the event loop. A
+ * future that fails with an {@link IllegalStateException} explains why the operation was rejected.
  */
 public final class NodeOperations {
-    /** What a node knows of itself, on the event loop. */
+    /** The node that the operations act on. Event loop only. */
     interface Self {
-        /** Its ID. */
         NodeId id();
 
-        /** Its storage, or null if that is not open. */
+        /** The storage, or null if it is not open. */
         @Nullable
         Storage storage();
 
-        /** Whether it has failed, and serves nothing. */
         boolean isDegraded();
 
         NodeState state();
 
-        /** Why it is in that state, as a sentence. */
+        /** The reason for {@link #state}. */
         String reason();
 
-        /** Its status as of now, which is published with that. */
+        /** Builds, publishes and returns the current status. */
         NodeStatus status();
     }
 
-    /** Somebody waits for a status with everything up to an index, or until a time. */
-    private record Asked(long index, long untilNanos, CompletableFuture<NodeStatus> answer) {}
+    /** A status request that waits until an index is applied or its deadline passes. */
+    private record StatusRequest(long index, long deadlineNanos, CompletableFuture<NodeStatus> result) {}
 
-    /** Something that only the leader begins, with its answer when it is complete. */
-    private interface Change {
-        void begin(ReplicatedGroup leading, CompletableFuture<String> answer);
+    /** An operation that only the leader can start. It completes the future when it has finished. */
+    private interface LeaderOperation {
+        void begin(ReplicatedGroup leading, CompletableFuture<String> result);
     }
 
-    /** Notes that this node is to go on alone [M7]. */
+    /** Records that this node must be force-recovered at its next start [M7]. */
     public interface Wish {
         /**
-         * Makes it durable; on a lane for files.
+         * Writes the marker durably. Runs on a background lane.
          *
          * @param last the end of this node's log
-         * @param epoch the highest epoch that is known
+         * @param epoch the highest known epoch
          */
         void note(LogPosition last, long epoch);
     }
@@ -66,129 +64,125 @@ public final class NodeOperations {
     private final Self self;
     private final NodeContext node;
     private final Lane loop;
-    private final Succession succession;
+    private final Succession transfers;
     private final UpgradeWatch upgrades;
     private final MemberChanges changes;
-    private final LostQuorum lost;
-    private final Verification verification;
-    private final Verification copying;
-    private final List<Asked> asked = new ArrayList<>();
+    private final LostQuorum quorumLoss;
+    private final Verification verifyTask;
+    private final Verification backupTask;
+    private final List<StatusRequest> statusRequests = new ArrayList<>();
 
     NodeOperations(
             Self self,
             NodeContext node,
             Lane loop,
-            Succession succession,
+            Succession transfers,
             UpgradeWatch upgrades,
             MemberChanges changes,
-            LostQuorum lost,
-            Verification verification,
-            Verification copying) {
+            LostQuorum quorumLoss,
+            Verification verifyTask,
+            Verification backupTask) {
         this.self = self;
         this.node = node;
         this.loop = loop;
-        this.succession = succession;
+        this.transfers = transfers;
         this.upgrades = upgrades;
         this.changes = changes;
-        this.lost = lost;
-        this.verification = verification;
-        this.copying = copying;
+        this.quorumLoss = quorumLoss;
+        this.verifyTask = verifyTask;
+        this.backupTask = backupTask;
     }
 
-    /** The node closes: nobody waits any longer. Event loop. */
+    /** Fails all pending operations because the node is closing. Event loop only. */
     void end() {
-        verification.end();
-        copying.end();
+        verifyTask.end();
+        backupTask.end();
         NodeClosedException closed = new NodeClosedException("node " + self.id() + " is closed");
-        succession.end(closed);
+        transfers.end(closed);
         changes.end(closed);
-        asked.forEach(one -> one.answer.completeExceptionally(closed));
-        asked.clear();
+        statusRequests.forEach(request -> request.result.completeExceptionally(closed));
+        statusRequests.clear();
     }
 
     /**
-     * Answers those who wait for what this node has applied by now. Event loop.
+     * Completes the status requests whose index is applied or whose deadline has passed. Event loop only.
      *
-     * @return when the time of one of the others is over
+     * @return the earliest remaining deadline
      */
     long tick(long appliedIndex, long now) {
-        if (asked.isEmpty()) {
+        if (statusRequests.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        List<Asked> over = asked.stream()
-                .filter(one -> one.index <= appliedIndex || one.untilNanos - now <= 0)
+        List<StatusRequest> due = statusRequests.stream()
+                .filter(request -> request.index <= appliedIndex || request.deadlineNanos - now <= 0)
                 .toList();
-        asked.removeAll(over);
-        over.forEach(one -> one.answer.complete(self.status()));
-        return asked.stream().mapToLong(Asked::untilNanos).min().orElse(Long.MAX_VALUE);
+        statusRequests.removeAll(due);
+        due.forEach(request -> request.result.complete(self.status()));
+        return statusRequests.stream().mapToLong(StatusRequest::deadlineNanos).min().orElse(Long.MAX_VALUE);
     }
 
-    /** Has the event loop answer; what it throws is the answer, too. */
-    private <T> CompletableFuture<T> ask(Consumer<CompletableFuture<T>> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    /** Runs an operation on the event loop. An {@link IllegalStateException} that it throws fails the future. */
+    private <T> CompletableFuture<T> submit(Consumer<CompletableFuture<T>> operation) {
+        CompletableFuture<T> result = new CompletableFuture<>();
         boolean open = loop.execute(() -> {
             try {
-                question.accept(answer);
+                operation.accept(result);
             } catch (IllegalStateException e) {
-                answer.completeExceptionally(e);
+                result.completeExceptionally(e);
             }
         });
         if (!open) {
-            answer.completeExceptionally(new NodeClosedException("node " + self.id() + " is closed"));
+            result.completeExceptionally(new NodeClosedException("node " + self.id() + " is closed"));
         }
-        return answer;
+        return result;
     }
 
-    private CompletableFuture<String> change(Change change) {
-        return ask(answer -> {
-            ReplicatedGroup present = self.isDegraded() ? null : node.group();
-            NodeId leader = present == null ? null : present.leader();
-            if (present == null || leader == null) {
+    private CompletableFuture<String> onLeader(LeaderOperation onLeader) {
+        return submit(result -> {
+            ReplicatedGroup group = self.isDegraded() ? null : node.group();
+            NodeId leader = group == null ? null : group.leader();
+            if (group == null || leader == null) {
                 throw new IllegalStateException("the cluster has no leader now: " + self.reason());
             }
             if (!leader.equals(self.id())) {
-                throw new IllegalStateException(leader + " leads: do it there");
+                throw new IllegalStateException(leader + " is the leader: run the command there");
             }
-            change.begin(present, answer);
+            onLeader.begin(group, result);
         });
     }
 
     private ReplicatedGroup member() {
-        ReplicatedGroup present = node.group();
-        if (present == null || self.isDegraded()) {
+        ReplicatedGroup group = node.group();
+        if (group == null || self.isDegraded()) {
             throw new IllegalStateException("node " + self.id() + " has no state to read: it is " + self.state());
         }
-        return present;
+        return group;
     }
 
     /**
-     * The status as it is when this node has applied everything up to an index.
+     * Returns the status once this node has applied the given index.
      *
-     * @param index the index; 0 for the status as of now
-     * @param patienceNanos after this time the status comes as it is then
+     * @param index the index, or 0 for the current status
+     * @param timeoutNanos after this time the status is returned even if the index is not applied
      */
-    public CompletableFuture<NodeStatus> status(long index, long patienceNanos) {
-        return ask(answer -> {
+    public CompletableFuture<NodeStatus> status(long index, long timeoutNanos) {
+        return submit(result -> {
             if (self.storage() == null) {
                 throw new NodeClosedException("node " + self.id() + " is closed");
             }
-            asked.add(new Asked(index, node.now() + patienceNanos, answer));
+            statusRequests.add(new StatusRequest(index, node.now() + timeoutNanos, result));
         });
     }
 
-    /**
-     * Reads all files of the node, as far as they are known to be written, beside all else.
-     *
-     * @return what was found
-     */
+    /** Verifies all durable data in the node's files, in the background. */
     public CompletableFuture<StorageReport> verify() {
-        return ask(answer -> {
+        return submit(result -> {
             ReplicatedGroup group = node.group();
             Storage storage = self.storage();
             if (group != null) {
-                verification.begin(group.store()::verify, answer);
-            } else if (storage != null && self.isDegraded()) { // nobody writes
-                verification.begin(storage::verify, answer);
+                verifyTask.begin(group.store()::verify, result);
+            } else if (storage != null && self.isDegraded()) { // nothing is writing
+                verifyTask.begin(storage::verify, result);
             } else {
                 throw new IllegalStateException("node " + self.id() + " has nothing to verify: it is " + self.state());
             }
@@ -196,109 +190,109 @@ public final class NodeOperations {
     }
 
     /**
-     * Has a checkpoint written that holds everything up to an index, unless there is one.
+     * Requests a checkpoint that covers the given index, unless one exists.
      *
-     * @return completed when there is one; who waits no more cancels it
+     * @return completed once the checkpoint exists; cancel it to withdraw the request
      */
     public CompletableFuture<Void> checkpoint(long index) {
-        return ask(answer -> member().checkpoint(index, answer));
+        return submit(result -> member().checkpoint(index, result));
     }
 
     /** The current log time, which also advances while nothing is written [T1]. */
     public CompletableFuture<Long> logTime() {
-        return ask(answer -> answer.complete(member().logTime()));
+        return submit(result -> result.complete(member().logTime()));
     }
 
     /**
-     * Reads files of the state beside all else, one reader at a time.
+     * Reads the group's files in the background, one reader at a time.
      *
-     * @param reader given the state's storage, and what it has to tell between small steps: that throws when the node closes
+     * @param reader receives the group's storage and a callback to invoke between small steps; the callback throws when
+     *     the node is closing
      */
     public <T> CompletableFuture<T> copy(BiFunction<Group, Consumer<String>, T> reader) {
-        return ask(answer -> {
+        return submit(result -> {
             Group store = member().store();
-            copying.begin(step -> reader.apply(store, step), answer);
+            backupTask.begin(step -> reader.apply(store, step), result);
         });
     }
 
     /**
-     * Has this node, which must lead, hand the leadership over [E6].
+     * Transfers leadership from this node, which must be the leader [E6].
      *
-     * @param to the voter that is to lead, or null for the highest that is ready
-     * @return who leads then
+     * @param to the target voter, or null for the highest-ranked voter that is ready
+     * @return the new leader
      */
     public CompletableFuture<Transferred> transferLeadership(@Nullable NodeId to) {
-        return ask(answer -> succession.transfer(to, node.group(), node.now(), answer));
+        return submit(result -> transfers.transfer(to, node.group(), node.now(), result));
     }
 
     /**
-     * Raises the cluster's feature level without waiting for {@code upgrade.settle} [U1]. Only at the leader.
+     * Raises the cluster's feature level without waiting for {@code upgrade.settle} [U1]. Leader only.
      *
-     * @param withoutAbsent whether not to wait for voters that are away either
-     * @return what it does, as a sentence
+     * @param withoutAbsent whether to ignore disconnected voters too
+     * @return a message for the operator
      */
     public CompletableFuture<String> upgrade(boolean withoutAbsent) {
-        return change((leading, answer) -> answer.complete(upgrades.raise(leading, node.connections(), withoutAbsent)));
+        return onLeader((leading, result) -> result.complete(upgrades.raise(leading, node.connections(), withoutAbsent)));
     }
 
     /**
-     * Makes a learner a voter [M2], also in the place of a lost storage [M4]. Only at the leader.
+     * Promotes a learner to voter [M2], replacing a lost storage if there is one [M4]. Leader only.
      *
-     * @param learner the learner
-     * @return what was done, as a sentence
+     * @return a message for the operator
      */
     public CompletableFuture<String> promote(NodeId learner) {
-        return change((leading, answer) -> changes.promote(learner, leading, node.connections(), node.now(), answer));
+        return onLeader((leading, result) -> changes.promote(learner, leading, node.connections(), node.now(), result));
     }
 
     /**
-     * Takes a node out of the cluster [M5]. Only at the leader.
+     * Removes a node from the cluster [M5]. Leader only.
      *
-     * @param member the node
-     * @return what was done, as a sentence
+     * @return a message for the operator
      */
     public CompletableFuture<String> remove(NodeId member) {
-        return change((leading, answer) -> changes.remove(member, leading, node.connections(), node.now(), answer));
+        return onLeader((leading, result) -> changes.remove(member, leading, node.connections(), node.now(), result));
     }
 
     /**
-     * Sets W [M3]. Only at the leader.
+     * Sets W [M3]. Leader only.
      *
      * @param value 1 to the number of voters, or 0 for a majority
-     * @return what was done, as a sentence
+     * @return a message for the operator
      */
     public CompletableFuture<String> replicationQuorum(int value) {
-        return change(
-                (leading, answer) -> changes.replicationQuorum(value, leading, node.connections(), node.now(), answer));
+        return onLeader(
+                (leading, result) -> changes.replicationQuorum(value, leading, node.connections(), node.now(), result));
     }
 
     /**
-     * Says what may be lost if this node goes on alone, or has it do so at its next start [M7]. Only while no leader can be elected.
+     * Reports what a forced recovery of this node may lose, or schedules one for its next start [M7]. Allowed only
+     * while no leader can be elected.
      *
-     * @param wish notes that it is to be done, or null to look only
-     * @return what there is, or what happens next
+     * @param marker schedules the recovery; null for a dry run
+     * @return the report, or instructions for the next step
      */
-    public CompletableFuture<String> forceRecover(@Nullable Wish wish) {
-        return ask(answer -> {
+    public CompletableFuture<String> forceRecover(@Nullable Wish marker) {
+        return submit(result -> {
             ReplicatedGroup group = node.group();
             if (group == null) {
                 throw new IllegalStateException("node " + self.id() + " has no log that it can read: it is "
                         + self.state() + ". " + self.reason());
             }
-            LostQuorum.Found found = lost.look(
+            LostQuorum.Found analysis = quorumLoss.look(
                     LostQuorum.Own.of(node.self(), group, !self.isDegraded()), node.connections(), node.now());
-            if (wish == null) {
-                answer.complete(found.report());
-            } else if (found.better() != null) {
+            if (marker == null) {
+                result.complete(analysis.report());
+            } else if (analysis.better() != null) {
                 throw new IllegalStateException(
-                        found.better() + " has more than this node, or is the sound one: do it there");
+                        analysis.better() + " has a longer or undamaged log: recover on that node");
             } else {
-                copying.begin(
+                backupTask.begin(
                         step -> {
-                            wish.note(found.last(), found.epoch());
+                            marker.note(analysis.last(), analysis.epoch());
                             return self.id() + " becomes a new cluster at its next start: restart it within an hour";
                         },
-                        answer);
+                        result);
             }
         });
     }

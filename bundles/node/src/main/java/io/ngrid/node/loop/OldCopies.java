@@ -29,20 +29,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recognizes older copies of data directories [M8]. A storage that was put back from a backup, or set back with its machine, has
- * forgotten promises and entries without knowing it; but the others remember what it showed them. Nothing is taken from such a
- * storage, and its node begins anew as soon as it is told. Event loop only.
+ * Detects data directories that were rolled back to an older copy [M8]. A storage that was restored from a file backup
+ * or a VM snapshot has lost votes and entries without knowing it, but its peers remember the history that it announced.
+ * All messages from such a storage are ignored, and its node starts from scratch as soon as it learns of the rollback.
+ * Event loop only.
  */
 final class OldCopies {
     private static final Logger LOG = LoggerFactory.getLogger(OldCopies.class);
-    private static final long SHOW_NANOS = 1_000_000_000L;
-    private static final long KEEP_NANOS = 10_000_000_000L;
+    private static final long ANNOUNCE_INTERVAL_NANOS = 1_000_000_000L;
+    private static final long SAVE_INTERVAL_NANOS = 10_000_000_000L;
 
-    /** What it asks of the node. */
+    /** Callbacks to the node. */
     interface Host {
         void send(NodeId to, Message message);
 
-        /** This node's own storage is an older copy: it answers nothing more, and is to begin anew. */
+        /** This node's storage was rolled back: the node must stop responding and refill from its peers. */
         void outdated(String reason);
     }
 
@@ -52,22 +53,22 @@ final class OldCopies {
     private final LongSupplier random;
     private final Host host;
 
-    /** What storages showed last. */
+    /** The history that each storage last announced. */
     private final Map<Member, StorageHistory> known = new HashMap<>();
 
-    /** What others heard of a storage that has gone another way since: two copies of it were at work. */
-    private final Map<Member, StorageHistory> apart = new HashMap<>();
+    /** Histories, reported by peers, that conflict with the known one: two copies of that storage have been running. */
+    private final Map<Member, StorageHistory> forked = new HashMap<>();
 
-    private final Set<Member> refused = new HashSet<>();
+    private final Set<Member> rejected = new HashSet<>();
     private final Set<Member> connected = new HashSet<>();
     private StorageHistory own;
     private StorageHistory written;
     private long acknowledged;
-    private boolean isOutdated;
-    private StorageHistory shown = StorageHistory.NONE;
-    private List<Known> kept;
-    private long showDueNanos;
-    private long keepDueNanos;
+    private boolean rolledBack;
+    private StorageHistory announced = StorageHistory.NONE;
+    private List<Known> saved;
+    private long announceDueNanos;
+    private long saveDueNanos;
 
     /** Written by the checkpoint lane. */
     private volatile boolean saveFailed;
@@ -80,15 +81,18 @@ final class OldCopies {
         this.host = host;
         this.own = store.votes().history();
         this.written = own;
-        this.kept = store.histories();
-        this.showDueNanos = now;
-        this.keepDueNanos = now;
-        kept.forEach(heard -> known.put(heard.member(), heard.history()));
+        this.saved = store.histories();
+        this.announceDueNanos = now;
+        this.saveDueNanos = now;
+        saved.forEach(heard -> known.put(heard.member(), heard.history()));
     }
 
-    // ---- this node's own storage
+    // ---- local storage
 
-    /** The history to write together with a promise. Below the feature level there is none, as older versions could not read it. */
+    /**
+     * The history to persist with a vote. It stays empty below the required feature level, because older versions could
+     * not read it.
+     */
     StorageHistory with(Vote vote, Configuration configuration) {
         if (configuration.level() >= FeatureLevel.MEMBERS || !own.promises().isEmpty()) {
             written = own.with(vote.epoch(), random.getAsLong(), store.log().flushedIndex());
@@ -97,8 +101,8 @@ final class OldCopies {
     }
 
     /**
-     * Whether the promise on disk is one of the time before the feature level: it has to be written once more, or the others would
-     * not recognize an older copy before the next election.
+     * Whether the stored vote predates the feature level that added histories. It must then be rewritten, or peers
+     * could not detect a rollback until the next election.
      */
     boolean isUnmarked(@Nullable Configuration committed) {
         return committed != null
@@ -106,11 +110,11 @@ final class OldCopies {
                 && own.promises().isEmpty();
     }
 
-    /** The promise is durable: the others hear of it before anything that depends on it. */
+    /** Called when the vote is durable. Peers receive the new history before any message that depends on the vote. */
     void promised() {
         own = written;
         acknowledged = 0;
-        show();
+        announce();
     }
 
     void acknowledged(Message message) {
@@ -119,23 +123,26 @@ final class OldCopies {
         }
     }
 
-    /** This node counts for a write up to there: as a follower by its word, as the leader by its disk. */
+    /**
+     * Records that this node counts toward the quorum up to an index: by its ack as a follower, by its fsync as the
+     * leader.
+     */
     void acknowledged(long index) {
         acknowledged = isDurable ? Math.max(acknowledged, index) : 0;
     }
 
-    private StorageHistory present() {
+    private StorageHistory currentHistory() {
         return own.at(store.log().flushedIndex(), acknowledged);
     }
 
     // ---- connections
 
-    /** Before anything else is sent there. */
+    /** Must be called before anything else is sent to the peer. */
     void connected(Member peer) {
         connected.add(peer);
-        if (!own.promises().isEmpty() && !isOutdated) {
+        if (!own.promises().isEmpty() && !rolledBack) {
             List<Known> all = histories();
-            apart.forEach((member, history) -> all.add(new Known(member, history)));
+            forked.forEach((member, history) -> all.add(new Known(member, history)));
             host.send(peer.node(), new StorageHistories(all));
         }
     }
@@ -144,51 +151,51 @@ final class OldCopies {
         connected.remove(peer);
     }
 
-    /** Whether nothing may be taken from a node. */
+    /** Whether messages from the member must be ignored. */
     boolean refuses(Member from) {
-        return refused.contains(from);
+        return rejected.contains(from);
     }
 
     void received(Member from, StorageHistories message, Lane checkpoint) {
-        boolean wasOutdated = isOutdated;
-        boolean wasRefused = refuses(from);
+        boolean wasRolledBack = rolledBack;
+        boolean wasRejected = refuses(from);
         for (Known heard : message.known()) {
             if (heard.member().equals(self)) {
-                judgeOwn(heard.history(), from.node());
+                checkOwn(heard.history(), from.node());
             } else if (heard.member().equals(from)) {
-                judge(from, heard.history());
+                checkPeer(from, heard.history());
             } else {
-                hearsay(heard.member(), heard.history());
+                mergeReported(heard.member(), heard.history());
             }
         }
-        if (!wasOutdated && (isOutdated || (!wasRefused && refuses(from)))) {
+        if (!wasRolledBack && (rolledBack || (!wasRejected && refuses(from)))) {
             save(checkpoint); // otherwise a crash before the periodic save would let the copy vote again
         }
     }
 
-    private void judgeOwn(StorageHistory heard, NodeId from) {
-        if (isOutdated || present().includes(heard)) {
+    private void checkOwn(StorageHistory heard, NodeId from) {
+        if (rolledBack || currentHistory().includes(heard)) {
             return;
         }
-        isOutdated = true;
-        known.put(self, heard); // so that its next start knows it, too
-        host.outdated("the data directory is an older copy: " + from + " knows that this node had promised epoch "
+        rolledBack = true;
+        known.put(self, heard); // persisted, so that it survives a restart
+        host.outdated("the data directory is an older copy: " + from + " knows that this node had reached epoch "
                 + heard.epoch() + (heard.acknowledged() == 0 ? "" : " and acknowledged entry " + heard.acknowledged())
-                + ", and here the log ends at entry " + present().end() + " in epoch " + own.epoch()
-                + ". It answers nothing more, and gets everything from the others when they have a leader");
+                + ", but the local log ends at entry " + currentHistory().end() + " in epoch " + own.epoch()
+                + ". The node has stopped responding, and refills from its peers once they have a leader");
     }
 
-    /** A storage shows itself. */
-    private void judge(Member from, StorageHistory heard) {
-        if (includes(heard, known.get(from)) && includes(heard, apart.get(from))) {
-            refused.remove(from);
+    /** Checks the history that a peer announces for its own storage. */
+    private void checkPeer(Member from, StorageHistory heard) {
+        if (includes(heard, known.get(from)) && includes(heard, forked.get(from))) {
+            rejected.remove(from);
             remember(from, heard);
         } else {
-            refused.add(from); // it was told when it connected
+            rejected.add(from); // it was sent the known history when it connected
         }
     }
 
-    /** A leader knows at once what a follower has acknowledged. */
+    /** Updates a follower's history from its ack, without waiting for its next announcement. */
     void heard(Member from, ReplicationAck ack) {
         StorageHistory before = known.get(from);
         if (isDurable && ack.accepted() && before != null && ack.epoch() == before.epoch()) {
@@ -196,16 +203,16 @@ final class OldCopies {
         }
     }
 
-    /** Another node tells what it last heard of a storage. */
-    private void hearsay(Member member, StorageHistory heard) {
-        StorageHistory mine = known.get(member);
-        if (mine == null
-                || heard.includes(mine)
-                || heard.promises().equals(mine.promises())) { // then one was heard later
+    /** Merges a history that a peer reports for a third storage. */
+    private void mergeReported(Member member, StorageHistory heard) {
+        StorageHistory recorded = known.get(member);
+        if (recorded == null
+                || heard.includes(recorded)
+                || heard.promises().equals(recorded.promises())) { // same lineage, observed at different times
             remember(member, heard);
-        } else if (!mine.includes(heard)) {
-            apart.put(member, heard);
-            refused.add(member);
+        } else if (!recorded.includes(heard)) {
+            forked.put(member, heard);
+            rejected.add(member);
             if (connected.contains(member)) {
                 host.send(member.node(), new StorageHistories(List.of(new Known(member, heard))));
             }
@@ -226,20 +233,18 @@ final class OldCopies {
     }
 
     /**
-     * Why entries from an index on are not to be cut, whatever a leader says: an older copy had acknowledged them before it lost
-     * its memory, so this may be the last log that has them.
-     *
-     * @return one sentence, or empty if they may be
+     * The reason, if any, why the log must not be truncated from an index, whatever the leader requests. A storage
+     * acknowledged those entries before it was rolled back, so this may be the last log that has them.
      */
     String protects(long fromIndex) {
-        for (Member member : refused) {
+        for (Member member : rejected) {
             for (StorageHistory lost : List.of(
-                    known.getOrDefault(member, StorageHistory.NONE), apart.getOrDefault(member, StorageHistory.NONE))) {
+                    known.getOrDefault(member, StorageHistory.NONE), forked.getOrDefault(member, StorageHistory.NONE))) {
                 if (lost.acknowledged() >= fromIndex && hasEntryOf(lost.epoch(), fromIndex)) {
-                    return "the others go on without entries " + fromIndex + " to "
+                    return "the cluster continues without entries " + fromIndex + " to "
                             + Math.min(lost.acknowledged(), store.log().last().index()) + " of this node's log, which "
                             + member + " had acknowledged before its data directory was replaced by an older copy."
-                            + " This may be the last log that has them, so it stays as it is: keep a copy of the data directory";
+                            + " This may be the last log that has them, so it is left unchanged: keep a copy of the data directory";
                 }
             }
         }
@@ -247,8 +252,8 @@ final class OldCopies {
     }
 
     /**
-     * The same for the entries that a snapshot would replace. It has all that precede its last one, and so all of that one's epoch:
-     * each epoch had one leader.
+     * The same check for the entries that a snapshot would replace. The snapshot covers everything before its last
+     * entry, including all earlier entries of that entry's epoch, because an epoch has only one leader.
      */
     String protects(IncomingSnapshot snapshot, long commitIndex) {
         return protects(lastEntryOf(snapshot.epoch(), commitIndex + 1, snapshot.index()) + 1);
@@ -258,7 +263,7 @@ final class OldCopies {
         return lastEntryOf(epoch, fromIndex, Long.MAX_VALUE) >= fromIndex;
     }
 
-    /** Index of the last entry of an epoch in a part of the log; the one before that part if it has none. */
+    /** The index of an epoch's last entry within a range of the log, or {@code fromIndex - 1} if there is none. */
     private long lastEntryOf(long epoch, long fromIndex, long toIndex) {
         ChangeLog log = store.log();
         long index = Math.min(log.last().index(), toIndex);
@@ -268,30 +273,30 @@ final class OldCopies {
         return index >= fromIndex && log.epochAt(index) == epoch ? index : fromIndex - 1;
     }
 
-    // ---- time
+    // ---- lifecycle
 
-    /** Once, before anything is answered: an earlier start may have been told. */
+    /** Called once, before any message is handled: a previous run may already have learned of a rollback. */
     void begin() {
-        StorageHistory told = known.remove(self);
-        if (told != null) {
-            judgeOwn(told, self.node());
+        StorageHistory reported = known.remove(self);
+        if (reported != null) {
+            checkOwn(reported, self.node());
         }
     }
 
     void tick(@Nullable Configuration committed, Lane checkpoint, long now) {
-        if (isOutdated) {
+        if (rolledBack) {
             return;
         }
-        if (showDueNanos - now <= 0) {
-            showDueNanos = now + SHOW_NANOS;
-            if (!present().equals(shown)) {
-                show();
+        if (announceDueNanos - now <= 0) {
+            announceDueNanos = now + ANNOUNCE_INTERVAL_NANOS;
+            if (!currentHistory().equals(announced)) {
+                announce();
             }
         }
-        if (keepDueNanos - now <= 0) {
-            keepDueNanos = now + KEEP_NANOS;
+        if (saveDueNanos - now <= 0) {
+            saveDueNanos = now + SAVE_INTERVAL_NANOS;
             if (committed != null) {
-                forgetAllBut(committed.allVoters());
+                retainVoters(committed.allVoters());
             }
             save(checkpoint);
         }
@@ -299,8 +304,8 @@ final class OldCopies {
 
     private void save(Lane checkpoint) {
         List<Known> latest = histories();
-        if (saveFailed || !latest.equals(kept)) {
-            kept = latest;
+        if (saveFailed || !latest.equals(saved)) {
+            saved = latest;
             checkpoint.execute(() -> write(latest));
         }
     }
@@ -321,36 +326,36 @@ final class OldCopies {
         }
     }
 
-    /** The group's lanes have ended, its files are open: what was heard last is kept. */
+    /** Saves the latest histories. Called after the group's lanes have stopped and before its files are closed. */
     void end() {
         List<Known> latest = histories();
-        if (saveFailed || !latest.equals(kept)) {
+        if (saveFailed || !latest.equals(saved)) {
             write(latest);
         }
     }
 
-    private void show() {
-        if (!own.promises().isEmpty() && !isOutdated) {
-            shown = present();
-            StorageHistories message = new StorageHistories(List.of(new Known(self, shown)));
+    private void announce() {
+        if (!own.promises().isEmpty() && !rolledBack) {
+            announced = currentHistory();
+            StorageHistories message = new StorageHistories(List.of(new Known(self, announced)));
             connected.forEach(peer -> host.send(peer.node(), message));
         }
     }
 
-    /** This node's own first. */
+    /** All known histories, this node's first. */
     private List<Known> histories() {
         List<Known> all = new ArrayList<>();
         if (!known.containsKey(self)) {
-            all.add(new Known(self, present()));
+            all.add(new Known(self, currentHistory()));
         }
         known.forEach((member, history) -> all.add(new Known(member, history)));
         return all;
     }
 
-    /** A storage that has been replaced or removed by a committed change counts no more, and nothing waits for it. */
-    private void forgetAllBut(List<Member> voters) {
+    /** Forgets storages that a committed change has replaced or removed; they no longer protect any entries. */
+    private void retainVoters(List<Member> voters) {
         known.keySet().retainAll(voters);
-        apart.keySet().retainAll(voters);
-        refused.retainAll(voters);
+        forked.keySet().retainAll(voters);
+        rejected.retainAll(voters);
     }
 }

@@ -11,23 +11,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests or responses on their way to one node, in order. They wait here for room in the connection's buffer [R7], or for others to
- * share a message with. Event loop only.
+ * An ordered queue of outbound requests or responses for one node. Bodies wait here for space in the connection's
+ * buffer [R7], or to be batched into one message. Event loop only.
  */
 final class Outbox {
-    /** Bodies share a message while they have no more bytes than this together. */
+    /** Maximum total size of the bodies in one batch. */
     static final int MAX_JOINED_BYTES = 64 << 10;
 
-    /** Encoded when its turn comes, and only once. */
-    private static final class Waiting {
-        final boolean joins;
+    /** A queued body. It is encoded lazily, and only once. */
+    private static final class Item {
+        final boolean batchable;
         final Runnable accepted;
         private @Nullable Supplier<byte[]> encoder;
         private byte @Nullable [] body;
 
-        Waiting(Supplier<byte[]> encoder, boolean joins, Runnable accepted) {
+        Item(Supplier<byte[]> encoder, boolean batchable, Runnable accepted) {
             this.encoder = encoder;
-            this.joins = joins;
+            this.batchable = batchable;
             this.accepted = accepted;
         }
 
@@ -41,43 +41,47 @@ final class Outbox {
     }
 
     private final Predicate<byte[]> connection;
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final Deque<Item> queue = new ArrayDeque<>();
 
-    /** Whether a flush is running, or the last one found no room. */
+    /** Whether a flush is running, or the last one found the buffer full. */
     private boolean busy;
 
-    /** @param connection sends a body; false if it has no room */
+    /**
+     * Creates an empty outbox.
+     *
+     * @param connection sends a body, or returns false if its buffer is full
+     */
     Outbox(Predicate<byte[]> connection) {
         this.connection = connection;
     }
 
     /**
-     * Sends a body behind those that wait.
+     * Enqueues a body.
      *
-     * @param joins whether it may share a message; then it waits for a flush, or for a body that may not
-     * @param accepted run when there was room for it; may send more
+     * @param batchable whether it may share a message; if so, it waits for a flush or for a body that is not batchable
+     * @param accepted run once the connection has accepted the body; may send more
      */
-    void send(Supplier<byte[]> encoder, boolean joins, Runnable accepted) {
-        waiting.add(new Waiting(encoder, joins, accepted));
-        if (!joins) {
+    void send(Supplier<byte[]> encoder, boolean batchable, Runnable accepted) {
+        queue.add(new Item(encoder, batchable, accepted));
+        if (!batchable) {
             flush();
         }
     }
 
-    /** Sends what waits, unless there was no room before. */
+    /** Sends the queued bodies, unless the buffer was full at the last attempt. */
     void flush() {
         if (!busy) {
             retry();
         }
     }
 
-    /** Sends what waits, as far as there is room. */
+    /** Sends queued bodies until the buffer is full. */
     void retry() {
         busy = true;
-        while (!waiting.isEmpty()) {
-            Waiting next = waiting.element().joins ? takeJoined() : waiting.remove();
+        while (!queue.isEmpty()) {
+            Item next = queue.element().batchable ? takeBatch() : queue.remove();
             if (!connection.test(next.body())) {
-                waiting.addFirst(next);
+                queue.addFirst(next);
                 return;
             }
             next.accepted.run();
@@ -85,35 +89,34 @@ final class Outbox {
         busy = false;
     }
 
-    /** Takes the first one, and makes one of it and those behind it that fit. */
-    private Waiting takeJoined() {
-        Waiting first = waiting.remove();
+    /** Removes the first body and merges it with as many of the following ones as fit. */
+    private Item takeBatch() {
+        Item first = queue.remove();
         List<byte[]> bodies = new ArrayList<>(List.of(first.body()));
         List<Runnable> accepted = new ArrayList<>(List.of(first.accepted));
-        int room = MAX_JOINED_BYTES - first.body().length;
-        while (bodies.size() < ClientCodec.MAX_JOINED && nextFits(room)) {
-            Waiting next = waiting.remove();
+        int remainingBytes = MAX_JOINED_BYTES - first.body().length;
+        while (bodies.size() < ClientCodec.MAX_JOINED && nextFits(remainingBytes)) {
+            Item next = queue.remove();
             bodies.add(next.body());
             accepted.add(next.accepted);
-            room -= next.body().length;
+            remainingBytes -= next.body().length;
         }
         return bodies.size() == 1
                 ? first
-                : new Waiting(() -> ClientCodec.join(bodies), false, () -> accepted.forEach(Runnable::run));
+                : new Item(() -> ClientCodec.join(bodies), false, () -> accepted.forEach(Runnable::run));
     }
 
-    private boolean nextFits(int room) {
-        Waiting next = waiting.peek();
-        return room > 0 && next != null && next.joins && next.body().length <= room;
+    private boolean nextFits(int remainingBytes) {
+        Item next = queue.peek();
+        return remainingBytes > 0 && next != null && next.batchable && next.body().length <= remainingBytes;
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty();
+        return queue.isEmpty();
     }
 
-    /** Forgets what waits. */
     void clear() {
-        waiting.clear();
+        queue.clear();
         busy = false;
     }
 }

@@ -8,7 +8,10 @@ import io.ngrid.spi.transport.LocalIdentity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What handshakes say of this node, as its storage, its log and its state have it. Changed by the event loop, read by any thread. */
+/**
+ * The identity that this node presents in handshakes, derived from its storage, log and state. Written by the event
+ * loop, readable from any thread.
+ */
 final class OwnIdentity {
     private final int knownLevel;
     private volatile @Nullable LocalIdentity latest;
@@ -20,7 +23,7 @@ final class OwnIdentity {
         this.knownLevel = knownLevel;
     }
 
-    /** The storage is open, or has begun anew; its log is not open yet, or it has none. */
+    /** Called when the storage is opened or reset, before its log (if any) is open. */
     void opened(Identity storage) {
         latest = new LocalIdentity(
                 storage.storage(),
@@ -33,12 +36,12 @@ final class OwnIdentity {
                 NodeVersion.CURRENT);
     }
 
-    /** The log is open; {@link #configured} follows. */
+    /** Called when the log is open; {@link #configured} follows. */
     void recovered(boolean isProvisional) {
         provisional = isProvisional;
     }
 
-    /** The latest configuration in the log changed. */
+    /** Called when the latest configuration in the log changes. */
     void configured(Configuration configuration, Member self) {
         provisional &= configuration.allVoters().equals(List.of(self));
         latest = new LocalIdentity(
@@ -52,11 +55,12 @@ final class OwnIdentity {
                 NodeVersion.CURRENT);
     }
 
-    /** The state says whether the cluster may still be dropped [M1], and which nodes were removed [M5]. */
+    /** The state determines whether the cluster may still be dropped [M1], and which nodes were removed [M5]. */
     void applied(GridState state) {
         LocalIdentity before = get();
         Configuration configuration = state.configuration();
-        List<Member> removed = configuration == null || configuration.isJoint() // then they may be needed yet [M3]
+        // outgoing voters may still be needed [M3]
+        List<Member> removed = configuration == null || configuration.isJoint()
                 ? before.removed()
                 : configuration.removed();
         provisional &= state.isProvisional();
@@ -78,10 +82,10 @@ final class OwnIdentity {
     }
 
     LocalIdentity get() {
-        LocalIdentity present = latest;
-        if (present == null) {
+        LocalIdentity current = latest;
+        if (current == null) {
             throw new IllegalStateException("the storage of this node is not open yet");
         }
-        return present;
+        return current;
     }
 }

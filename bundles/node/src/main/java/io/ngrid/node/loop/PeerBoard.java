@@ -17,53 +17,55 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a node publishes about the others: how they are connected, and what they last said of themselves. Event loop only. */
+/**
+ * Tracks the storage and the last heartbeat of each peer, and builds the peers' part of the node status. Event loop
+ * only.
+ */
 final class PeerBoard {
-    /** With which storage each node was last met. */
-    private final Map<NodeId, Member> met = new HashMap<>();
+    /** The storage with which each node last connected. */
+    private final Map<NodeId, Member> members = new HashMap<>();
 
-    /** The last heartbeat of each node that is connected. */
+    /** The last heartbeat of each connected node. */
     private final Map<NodeId, Heartbeat> beats = new HashMap<>();
 
-    private final Map<NodeId, Long> beatNanos = new HashMap<>();
+    private final Map<NodeId, Long> heartbeatNanos = new HashMap<>();
 
     void connected(Member peer) {
-        met.put(peer.node(), peer);
+        members.put(peer.node(), peer);
         beats.remove(peer.node());
     }
 
     void disconnected(Member peer) {
-        if (peer.equals(met.get(peer.node()))) {
+        if (peer.equals(members.get(peer.node()))) {
             beats.remove(peer.node());
         }
     }
 
     void heard(Member from, Heartbeat beat, long now) {
-        if (from.equals(met.get(from.node()))) {
+        if (from.equals(members.get(from.node()))) {
             beats.put(from.node(), beat);
-            beatNanos.put(from.node(), now);
+            heartbeatNanos.put(from.node(), now);
         }
     }
 
-    /** The last heartbeat of a node; null if it is not heard. */
+    /** The node's last heartbeat on its current connection, or null. */
     @Nullable
     Heartbeat beat(@Nullable NodeId node) {
         return node == null ? null : beats.get(node);
     }
 
-    /** The disk of each connected peer whose last heartbeat is not older than the timeout. */
+    /** The disk health of each connected peer whose last heartbeat is more recent than the timeout. */
     Map<Member, DiskHealth> disks(long now, long timeoutNanos) {
         Map<Member, DiskHealth> disks = new HashMap<>();
-        beatNanos.forEach((node, receivedNanos) -> {
+        heartbeatNanos.forEach((node, receivedNanos) -> {
             Heartbeat beat = beats.get(node);
             if (beat != null && now - receivedNanos < timeoutNanos) {
-                disks.put(met.get(node), disk(beat));
+                disks.put(members.get(node), disk(beat));
             }
         });
         return disks;
     }
 
-    /** Those of all nodes that are heard. */
     Collection<Heartbeat> beats() {
         return beats.values();
     }
@@ -83,9 +85,9 @@ final class PeerBoard {
                     match = progress.matchIndex();
                 }
             }
-            ChangeLog sent = match < 0 ? null : log;
+            ChangeLog leaderLog = match < 0 ? null : log;
             Member voter = configuration == null ? null : configuration.voter(id);
-            Member member = met.getOrDefault(id, voter);
+            Member member = members.getOrDefault(id, voter);
             views.add(new NodeStatus.PeerView(
                     id,
                     address(peer.node().host(), peer.node().port()),
@@ -95,8 +97,8 @@ final class PeerBoard {
                     member == null ? "" : member.storage().toString(),
                     disk(beats.get(id)),
                     match,
-                    sent == null ? -1 : Math.max(0, sent.last().index() - match),
-                    sent == null ? -1 : sent.bytesBehind(Math.max(match, sent.firstIndex() - 1)),
+                    leaderLog == null ? -1 : Math.max(0, leaderLog.last().index() - match),
+                    leaderLog == null ? -1 : leaderLog.bytesBehind(Math.max(match, leaderLog.firstIndex() - 1)),
                     peer.outboundBytes(),
                     peer.bytesIn(),
                     peer.bytesOut(),
@@ -112,7 +114,9 @@ final class PeerBoard {
         return peer.connected() && peer.version().isEmpty() ? NodeVersion.UNKNOWN : peer.version();
     }
 
-    /** A frame may have come since this turn of the event loop began: that is no silence, and not an unknown one. */
+    /**
+     * A frame may have arrived after this turn of the event loop began; report that as 0, since negative means unknown.
+     */
     private static long silentMillis(long now, long receivedNanos) {
         return receivedNanos == 0 ? -1 : Math.max(0, now - receivedNanos) / 1_000_000;
     }
@@ -122,9 +126,9 @@ final class PeerBoard {
     }
 
     /**
-     * What a node is to the cluster.
+     * A node's role in the cluster.
      *
-     * @param member the node with its storage; null if it was never met, and is no voter
+     * @param member the node and its storage; null if it has never connected and is not a voter
      */
     static MemberRole role(NodeId node, @Nullable Member member, @Nullable Configuration configuration) {
         if (configuration == null) {

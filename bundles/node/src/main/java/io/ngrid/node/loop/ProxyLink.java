@@ -23,8 +23,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries requests and responses between proxies and leader: over the network, or within this node when it leads itself.
- * What goes within the node waits for its turn, so that neither side is called from within the other. Event loop only.
+ * Carries requests and responses between client proxies and the leader: over the network, or locally when this node
+ * leads. Local messages are queued, so that neither side is called reentrantly by the other. Event loop only.
  */
 final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     private final NodeContext node;
@@ -37,7 +37,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     private @Nullable NodeId leader;
     private long epoch = -1;
     private long generation;
-    private String why = "";
+    private String unavailableReason = "";
     private boolean outOfService;
 
     ProxyLink(NodeContext node, Lane callback, long start) {
@@ -51,31 +51,31 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         return proxy;
     }
 
-    /** Tells the proxy whom to ask, when that changed: another leader, or another connection to it. */
-    void follow(@Nullable NodeId present, long presentEpoch, String whyNone, boolean inService, long now) {
-        NodeId reachable = present;
-        long presentGeneration = 0;
-        String reason = whyNone;
-        if (present != null && !present.equals(node.self().node())) {
-            presentGeneration = node.connections().generation(present);
-            if (node.connections().member(present) == null) {
+    /** Notifies the proxy when the leader, or the connection to the leader, has changed. */
+    void follow(@Nullable NodeId newLeader, long newEpoch, String noLeaderReason, boolean inService, long now) {
+        NodeId reachable = newLeader;
+        long newGeneration = 0;
+        String reason = noLeaderReason;
+        if (newLeader != null && !newLeader.equals(node.self().node())) {
+            newGeneration = node.connections().generation(newLeader);
+            if (node.connections().member(newLeader) == null) {
                 reachable = null;
-                reason = "the leader " + present + " is not connected";
+                reason = "the leader " + newLeader + " is not connected";
             }
         }
-        boolean same = Objects.equals(leader, reachable)
-                && epoch == presentEpoch
-                && generation == presentGeneration
-                && (reachable != null || why.equals(reason))
+        boolean unchanged = Objects.equals(leader, reachable)
+                && epoch == newEpoch
+                && generation == newGeneration
+                && (reachable != null || unavailableReason.equals(reason))
                 && !(inService && outOfService);
-        if (!same) {
+        if (!unchanged) {
             leader = reachable;
-            epoch = presentEpoch;
-            generation = presentGeneration;
-            why = reason;
+            epoch = newEpoch;
+            generation = newGeneration;
+            unavailableReason = reason;
             batches.forget();
             requests.clear();
-            proxy.leader(reachable, presentEpoch, reason, now);
+            proxy.leader(reachable, newEpoch, reason, now);
             outOfService = false;
         }
         if (reachable == null && !inService && !outOfService) {
@@ -101,12 +101,15 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         if (leader.equals(node.self().node())) {
             local.add(() -> fromProxy(node.self(), request));
         } else {
-            boolean joins = request instanceof Request.Read && hasLevel(FeatureLevel.JOINED_READS);
-            requests.send(() -> ClientCodec.encode(request), joins, () -> {});
+            boolean batchable = request instanceof Request.Read && hasLevel(FeatureLevel.JOINED_READS);
+            requests.send(() -> ClientCodec.encode(request), batchable, () -> {});
         }
     }
 
-    /** Whether there was room. Without a connection there is none, and {@link #follow} begins anew with the next one. */
+    /**
+     * Returns false if the buffer is full or there is no connection; {@link #updateLeader} resends on the next
+     * connection.
+     */
     private boolean sendToLeader(byte[] body) {
         Transport transport = node.transport();
         return transport != null && transport.send(Objects.requireNonNull(leader), new ClientRequest(body));
@@ -122,7 +125,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         completions.addWake(completion);
     }
 
-    /** Ends the calls of this turn. */
+    /** Completes the calls that finished in this turn. */
     void endCalls() {
         completions.endTurn();
     }
@@ -132,7 +135,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         return node.newUuid();
     }
 
-    /** A proxy asks this node as the leader. */
+    /** Handles a request that a proxy sent to this node as the leader. */
     void fromProxy(Member from, Request request) {
         ReplicatedGroup group = node.group();
         if (group != null) {
@@ -140,28 +143,27 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         }
     }
 
-    /** The leader answers this node's proxy. */
+    /** Delivers the leader's response to the local proxy. */
     void fromLeader(Response response) {
         proxy.received(response, node.now());
     }
 
-    /** This node as the leader answers a proxy. What a full buffer refuses is sent later, in order. */
+    /** Sends the leader's response to a proxy. If the buffer is full, responses are sent later, in order. */
     @Override
     public void respond(Member to, Response response, Runnable accepted) {
         if (to.equals(node.self())) {
             local.add(() -> fromLeader(response));
             accepted.run();
         } else if (reaches(to)) {
-            boolean joins = response instanceof Response.Answered && hasLevel(FeatureLevel.JOINED_READS);
+            boolean batchable = response instanceof Response.Answered && hasLevel(FeatureLevel.JOINED_READS);
             responses
                     .computeIfAbsent(to, member -> new Outbox(body -> sendTo(member, body)))
-                    .send(() -> ClientCodec.encode(response), joins, accepted);
+                    .send(() -> ClientCodec.encode(response), batchable, accepted);
         } else {
-            accepted.run(); // it asks again, here or elsewhere
+            accepted.run(); // the proxy will retry, here or at another leader
         }
     }
 
-    /** Whether a response may arrive there. */
     @Override
     public boolean reaches(Member to) {
         return to.equals(node.self()) || node.connections().isConnected(to);
@@ -170,7 +172,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     private boolean sendTo(Member to, byte[] body) {
         Transport transport = node.transport();
         if (transport == null || !node.connections().isConnected(to)) {
-            return true; // gone: it asks again, here or elsewhere
+            return true; // disconnected: the proxy will retry, here or at another leader
         }
         return transport.send(to.node(), new ClientResponse(body));
     }
@@ -179,7 +181,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         responses.remove(member);
     }
 
-    /** Carries what waits now. */
+    /** Delivers all queued messages. */
     void drain() {
         requests.retry();
         batches.flush();
@@ -187,21 +189,20 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         for (int i = local.size(); i > 0; i--) {
             local.remove().run();
         }
-        batches.flush(); // what followed the answers must not wait for the next turn
+        batches.flush(); // requests triggered by the responses must not wait for the next turn
     }
 
-    /** The turn ends: nothing waits any longer for others to share its message. */
+    /** Sends incomplete batches at the end of a turn. */
     void flush() {
         requests.flush();
         List.copyOf(responses.values()).forEach(Outbox::flush);
     }
 
-    /** Whether something waits within the node. */
     boolean hasLocalWork() {
         return !local.isEmpty();
     }
 
-    /** Whether something waits for room in a buffer. */
+    /** Whether any message is waiting for buffer space. */
     boolean waitsForRoom() {
         for (Outbox outbox : responses.values()) {
             if (!outbox.isEmpty()) {

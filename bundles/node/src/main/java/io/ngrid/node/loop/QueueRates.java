@@ -5,16 +5,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** How much goes into each queue and out of it in a second, over the last ten seconds. Event loop only. */
+/** The offer and take rates of each queue, averaged over the last ten seconds. Event loop only. */
 final class QueueRates {
     private static final long SECOND = 1_000_000_000L;
     private static final long WINDOW = 10 * SECOND;
 
     /**
-     * Elements a second.
+     * Rates in elements per second.
      *
-     * @param offered offered
-     * @param taken polled or acknowledged
+     * @param offered elements offered
+     * @param taken elements polled or acknowledged
      */
     record Rate(double offered, double taken) {
         static final Rate NONE = new Rate(0, 0);
@@ -22,28 +22,28 @@ final class QueueRates {
 
     private record Sample(long nanos, long offered, long taken) {}
 
-    /** The oldest first, a second apart. */
+    /** Samples per queue, oldest first, at least one second apart. */
     private final Map<String, ArrayDeque<Sample>> samples = new HashMap<>();
 
-    /** The rates of a queue that has had so many elements until now. */
+    /** Records a queue's cumulative counters and returns its current rates. */
     Rate look(String queue, long offered, long taken, long nowNanos) {
-        ArrayDeque<Sample> known = samples.computeIfAbsent(queue, name -> new ArrayDeque<>());
+        ArrayDeque<Sample> history = samples.computeIfAbsent(queue, name -> new ArrayDeque<>());
         Sample now = new Sample(nowNanos, offered, taken);
-        Sample last = known.peekLast();
+        Sample last = history.peekLast();
         if (last != null && (offered < last.offered || taken < last.taken)) {
-            known.clear(); // it was deleted, and made anew
+            history.clear(); // the queue was deleted and recreated
             last = null;
         }
         if (last == null || nowNanos - last.nanos >= SECOND) {
-            known.add(now);
+            history.add(now);
         }
-        while (known.size() > 1 && nowNanos - known.getFirst().nanos > WINDOW) {
-            known.remove();
+        while (history.size() > 1 && nowNanos - history.getFirst().nanos > WINDOW) {
+            history.remove();
         }
-        return rate(known.getFirst(), now);
+        return rate(history.getFirst(), now);
     }
 
-    /** Forgets all other queues. */
+    /** Discards the samples of all other queues. */
     void retain(Set<String> queues) {
         samples.keySet().retainAll(queues);
     }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) {
     private enum Condition {
-        AWAY(" is away", " are away"),
+        UNREACHABLE(" is unreachable", " are unreachable"),
         NEW_DISK(" is a learner with a new disk", " are learners with new disks"),
         DEGRADED(" is degraded", " are degraded"),
         WEAK_DISK(" has a full or slow disk", " have full or slow disks"),
@@ -38,7 +38,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
         return heard(configuration.present());
     }
 
-    /** Whether those voters can elect a leader and answer writes, in both sets of a joint configuration. */
+    /** Whether those voters can elect a leader and acknowledge writes, in both sets of a joint configuration. */
     boolean isEnough() {
         return configuration.voterSets().stream().allMatch(voters -> heard(voters) >= needed(voters));
     }
@@ -56,7 +56,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
     String describe() {
         List<String> problems = new ArrayList<>();
         for (Condition condition :
-                List.of(Condition.AWAY, Condition.NEW_DISK, Condition.DEGRADED, Condition.WEAK_DISK)) {
+                List.of(Condition.UNREACHABLE, Condition.NEW_DISK, Condition.DEGRADED, Condition.WEAK_DISK)) {
             List<Member> voters = configuration.allVoters().stream()
                     .filter(voter -> condition(voter) == condition)
                     .toList();
@@ -82,7 +82,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
             int heard = heard(voters);
             if (heard < quorums.replication()) {
                 return "writes need " + quorums.replication() + " of " + quorums.voters() + " voters, " + heard
-                        + (heard == 1 ? " is" : " are") + " there";
+                        + (heard == 1 ? " is" : " are") + " available";
             }
         }
         return mayFail() > 0 ? mayFail() + " more may fail" : "no other voter may fail";
@@ -108,7 +108,7 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
             return disks.keySet().stream()
                             .anyMatch(other -> other.node().equals(voter.node()) && !configuration.isVoter(other))
                     ? Condition.NEW_DISK
-                    : Condition.AWAY;
+                    : Condition.UNREACHABLE;
         }
         return switch (disk) {
             case DAMAGED -> Condition.DEGRADED;

@@ -4,7 +4,7 @@ import io.ngrid.api.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the loss and the return of the quorum. Event loop only. */
+/** Logs when the quorum is lost and regained. Event loop only. */
 final class QuorumWatch {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumWatch.class);
 
@@ -25,7 +25,10 @@ final class QuorumWatch {
         this.reconnectEndsNanos = nowNanos;
     }
 
-    /** This node closes its connections on purpose, so missing voters are logged only if they do not come back in time. */
+    /**
+     * Called when this node closes its connections deliberately. Missing voters are then logged only after a grace
+     * period.
+     */
     void reconnecting(long now) {
         reconnectEndsNanos = now + graceNanos;
     }

@@ -11,47 +11,51 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a node whose files are damaged may begin anew [D2]: when a cluster that takes learners in has a leader without it. Once a
- * start, as a disk that damages files again is to be looked at. Event loop only.
+ * Decides when a node with corrupt files may discard them and refill from its peers [D2]: once a cluster that admits
+ * learners has a leader without this node. Allowed once per start, because a disk that corrupts files again needs an
+ * operator's attention. Event loop only.
  */
 final class Refill {
-    private static final long ASK_NANOS = 1_000_000_000L;
+    private static final long PROBE_INTERVAL_NANOS = 1_000_000_000L;
 
-    private boolean isWanted;
-    private boolean isDone;
-    private long askedNanos;
+    private boolean requested;
+    private boolean used;
+    private long probedNanos;
 
     Refill(long nowNanos) {
-        askedNanos = nowNanos - ASK_NANOS;
+        probedNanos = nowNanos - PROBE_INTERVAL_NANOS;
     }
 
-    /** Something failed, which degrades the node. */
+    /** Called with the failure that degrades the node. */
     void failed(Throwable cause) {
-        isWanted |= cause instanceof CorruptionException && !isDone;
+        requested |= cause instanceof CorruptionException && !used;
     }
 
-    /** The storage is an older copy [M8]. */
+    /** Requests a refill because the storage was rolled back [M8]. */
     void want() {
-        isWanted |= !isDone;
+        requested |= !used;
     }
 
-    /** What to ask a leader that is heard, or null: only its answer tells whether it takes learners in. */
+    /**
+     * The probe to send in reply to a leader's heartbeat, or null. Only the response shows whether the cluster admits
+     * learners.
+     */
     @Nullable
     FormationNotice question(Member from, Message message, long now) {
-        boolean isLeader = message instanceof Heartbeat beat && from.node().equals(beat.leader());
-        if (!isWanted || !isLeader || now - askedNanos < ASK_NANOS) {
+        boolean isLeader = message instanceof Heartbeat heartbeat && from.node().equals(heartbeat.leader());
+        if (!requested || !isLeader || now - probedNanos < PROBE_INTERVAL_NANOS) {
             return null;
         }
-        askedNanos = now;
+        probedNanos = now;
         return new FormationNotice(from.storage(), List.of(), 0, null);
     }
 
-    /** Whether a notice is the answer that allows it; then it is to be done. */
+    /** Whether the notice is the response that permits the refill. If so, the caller must start it. */
     boolean isAllowedBy(FormationNotice notice, StorageId own) {
-        boolean isAllowed = isWanted && notice.to().equals(own) && notice.level() >= FeatureLevel.MEMBERS;
+        boolean isAllowed = requested && notice.to().equals(own) && notice.level() >= FeatureLevel.MEMBERS;
         if (isAllowed) {
-            isWanted = false;
-            isDone = true;
+            requested = false;
+            used = true;
         }
         return isAllowed;
     }

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Disconnects removed nodes; their next handshake is refused [M5]. A grace period lets them receive the answers to their last writes.
- * Event loop only.
+ * Disconnects removed nodes; their next handshake is refused [M5]. A grace period lets them receive the responses to
+ * their last writes. Event loop only.
  */
 final class RemovedPeers {
     private final NodeContext node;
@@ -22,7 +22,10 @@ final class RemovedPeers {
         this.graceNanos = graceNanos;
     }
 
-    /** Called at least once a heartbeat. A removed leader stays connected until it has handed over. */
+    /**
+     * Called at least once per heartbeat interval. A removed leader stays connected until it has transferred
+     * leadership.
+     */
     void tick(List<Member> removed, @Nullable NodeId leader, long now) {
         Transport transport = node.transport();
         for (Member member : removed) {

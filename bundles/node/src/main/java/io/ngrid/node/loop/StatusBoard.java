@@ -36,36 +36,39 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds what a node publishes about itself, and says when that is due: at once when its state or leader changed, often
- * while it works, seldom while it is idle (H41). Event loop only.
+ * Builds the node's status and decides when a new one is due: immediately after a change of state or leader, frequently
+ * under load, and rarely while idle (H41). Event loop only.
  */
 final class StatusBoard {
-    private static final long BUSY_NANOS = 150_000_000L;
-    private static final long IDLE_NANOS = 800_000_000L; // with a heartbeat, which comes before the latest time
-    private static final long LATEST_NANOS = 1_000_000_000L;
+    private static final long BUSY_INTERVAL_NANOS = 150_000_000L;
+    private static final long IDLE_INTERVAL_NANOS = 800_000_000L; // below the maximum, so that a heartbeat tick triggers it
+    private static final long MAX_INTERVAL_NANOS = 1_000_000_000L;
 
-    /** A status lists every queue and map. Without a pause that grows with them, the event loop would do nothing else. */
-    private static final long PAUSE_PER_STRUCTURE_NANOS = 100_000L;
+    /**
+     * A status lists every queue and map, so the interval grows with their number; otherwise it would monopolize the
+     * event loop.
+     */
+    private static final long INTERVAL_PER_STRUCTURE_NANOS = 100_000L;
 
     private final NGridConfig config;
     final PeerBoard peers = new PeerBoard();
     private final QueueRates rates = new QueueRates();
-    private final QuorumWatch quorumWatch;
+    private final QuorumWatch quorumMonitor;
     private final MembershipWarning warning;
     private final long startedNanos;
     private long builtNanos;
-    private long pauseNanos;
+    private long minIntervalNanos;
     private int port;
     private LongSupplier failedHandshakes = () -> 0;
     private @Nullable NodeState lastState;
     private @Nullable NodeId lastLeader;
     private @Nullable GridState lastApplied;
-    private LogPosition lastOfLog = LogPosition.ZERO;
+    private LogPosition lastLogEnd = LogPosition.ZERO;
 
     StatusBoard(NGridConfig config, MembershipWarning warning, long nowNanos) {
         this.config = config;
         this.warning = warning;
-        this.quorumWatch =
+        this.quorumMonitor =
                 new QuorumWatch(config.nodeId(), config.electionTimeout().toNanos(), nowNanos);
         this.startedNanos = nowNanos;
         this.builtNanos = nowNanos;
@@ -77,34 +80,33 @@ final class StatusBoard {
         failedHandshakes = failures;
     }
 
-    /** This node closes its connections on purpose. */
+    /** Called when this node closes its connections deliberately. */
     void reconnecting(long now) {
-        quorumWatch.reconnecting(now);
+        quorumMonitor.reconnecting(now);
     }
 
-    /** When the next status is due at the latest. */
+    /** The latest time at which the next status is due. */
     long latestNanos() {
-        return builtNanos + Math.max(LATEST_NANOS, pauseNanos);
+        return builtNanos + Math.max(MAX_INTERVAL_NANOS, minIntervalNanos);
     }
 
-    /** Whether a status is due now. */
     boolean isDue(
             long now, NodeState state, @Nullable ReplicatedGroup group, @Nullable GridState applied, int pending) {
         long age = now - builtNanos;
-        return age >= Math.max(IDLE_NANOS, pauseNanos)
+        return age >= Math.max(IDLE_INTERVAL_NANOS, minIntervalNanos)
                 || state != lastState
                 || !Objects.equals(lastLeader, group == null ? null : group.leader())
-                || age >= Math.max(BUSY_NANOS, pauseNanos)
+                || age >= Math.max(BUSY_INTERVAL_NANOS, minIntervalNanos)
                         && (pending > 0
                                 || applied != lastApplied
-                                || !lastOf(group).equals(lastOfLog));
+                                || !logEnd(group).equals(lastLogEnd));
     }
 
-    private static LogPosition lastOf(@Nullable ReplicatedGroup group) {
+    private static LogPosition logEnd(@Nullable ReplicatedGroup group) {
         return group == null ? LogPosition.ZERO : group.log().last();
     }
 
-    /** Whether listeners want to hear of a difference. */
+    /** Whether the difference between two statuses must be reported to listeners. */
     static boolean tellsListeners(NodeStatus before, NodeStatus after) {
         return before.state() != after.state()
                 || before.epoch() != after.epoch()
@@ -144,13 +146,13 @@ final class StatusBoard {
             @Nullable ClientProxy proxy,
             @Nullable GridState state) {
         builtNanos = now;
-        pauseNanos = state == null
+        minIntervalNanos = state == null
                 ? 0
-                : PAUSE_PER_STRUCTURE_NANOS
+                : INTERVAL_PER_STRUCTURE_NANOS
                         * (state.queues().size() + state.maps().size());
         lastState = nodeState;
         lastApplied = state;
-        lastOfLog = lastOf(group);
+        lastLogEnd = logEnd(group);
         lastLeader = group == null ? null : group.leader();
         ElectionView election = group == null ? null : group.electionView();
         ReplicationView replication = group == null ? null : group.replicationView();
@@ -158,17 +160,17 @@ final class StatusBoard {
         ChangeLog log = group == null ? null : group.log();
         Leadership leadership = group == null ? null : group.leadership();
         ChangeLog.FlushFigures figures = log == null ? new ChangeLog.FlushFigures(0, 0, 0, 0, 0) : log.figures();
-        Heartbeat leaders = peers.beat(lastLeader);
-        long leadersLast = leaders == null ? 0 : leaders.last().index();
+        Heartbeat leaderHeartbeat = peers.beat(lastLeader);
+        long leaderLastIndex = leaderHeartbeat == null ? 0 : leaderHeartbeat.last().index();
         Member self = new Member(config.nodeId(), identity.storage());
         QuorumHealth health = group == null ? null : health(self, nodeState, group, now);
         boolean inService = nodeState != NodeState.DEGRADED && nodeState != NodeState.REFUSED;
         if (health != null && inService) {
-            quorumWatch.update(health, now);
+            quorumMonitor.update(health, now);
         }
         boolean writesAllowed = nodeState == NodeState.LEADER
                 ? leadership != null && leadership.areWritesAllowed()
-                : nodeState == NodeState.FOLLOWER && leaders != null && !leaders.refusesWrites();
+                : nodeState == NodeState.FOLLOWER && leaderHeartbeat != null && !leaderHeartbeat.refusesWrites();
         return new NodeStatus(
                 config.nodeId(),
                 PeerBoard.address(config.host(), port),
@@ -197,7 +199,7 @@ final class StatusBoard {
                                 log.flushedIndex(),
                                 replication.commitIndex(),
                                 replication.releaseIndex(),
-                                Math.max(0, leadersLast - log.flushedIndex())),
+                                Math.max(0, leaderLastIndex - log.flushedIndex())),
                 new NodeStatus.AppliedView(
                         state == null ? 0 : state.appliedIndex(),
                         group == null ? 0 : group.store().checkpoints().index(),
@@ -208,7 +210,7 @@ final class StatusBoard {
                 new NodeStatus.DiskView(
                         group == null ? 0 : group.store().diskBytes(),
                         disk(nodeState, group),
-                        note(group, leadersLast, now),
+                        note(group, leaderLastIndex, now),
                         figures.forces(),
                         figures.lastForceNanos() / 1_000,
                         figures.maxForceNanos() / 1_000),
@@ -252,7 +254,7 @@ final class StatusBoard {
                 warning);
     }
 
-    /** A member is refused only after its removal, of which it may learn from a handshake instead of its log [M5]. */
+    /** A member is refused only after its removal, which it may learn of from a handshake instead of its log [M5]. */
     private static MemberRole role(Member self, NodeState state, @Nullable Configuration configuration) {
         return state == NodeState.REFUSED && configuration != null
                 ? MemberRole.REMOVED
@@ -266,15 +268,15 @@ final class StatusBoard {
         return group == null ? DiskHealth.UNKNOWN : group.disk();
     }
 
-    /** What the storage is at; if that is nothing, how far this node has caught up. */
-    private static String note(@Nullable ReplicatedGroup group, long leadersLast, long now) {
+    /** The storage's current problem or activity, or else this node's catch-up progress. */
+    private static String note(@Nullable ReplicatedGroup group, long leaderLastIndex, long now) {
         if (group == null) {
             return "";
         }
-        String missed = group.catchingUp.look(
-                leadersLast == 0 ? null : group.leader(), group.log().last().index(), leadersLast, now);
+        String catchUp = group.catchingUp.look(
+                leaderLastIndex == 0 ? null : group.leader(), group.log().last().index(), leaderLastIndex, now);
         String note = group.storageNote();
-        return note.isEmpty() ? missed : note;
+        return note.isEmpty() ? catchUp : note;
     }
 
     private List<NodeStatus.QueueView> queues(GridState state, @Nullable ClientProxy proxy, long now) {

@@ -6,97 +6,100 @@ import io.ngrid.spi.view.Transferred;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Waits until another node leads in this one's place: for an operator, and before this node closes [E6]. Event loop only. */
+/**
+ * Tracks a leadership transfer until another node leads: on an operator's request, or before this node closes [E6].
+ * Event loop only.
+ */
 final class Succession {
-    /** So many election time-outs an operator waits for a leader when the successor was not elected. */
-    private static final int PATIENCE = 10;
+    /** Number of election timeouts that an operator waits for any leader if the target was not elected. */
+    private static final int TRANSFER_TIMEOUTS = 10;
 
-    private record Transfer(@Nullable NodeId to, long epoch, long begunNanos, CompletableFuture<Transferred> answer) {}
+    private record Transfer(@Nullable NodeId to, long epoch, long startNanos, CompletableFuture<Transferred> result) {}
 
     private final NodeId self;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private @Nullable Transfer transfer;
     private boolean closing;
-    private boolean handsOver;
+    private boolean awaitingSuccessor;
 
     Succession(NodeId self, long electionTimeoutNanos) {
         this.self = self;
-        this.patienceNanos = PATIENCE * electionTimeoutNanos;
+        this.timeoutNanos = TRANSFER_TIMEOUTS * electionTimeoutNanos;
     }
 
-    /** An operator wants another leader; one at a time. */
+    /** Starts a transfer that an operator requested. Only one can be in progress. */
     void transfer(
-            @Nullable NodeId to, @Nullable ReplicatedGroup group, long now, CompletableFuture<Transferred> answer) {
+            @Nullable NodeId to, @Nullable ReplicatedGroup group, long now, CompletableFuture<Transferred> result) {
         if (closing) {
-            answer.completeExceptionally(new NodeClosedException("node " + self + " is closing"));
+            result.completeExceptionally(new NodeClosedException("node " + self + " is closing"));
         } else if (group == null) {
-            refuse(answer, self + " belongs to no cluster yet, or its storage has failed");
+            reject(result, self + " belongs to no cluster yet, or its storage has failed");
         } else if (transfer != null) {
-            refuse(answer, self + " is handing over already");
+            reject(result, self + " is already transferring leadership");
         } else if (to != null && to.equals(group.leader())) {
-            answer.complete(new Transferred(to, 0));
+            result.complete(new Transferred(to, 0));
         } else {
-            transfer = new Transfer(to, group.epoch(), now, answer);
+            transfer = new Transfer(to, group.epoch(), now, result);
             group.handOver(to, now);
         }
     }
 
-    private static void refuse(CompletableFuture<Transferred> answer, String reason) {
-        answer.completeExceptionally(new IllegalStateException(reason));
+    private static void reject(CompletableFuture<Transferred> result, String reason) {
+        result.completeExceptionally(new IllegalStateException(reason));
     }
 
-    /** This node begins to close. */
+    /** Called when this node begins to shut down. */
     void close(@Nullable ReplicatedGroup group, long now) {
         closing = true;
         if (group != null) {
-            handsOver = group.leadership() != null;
+            awaitingSuccessor = group.leadership() != null;
             group.closing(now);
         }
     }
 
-    /** Nobody takes the leadership. */
+    /** Called when no voter took over. */
     void failed(String reason) {
-        handsOver = false;
+        awaitingSuccessor = false;
         end(new IllegalStateException(reason));
     }
 
-    /** Whether this node closes and has nothing to hand over, or no more. */
+    /** Whether this node is shutting down and has no leadership left to transfer. */
     boolean isOver(@Nullable ReplicatedGroup group) {
         boolean succeeded = group == null || group.leadership() == null && group.leader() != null;
-        return closing && (!handsOver || succeeded);
+        return closing && (!awaitingSuccessor || succeeded);
     }
 
-    /** Tells an operator who leads. */
+    /** Completes the operator's request once the outcome is known. */
     void tick(@Nullable ReplicatedGroup group, long now) {
-        Transfer asked = transfer;
-        if (asked == null || group == null) {
+        Transfer pending = transfer;
+        if (pending == null || group == null) {
             return;
         }
         NodeId leader = group.leader();
-        if (leader != null && group.epoch() > asked.epoch()) {
-            told(asked, leader, now);
-        } else if (now - asked.begunNanos() >= patienceNanos) {
-            end(new IllegalStateException("no node leads yet"));
+        if (leader != null && group.epoch() > pending.epoch()) {
+            complete(pending, leader, now);
+        } else if (now - pending.startNanos() >= timeoutNanos) {
+            end(new IllegalStateException("no leader has been elected yet"));
         }
     }
 
-    private void told(Transfer asked, NodeId leader, long now) {
+    private void complete(Transfer pending, NodeId leader, long now) {
         if (leader.equals(self)) {
             end(new IllegalStateException(self + " leads again: its successor was not elected"));
-        } else if (asked.to() != null && !asked.to().equals(leader)) {
-            end(new IllegalStateException(leader + " leads now, not " + asked.to()));
+        } else if (pending.to() != null && !pending.to().equals(leader)) {
+            end(new IllegalStateException(leader + " leads now, not " + pending.to()));
         } else {
             transfer = null;
-            asked.answer().complete(new Transferred(leader, (now - asked.begunNanos()) / 1_000_000));
+            pending.result().complete(new Transferred(leader, (now - pending.startNanos()) / 1_000_000));
         }
     }
 
-    /** Whoever waits is told why it was in vain. */
+    /** Fails the pending operator request, if any. */
     void end(RuntimeException reason) {
-        Transfer asked = transfer;
+        Transfer pending = transfer;
         transfer = null;
-        if (asked != null) {
-            asked.answer().completeExceptionally(reason);
+        if (pending != null) {
+            pending.result().completeExceptionally(reason);
         }
     }
 }

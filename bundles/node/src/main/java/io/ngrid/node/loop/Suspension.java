@@ -31,7 +31,7 @@ final class Suspension {
         this.node = node;
     }
 
-    /** Schedules a step. If one is scheduled already, only postpones that one. */
+    /** Schedules a step. If one is already scheduled, only postpones that one. */
     void begin(UnfinishedException cause, Runnable step, long now) {
         reason = "waiting for resources: " + Printable.message(cause.getMessage())
                 + ". The node resumes without a restart";
@@ -44,8 +44,8 @@ final class Suspension {
     }
 
     /**
-     * Queues the step if it is due, and returns when to be called again. The step runs after all failures that the closed group's lanes
-     * have reported, so a failed fsync among them cancels it [D1].
+     * Queues the step if it is due, and returns the time of the next tick. The step runs after all failures that the
+     * closed group's lanes have reported, so a failed fsync among them cancels it [D1].
      */
     long tick(Lane loop, long now) {
         if (retry != null && !queued && now - dueNanos >= 0) {
@@ -75,7 +75,7 @@ final class Suspension {
         return retry != null;
     }
 
-    /** Valid while it is active. */
+    /** Valid only while the suspension is active. */
     String reason() {
         return reason;
     }

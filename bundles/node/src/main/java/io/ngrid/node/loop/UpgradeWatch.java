@@ -13,21 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which feature levels the nodes know, and when the leader may raise the cluster's [U1]: when all voters are connected and
- * each has shown for {@code upgrade.settle} that it knows the next one. A voter that is away is waited for, as it may come
- * back with the older version. Event loop only.
+ * Tracks the feature levels that nodes support, and raises the cluster's level on the leader [U1] once all voters are
+ * connected and each has supported the new level for {@code upgrade.settle}. A disconnected voter blocks the upgrade,
+ * because it may come back with the older version. Event loop only.
  */
 final class UpgradeWatch {
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeWatch.class);
-    private static final long CHECK_NANOS = 100_000_000L;
+    private static final long CHECK_INTERVAL_NANOS = 100_000_000L;
 
-    private record Shown(Member member, int level, long sinceNanos) {}
+    private record Advertised(Member member, int level, long sinceNanos) {}
 
     private final NodeId self;
     private final int knownLevel;
     private final long settleNanos;
     private final long startedNanos;
-    private final Map<NodeId, Shown> shown = new HashMap<>();
+    private final Map<NodeId, Advertised> advertised = new HashMap<>();
     private long checkedNanos;
     private volatile String olderNodes = "";
 
@@ -39,15 +39,17 @@ final class UpgradeWatch {
         this.checkedNanos = nowNanos;
     }
 
-    /** A connection that breaks changes nothing: only another version does. */
+    /** A reconnect does not restart the settle period; only a different level or storage does. */
     void connected(Peer peer, long now) {
-        Shown before = shown.get(peer.info().id());
+        Advertised before = advertised.get(peer.info().id());
         boolean same = before != null && before.level == peer.knownLevel() && before.member.equals(peer.member());
         long since = before != null && same ? before.sinceNanos : now;
-        shown.put(peer.info().id(), new Shown(peer.member(), peer.knownLevel(), since));
+        advertised.put(peer.info().id(), new Advertised(peer.member(), peer.knownLevel(), since));
     }
 
-    /** Sees who is older; as the leader, raises the cluster's level once all voters have settled on a newer version. */
+    /**
+     * Refreshes {@link #olderNodes}. On the leader, raises the level once all voters have settled on a newer version.
+     */
     void tick(ReplicatedGroup group, Connections connections, long now) {
         Configuration configuration = group.replicationView().configuration();
         if (!isDue(configuration.level(), now)) {
@@ -64,14 +66,14 @@ final class UpgradeWatch {
         }
     }
 
-    /** The {@link #obstacle} of late. Any thread. */
+    /** The most recent result of {@link #blockers}, as text. Any thread. */
     String olderNodes() {
         return olderNodes;
     }
 
-    /** Whether it is time to see if the cluster's level may rise. */
+    /** Rate-limits the check, and skips it if the cluster is at the highest level that this node supports. */
     boolean isDue(int level, long now) {
-        if (level >= knownLevel || now - checkedNanos < CHECK_NANOS) {
+        if (level >= knownLevel || now - checkedNanos < CHECK_INTERVAL_NANOS) {
             return false;
         }
         checkedNanos = now;
@@ -79,55 +81,56 @@ final class UpgradeWatch {
     }
 
     /**
-     * As the leader: raises the cluster's level without waiting for {@code upgrade.settle}.
+     * Raises the cluster's level without waiting for {@code upgrade.settle}. Leader only.
      *
-     * @param withoutAbsent whether not to wait for voters that are away either: a lost disk never comes back
-     * @return what it does, as a sentence; an {@link IllegalStateException} says why it does nothing
+     * @param withoutAbsent whether to ignore disconnected voters too, since a lost disk never comes back
+     * @return a message for the operator
+     * @throws IllegalStateException if the level cannot be raised now
      */
     String raise(ReplicatedGroup group, Connections connections, boolean withoutAbsent) {
         Configuration configuration = group.replicationView().configuration();
         if (configuration.level() >= knownLevel) {
-            return "the cluster is at feature level " + configuration.level() + ", the latest that this version knows";
+            return "the cluster is at feature level " + configuration.level() + ", the highest that this version supports";
         }
-        Configuration asked = withoutAbsent ? present(configuration, connections) : configuration;
-        String obstacle = obstacle(asked, connections);
+        Configuration considered = withoutAbsent ? connectedOnly(configuration, connections) : configuration;
+        String obstacle = obstacle(considered, connections);
         if (!obstacle.isEmpty() || !group.mayConfigure()) {
             throw new IllegalStateException("the cluster stays at feature level " + configuration.level() + ": "
-                    + (obstacle.isEmpty() ? "the leader takes no writes now, try again" : obstacle));
+                    + (obstacle.isEmpty() ? "the leader is not accepting writes, try again" : obstacle));
         }
-        int common = common(asked);
+        int common = common(considered);
         group.configure(configuration.atLevel(common));
         return "the cluster goes from feature level " + configuration.level() + " to " + common;
     }
 
-    /** Only the voters that are here. */
-    private Configuration present(Configuration configuration, Connections connections) {
-        List<Member> here = configuration.voters().stream()
+    /** The configuration, restricted to this node and the connected voters. */
+    private Configuration connectedOnly(Configuration configuration, Connections connections) {
+        List<Member> connected = configuration.voters().stream()
                 .filter(voter -> voter.node().equals(self) || connections.isConnected(voter))
                 .toList();
-        return new Configuration(configuration.cluster(), here, 0, configuration.level());
+        return new Configuration(configuration.cluster(), connected, 0, configuration.level());
     }
 
-    /** Whether a connected node does not know a level. */
+    /** Whether any connected node does not support the level. */
     boolean hasOlder(int level, Connections connections) {
-        return shown.values().stream().anyMatch(other -> other.level < level && connections.isConnected(other.member));
+        return advertised.values().stream().anyMatch(other -> other.level < level && connections.isConnected(other.member));
     }
 
-    /** The highest level that all voters know. */
+    /** The highest level that all voters support. */
     int common(Configuration configuration) {
         int common = knownLevel;
         for (Member voter : configuration.voters()) {
-            common = Math.min(common, known(voter));
+            common = Math.min(common, supportedLevel(voter));
         }
         return common;
     }
 
-    /** Whether all voters have known {@link #common} for long enough, and none is away. */
+    /** Whether all voters are connected and have supported {@link #commonLevel} for the settle period. */
     boolean isSettled(Configuration configuration, Connections connections, long now) {
         for (Member voter : configuration.voters()) {
             long since = startedNanos;
             if (!voter.node().equals(self)) {
-                Shown other = shown.get(voter.node());
+                Advertised other = advertised.get(voter.node());
                 if (other == null || !connections.isConnected(voter)) {
                     return false;
                 }
@@ -140,24 +143,27 @@ final class UpgradeWatch {
         return true;
     }
 
-    /** What keeps the cluster from the highest level that this node knows, as a sentence; empty if nothing does. */
+    /**
+     * Describes the voters that keep the cluster below the highest level that this node supports; empty if there are
+     * none.
+     */
     String obstacle(Configuration configuration, Connections connections) {
-        Map<NodeId, String> those = new TreeMap<>();
+        Map<NodeId, String> byNode = new TreeMap<>();
         for (Member voter : configuration.voters()) {
             if (!voter.node().equals(self) && !connections.isConnected(voter)) {
-                those.put(voter.node(), voter.node() + " is away");
-            } else if (known(voter) < knownLevel) {
-                those.put(voter.node(), voter.node() + " knows level " + known(voter) + ": upgrade it");
+                byNode.put(voter.node(), voter.node() + " is unreachable");
+            } else if (supportedLevel(voter) < knownLevel) {
+                byNode.put(voter.node(), voter.node() + " supports level " + supportedLevel(voter) + ": upgrade it");
             }
         }
-        return String.join("; ", those.values());
+        return String.join("; ", byNode.values());
     }
 
-    private int known(Member voter) {
+    private int supportedLevel(Member voter) {
         if (voter.node().equals(self)) {
             return knownLevel;
         }
-        Shown other = shown.get(voter.node());
+        Advertised other = advertised.get(voter.node());
         return other == null || !other.member.equals(voter) ? FeatureLevel.FIRST : other.level;
     }
 }

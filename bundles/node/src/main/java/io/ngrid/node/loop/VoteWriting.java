@@ -11,39 +11,39 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes promises durable on the log lane, and holds back until then whatever the group would do: so nothing leaves the node that
- * depends on a promise which is not on disk [E1], and the event loop, which ends the callers' time, never waits for the disk.
- * Event loop only.
+ * Persists votes on the log lane, and acts as a barrier that defers all other work of the group until the vote is
+ * durable. No message that depends on a vote can therefore leave the node before the vote is on disk [E1], and the
+ * event loop, which enforces call timeouts, never blocks on the disk. Event loop only.
  */
 final class VoteWriting {
     private final VoteStore votes;
     private final GroupLanes lanes;
     private final long timeoutNanos;
-    private final Runnable released;
-    private Deque<Runnable> held = new ArrayDeque<>();
+    private final Runnable onDurable;
+    private Deque<Runnable> deferred = new ArrayDeque<>();
     private boolean writing;
-    private long sinceNanos;
+    private long startNanos;
 
     /**
-     * Nothing is being written.
+     * Creates an idle writer.
      *
-     * @param released called before what was held back goes on
+     * @param onDurable called when a vote is durable, before the deferred steps run
      */
-    VoteWriting(VoteStore votes, GroupLanes lanes, long timeoutNanos, Runnable released) {
+    VoteWriting(VoteStore votes, GroupLanes lanes, long timeoutNanos, Runnable onDurable) {
         this.votes = votes;
         this.lanes = lanes;
         this.timeoutNanos = timeoutNanos;
-        this.released = released;
+        this.onDurable = onDurable;
     }
 
-    /** Writes a promise; what follows it is to be given to {@link #hold}. */
+    /** Starts writing a vote. Subsequent work must go through {@link #whenDurable}. */
     void write(Vote vote, StorageHistory history, long nowNanos) {
         writing = true;
-        sinceNanos = nowNanos;
+        startNanos = nowNanos;
         lanes.writer().execute(() -> {
             votes.write(vote, history);
             lanes.loop().execute(this::written);
-            votes.writeCopy(); // nothing waits for it but the next promise
+            votes.writeCopy(); // only the next vote waits for this
         });
     }
 
@@ -51,25 +51,25 @@ final class VoteWriting {
         return writing;
     }
 
-    /** Whether it takes so long that the disk may never answer. */
+    /** Whether the write has taken so long that the disk may be hung. */
     boolean isOverdue(long nowNanos) {
-        return writing && nowNanos - sinceNanos >= timeoutNanos;
+        return writing && nowNanos - startNanos >= timeoutNanos;
     }
 
-    /** Whether others would take this node for lost soon if it went on to say nothing. */
+    /** Whether peers would soon consider this node dead if it stayed silent. */
     boolean isLong(long nowNanos) {
-        return writing && nowNanos - sinceNanos >= timeoutNanos / 2;
+        return writing && nowNanos - startNanos >= timeoutNanos / 2;
     }
 
-    /** Does something when the promise is durable, in the order of the calls. */
+    /** Runs a step now, or as soon as the vote in flight is durable. Steps run in submission order. */
     void hold(Runnable step) {
-        held.add(step);
+        deferred.add(step);
     }
 
-    /** Nothing more comes of what was held back. */
+    /** Discards the deferred steps. */
     void end() {
         writing = false;
-        held.clear();
+        deferred.clear();
     }
 
     private void written() {
@@ -77,20 +77,20 @@ final class VoteWriting {
             return;
         }
         writing = false;
-        released.run();
-        Deque<Runnable> steps = held;
-        held = new ArrayDeque<>();
+        onDurable.run();
+        Deque<Runnable> steps = deferred;
+        deferred = new ArrayDeque<>();
         while (!writing && !steps.isEmpty()) {
             steps.remove().run();
         }
-        held.addAll(steps); // behind what follows the next promise
+        deferred.addAll(steps); // after the steps deferred by the next vote
     }
 
     /**
-     * What a node shows while it can do nothing: that it is there, and that others need not wait for it.
+     * The heartbeat to send while a vote blocks the node: it is alive, but peers need not wait for it.
      *
-     * @param last what it has shown before
-     * @param end the end of its log, which may have been cut since
+     * @param last the previous heartbeat
+     * @param end the end of the log, which may have been truncated since
      */
     static @Nullable Heartbeat sign(@Nullable Heartbeat last, LogPosition end) {
         return last == null

@@ -5,37 +5,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.NodeId;
 import org.junit.jupiter.api.Test;
 
-/** What a follower says of the entries that it has missed. */
 class CatchingUpTest {
     private static final long SECOND = 1_000_000_000L;
     private static final NodeId LEADER = new NodeId("node-3");
 
-    private final CatchingUp catchingUp = new CatchingUp();
+    private final CatchingUp tracker = new CatchingUp();
 
     @Test
-    void itSaysHowFarItIsAndHowLongTheRestTakes() {
-        assertThat(catchingUp.look(LEADER, 100, 1000, 0))
-                .as("it may be done at once")
+    void reportsProgressAndRemainingTime() {
+        assertThat(tracker.look(LEADER, 100, 1000, 0))
+                .as("too early to report")
                 .isEmpty();
-        assertThat(catchingUp.look(LEADER, 100, 1000, SECOND))
+        assertThat(tracker.look(LEADER, 100, 1000, SECOND))
                 .as("there is no rate yet")
                 .isEqualTo("catching up with node-3: 100 of 1000 entries");
-        assertThat(catchingUp.look(LEADER, 300, 1100, 2 * SECOND))
+        assertThat(tracker.look(LEADER, 300, 1100, 2 * SECOND))
                 .isEqualTo("catching up with node-3: 300 of 1100 entries, about 8 s left");
-        assertThat(catchingUp.look(LEADER, 300, 100_300, 2 * SECOND)).endsWith(", about 16 min left");
-        assertThat(catchingUp.look(LEADER, 300, 1_000_300, 2 * SECOND)).endsWith(", about 2 h left");
+        assertThat(tracker.look(LEADER, 300, 100_300, 2 * SECOND)).endsWith(", about 16 min left");
+        assertThat(tracker.look(LEADER, 300, 1_000_300, 2 * SECOND)).endsWith(", about 2 h left");
     }
 
     @Test
-    void whoHasCaughtUpSaysNothingUntilTheLeaderIsHeardAnew() {
-        catchingUp.look(LEADER, 100, 1000, 0);
-        assertThat(catchingUp.look(LEADER, 1000, 1000, 2 * SECOND)).isEmpty();
-        assertThat(catchingUp.look(LEADER, 1000, 1005, 4 * SECOND))
-                .as("usual lag")
+    void reportsNothingAfterCatchingUpUntilLeaderReconnects() {
+        tracker.look(LEADER, 100, 1000, 0);
+        assertThat(tracker.look(LEADER, 1000, 1000, 2 * SECOND)).isEmpty();
+        assertThat(tracker.look(LEADER, 1000, 1005, 4 * SECOND))
+                .as("ordinary lag")
                 .isEmpty();
 
-        assertThat(catchingUp.look(null, 1000, 0, 5 * SECOND)).isEmpty();
-        assertThat(catchingUp.look(LEADER, 1000, 3000, 6 * SECOND)).isEmpty();
-        assertThat(catchingUp.look(LEADER, 2000, 3000, 7 * SECOND)).endsWith("2000 of 3000 entries, about 1 s left");
+        assertThat(tracker.look(null, 1000, 0, 5 * SECOND)).isEmpty();
+        assertThat(tracker.look(LEADER, 1000, 3000, 6 * SECOND)).isEmpty();
+        assertThat(tracker.look(LEADER, 2000, 3000, 7 * SECOND)).endsWith("2000 of 3000 entries, about 1 s left");
     }
 }

@@ -11,68 +11,68 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CompletionsTest {
-    private final Deque<Runnable> handedOver = new ArrayDeque<>();
-    private final Completions completions = new Completions(new Later());
-    private final List<Integer> ended = new ArrayList<>();
+    private final Deque<Runnable> submitted = new ArrayDeque<>();
+    private final Completions completions = new Completions(new ManualLane());
+    private final List<Integer> completed = new ArrayList<>();
 
     private void wake(int from, int to) {
         for (int i = from; i <= to; i++) {
             int number = i;
-            completions.addWake(() -> ended.add(number));
+            completions.addWake(() -> completed.add(number));
         }
         completions.endTurn();
     }
 
     @Test
-    void aThreadThatWaitsAloneIsWokenAtOnce() {
+    void wakesSingleThreadInline() {
         wake(1, 1);
-        assertThat(ended).containsExactly(1);
-        assertThat(handedOver).isEmpty();
+        assertThat(completed).containsExactly(1);
+        assertThat(submitted).isEmpty();
     }
 
     @Test
-    void manyThreadsAreWokenByTheCallbackLaneTogether() {
+    void wakesManyThreadsInOneBatchOnCallbackLane() {
         wake(1, 100);
-        assertThat(ended).isEmpty();
-        assertThat(handedOver).hasSize(1);
-        handedOver.remove().run();
-        assertThat(ended).hasSize(100).isSorted();
+        assertThat(completed).isEmpty();
+        assertThat(submitted).hasSize(1);
+        submitted.remove().run();
+        assertThat(completed).hasSize(100).isSorted();
     }
 
     @Test
-    void whatMayRunAnybodysCodeNeverRunsOnTheEventLoopAndNothingOvertakesIt() {
-        completions.add(() -> ended.add(1));
+    void runsGeneralCompletionsOnCallbackLaneInOrder() {
+        completions.add(() -> completed.add(1));
         wake(2, 2);
         wake(3, 3);
-        assertThat(ended).isEmpty();
-        while (!handedOver.isEmpty()) {
-            handedOver.remove().run();
+        assertThat(completed).isEmpty();
+        while (!submitted.isEmpty()) {
+            submitted.remove().run();
         }
         wake(4, 4);
-        assertThat(ended).containsExactly(1, 2, 3, 4);
+        assertThat(completed).containsExactly(1, 2, 3, 4);
     }
 
     @Test
-    void oneThatFailsKeepsNoOtherWaiting() {
+    void failingCompletionDoesNotBlockOthers() {
         completions.add(() -> {
             throw new IllegalStateException("planned");
         });
         wake(2, 2);
-        assertThatThrownBy(handedOver.remove()::run).hasMessage("planned");
+        assertThatThrownBy(submitted.remove()::run).hasMessage("planned");
         wake(3, 3);
-        assertThat(ended).isEmpty();
-        while (!handedOver.isEmpty()) {
-            handedOver.remove().run();
+        assertThat(completed).isEmpty();
+        while (!submitted.isEmpty()) {
+            submitted.remove().run();
         }
         wake(4, 4);
-        assertThat(ended).containsExactly(2, 3, 4);
-        assertThat(handedOver).isEmpty();
+        assertThat(completed).containsExactly(2, 3, 4);
+        assertThat(submitted).isEmpty();
     }
 
-    private final class Later implements Lane {
+    private final class ManualLane implements Lane {
         @Override
         public boolean execute(Runnable task) {
-            return handedOver.add(task);
+            return submitted.add(task);
         }
 
         @Override

@@ -8,58 +8,58 @@ import org.junit.jupiter.api.Test;
 class DiskPaceTest {
     private static final long MILLI = 1_000_000L;
 
-    private final DiskPace pace = new DiskPace(new NodeId("node-1"), 1_000 * MILLI);
-    private long changes;
+    private final DiskPace monitor = new DiskPace(new NodeId("node-1"), 1_000 * MILLI);
+    private long ticket;
     private long now;
 
     private void write(long millis) {
-        pace.staged(++changes, now);
+        monitor.staged(++ticket, now);
         now += millis * MILLI;
-        pace.flushed(changes, now);
-        pace.judge(pace.hangs(now));
+        monitor.flushed(ticket, now);
+        monitor.judge(monitor.hangs(now));
     }
 
     @Test
     void aDiskIsSlowAfterEightSlowWritesInARow() {
         for (int i = 0; i < 7; i++) {
             write(200);
-            assertThat(pace.note()).isEmpty();
+            assertThat(monitor.note()).isEmpty();
         }
         write(200);
-        assertThat(pace.note()).isEqualTo("disk slow: writes to the log take 200 ms or longer");
+        assertThat(monitor.note()).isEqualTo("disk slow: writes to the log take 200 ms or longer");
         write(199);
-        assertThat(pace.isSlow()).isFalse();
-        assertThat(pace.note()).isEmpty();
+        assertThat(monitor.isSlow()).isFalse();
+        assertThat(monitor.note()).isEmpty();
     }
 
     @Test
     void threeVerySlowWritesAreEnough() {
         write(5_000);
         write(5_000);
-        assertThat(pace.isSlow()).isFalse();
+        assertThat(monitor.isSlow()).isFalse();
         write(200);
-        assertThat(pace.isSlow()).isTrue();
+        assertThat(monitor.isSlow()).isTrue();
     }
 
     @Test
-    void theWaitForAShortageToEndIsNotTheDisksTime() {
-        pace.staged(++changes, now);
+    void ignoresTimeSpentWaitingForShortage() {
+        monitor.staged(++ticket, now);
         now += 10_000 * MILLI;
-        pace.stalled(now);
-        assertThat(pace.hangs(now + 100 * MILLI)).isFalse();
-        assertThat(pace.hangs(now + 2_000 * MILLI)).isTrue();
+        monitor.stalled(now);
+        assertThat(monitor.hangs(now + 100 * MILLI)).isFalse();
+        assertThat(monitor.hangs(now + 2_000 * MILLI)).isTrue();
     }
 
     @Test
-    void aDiskHangsWhileAWriteDoesNotEnd() {
-        pace.staged(1, now);
-        pace.staged(2, now + 1_500 * MILLI); // the first one counts
-        assertThat(pace.hangs(now + 1_999 * MILLI)).isFalse();
-        assertThat(pace.hangs(now + 2_000 * MILLI)).isTrue();
+    void reportsHungDiskUntilWriteCompletes() {
+        monitor.staged(1, now);
+        monitor.staged(2, now + 1_500 * MILLI); // only the first write is timed
+        assertThat(monitor.hangs(now + 1_999 * MILLI)).isFalse();
+        assertThat(monitor.hangs(now + 2_000 * MILLI)).isTrue();
 
-        pace.judge(true);
-        assertThat(pace.note()).isEqualTo("disk hangs: a write has taken longer than 1000 ms and has not ended");
-        pace.flushed(1, now + 3_000 * MILLI);
-        assertThat(pace.hangs(now + 9_000 * MILLI)).isFalse();
+        monitor.judge(true);
+        assertThat(monitor.note()).isEqualTo("disk hangs: a write has taken longer than 1000 ms and has not ended");
+        monitor.flushed(1, now + 3_000 * MILLI);
+        assertThat(monitor.hangs(now + 9_000 * MILLI)).isFalse();
     }
 }

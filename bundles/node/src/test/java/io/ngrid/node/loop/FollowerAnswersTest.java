@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** [R5] When a follower answers its own callers. */
+/** When a follower completes its local calls [R5]. */
 class FollowerAnswersTest implements FollowerAnswers.Callers {
-    private final FollowerAnswers answers = new FollowerAnswers(this);
+    private final FollowerAnswers responder = new FollowerAnswers(this);
     private final List<Long> answered = new ArrayList<>();
     private long answeredByLeader;
 
@@ -29,36 +29,36 @@ class FollowerAnswersTest implements FollowerAnswers.Callers {
 
     private void apply(long index, Result result) {
         LogEntry entry = new LogEntry(index, 1, 0, EntryKind.COMMAND, new byte[0]);
-        answers.applied(List.of(new AppliedCommand(entry, new Outcome.Executed(result))));
+        responder.applied(List.of(new AppliedCommand(entry, new Outcome.Executed(result))));
     }
 
     @Test
-    void anAnswerWaitsForTheStateAndForTheDisksInEitherOrder() {
-        answers.answerable(1);
+    void waitsForApplyAndReplicationInEitherOrder() {
+        responder.answerable(1);
         for (long index = 1; index <= 3; index++) {
             apply(index, new Result.Done());
         }
         assertThat(answered).containsExactly(1L);
 
-        answers.answerable(2);
+        responder.answerable(2);
         assertThat(answered).containsExactly(1L, 2L);
     }
 
     @Test
-    void whatTheLeaderHasAnsweredIsNotKept() {
+    void dropsCommandsAlreadyAnsweredByLeader() {
         apply(1, new Result.Done());
         answeredByLeader = 2;
         apply(2, new Result.Done());
 
-        answers.answerable(2);
+        responder.answerable(2);
         assertThat(answered).isEmpty();
     }
 
     @Test
-    void elementsComeFromTheLeader() {
+    void leavesResultsWithElementsToLeader() {
         apply(1, new Result.Polled(1, List.of(1L)));
 
-        answers.answerable(1);
+        responder.answerable(1);
         assertThat(answered).isEmpty();
     }
 }

@@ -15,14 +15,14 @@ class ForeignBodiesTest {
     private static final Member OTHER = new Member(new NodeId("node-2"), new StorageId(new UUID(1, 2)));
 
     @Test
-    void whatCannotBeReadIsDroppedAndTheNextOneRead() {
-        ForeignBodies bodies = new ForeignBodies(new NodeId("node-1"));
+    void dropsMalformedPayloadsAndContinues() {
+        ForeignBodies decoder = new ForeignBodies(new NodeId("node-1"));
         Request.Open open = new Request.Open(new UUID(3, 4), 1);
-        assertThat(bodies.read(OTHER, new byte[3], ClientCodec::decodeRequest, 0))
+        assertThat(decoder.read(OTHER, new byte[3], ClientCodec::decodeRequest, 0))
                 .isNull();
-        assertThat(bodies.read(OTHER, new byte[3], Configuration::decode, 0)).isNull();
-        assertThat(bodies.read(OTHER, ClientCodec.encode(open), ClientCodec::decodeRequest, 0))
+        assertThat(decoder.read(OTHER, new byte[3], Configuration::decode, 0)).isNull();
+        assertThat(decoder.read(OTHER, ClientCodec.encode(open), ClientCodec::decodeRequest, 0))
                 .isEqualTo(open);
-        assertThat(bodies.dropped()).isEqualTo(2);
+        assertThat(decoder.dropped()).isEqualTo(2);
     }
 }

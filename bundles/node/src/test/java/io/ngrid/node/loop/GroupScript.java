@@ -46,8 +46,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * The group of node-2, one of three, with its real cores and storage. The test plays the other nodes, and runs the lanes: what
- * they hand to the event loop runs at once.
+ * The group of node-2 in a three-node cluster, with real cores and storage. The test acts as the other nodes and runs
+ * the lanes manually; tasks for the event loop run immediately.
  */
 final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
     final MemoryDisk disk = new MemoryDisk(1);
@@ -56,7 +56,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
     final Member three = new Member(new NodeId("node-3"), new StorageId(new UUID(0, 3)));
     final List<Message> sent = new ArrayList<>();
     final List<Throwable> failures = new ArrayList<>();
-    /** Heartbeats that showed another end of the log than it had. */
+    /** Heartbeats whose last log position did not match the log. */
     final List<Heartbeat> untrue = new ArrayList<>();
 
     final Storage storage;
@@ -65,7 +65,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
     };
     final ReplicatedGroup group;
     private final ChangeLog log;
-    private final Map<String, HandLane> lanes = new HashMap<>();
+    private final Map<String, ManualLane> lanes = new HashMap<>();
     long now = 1_000_000_000L;
 
     GroupScript() {
@@ -77,8 +77,8 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
         LogEntry formation = new LogEntry(1, 1, 0, EntryKind.CONFIGURATION, voters.encode());
         MemberStart start = MemberStart.fresh(storage.form(formation, voters.cluster()), voters);
         log = start.group().log();
-        Lanes mine = new HandLanes();
-        HandLane loop = (HandLane) mine.start("loop", at -> Long.MAX_VALUE, this::failed);
+        Lanes manualLanes = new ManualLanes();
+        ManualLane loop = (ManualLane) manualLanes.start("loop", at -> Long.MAX_VALUE, this::failed);
         loop.direct = true;
         group = new ReplicatedGroup(
                 self,
@@ -86,7 +86,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
                 new CoreElectionFactory().create(start.election(self, config), new Random(1), now),
                 new CoreReplicationFactory().create(start.replication(self, config), log, now),
                 GridState.EMPTY,
-                GroupLanes.on(loop, mine, this::failed),
+                GroupLanes.on(loop, manualLanes, this::failed),
                 config,
                 this,
                 this,
@@ -108,12 +108,12 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
         request(three, epoch, previous, commitIndex, entries);
     }
 
-    /** Of whoever leads by then. */
+    /** Sends a replication request from the given leader. */
     void request(Member from, long epoch, LogPosition previous, long commitIndex, LogEntry... entries) {
         group.received(from, new ReplicationRequest(epoch, previous, commitIndex, Arrays.asList(entries)), now);
     }
 
-    /** A voter that has lost its leader, too, and shows the end of its log. */
+    /** Sends a heartbeat from a voter that has lost its leader too. */
     void lostLeader(Member voter, long epoch, LogPosition last, boolean forfeits) {
         List<NodeId> hears = List.of(one, self, three).stream()
                 .filter(other -> !other.equals(voter))
@@ -124,27 +124,27 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
         group.received(voter, beat, now);
     }
 
-    /** Makes it the leader, by the votes of the others. */
+    /** Gets this node elected. */
     void lead() {
         for (int i = 0; sent(ReplicationRequest.class).isEmpty(); i++) {
             if (i == 50) {
-                throw new AssertionError("it does not lead");
+                throw new AssertionError("the node was not elected");
             }
             now += 100_000_000;
             lostLeader(one, 1, new LogPosition(1, 1), true);
             lostLeader(three, 1, new LogPosition(1, 1), true);
             group.tick(now);
-            for (ElectionRequest asked : sent(ElectionRequest.class)) {
-                long promised = asked.preVote() ? asked.epoch() - 1 : asked.epoch();
+            for (ElectionRequest request : sent(ElectionRequest.class)) {
+                long voterEpoch = request.preVote() ? request.epoch() - 1 : request.epoch();
                 group.received(
                         three,
-                        new ElectionResponse(asked.preVote(), asked.epoch(), asked.attempt(), true, promised),
+                        new ElectionResponse(request.preVote(), request.epoch(), request.attempt(), true, voterEpoch),
                         now);
             }
         }
     }
 
-    /** Messages of a kind that were sent. */
+    /** The sent messages of a type. */
     <T extends Message> List<T> sent(Class<T> kind) {
         return sent.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
@@ -153,7 +153,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
         return new LogEntry(index, epoch, index, EntryKind.NO_OP, new byte[0]);
     }
 
-    /** Runs what a lane has been given. */
+    /** Runs a lane's queued tasks, then its tick. */
     void run(String lane) {
         lanes.get(lane).run();
     }
@@ -168,7 +168,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
         return acks;
     }
 
-    // ---- the node around it
+    // ---- callbacks of the group
 
     @Override
     public void send(NodeId to, Message message) {
@@ -226,11 +226,11 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
     @Override
     public void divided(String reason) {}
 
-    private final class HandLanes implements Lanes {
+    private final class ManualLanes implements Lanes {
         @Override
         public Lane start(String role, Lane.Tick tick, Consumer<Throwable> failed) {
-            HandLane lane = new HandLane(tick, failed);
-            lane.direct = role.equals("log"); // promises are written at once, the log when the test says so
+            ManualLane lane = new ManualLane(tick, failed);
+            lane.direct = role.equals("log"); // votes are written immediately, the log only on run("log")
             lanes.put(role, lane);
             return lane;
         }
@@ -241,13 +241,13 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
         }
     }
 
-    private final class HandLane implements Lane {
+    private final class ManualLane implements Lane {
         private final Deque<Runnable> tasks = new ArrayDeque<>();
         private final Lane.Tick tick;
         private final Consumer<Throwable> failed;
         boolean direct;
 
-        HandLane(Lane.Tick tick, Consumer<Throwable> failed) {
+        ManualLane(Lane.Tick tick, Consumer<Throwable> failed) {
             this.tick = tick;
             this.failed = failed;
         }

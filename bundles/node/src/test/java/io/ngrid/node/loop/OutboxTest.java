@@ -10,31 +10,30 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Which bodies share a message. */
 class OutboxTest {
     private final List<List<Long>> messages = new ArrayList<>();
     private final List<Long> accepted = new ArrayList<>();
-    private final Outbox outbox = new Outbox(this::carry);
-    private boolean room = true;
+    private final Outbox outbox = new Outbox(this::transmit);
+    private boolean writable = true;
     private long sent;
 
-    private boolean carry(byte[] body) {
-        if (room) {
+    private boolean transmit(byte[] body) {
+        if (writable) {
             messages.add(ClientCodec.decodeRequests(body).stream()
                     .map(request -> ((Request.Read) request).read())
                     .toList());
         }
-        return room;
+        return writable;
     }
 
-    private void send(int bytes, boolean joins) {
+    private void send(int bytes, boolean batchable) {
         long number = ++sent;
         Request read = new Request.Read(new UUID(0, 0), number, 0, 1, new Query.Get("prices", new byte[bytes]));
-        outbox.send(() -> ClientCodec.encode(read), joins, () -> accepted.add(number));
+        outbox.send(() -> ClientCodec.encode(read), batchable, () -> accepted.add(number));
     }
 
     @Test
-    void oneThatGoesAloneOvertakesNothing() {
+    void unbatchableBodyKeepsItsOrder() {
         send(1, true);
         send(1, true);
         assertThat(messages).isEmpty();
@@ -44,7 +43,7 @@ class OutboxTest {
     }
 
     @Test
-    void aMessageIsLimitedInBytes() {
+    void limitsBatchSizeInBytes() {
         for (int i = 0; i < 3; i++) {
             send(Outbox.MAX_JOINED_BYTES / 3, true);
         }
@@ -56,7 +55,7 @@ class OutboxTest {
     }
 
     @Test
-    void aMessageIsLimitedInBodies() {
+    void limitsBodiesPerBatch() {
         for (int i = 0; i <= ClientCodec.MAX_JOINED; i++) {
             send(1, true);
         }
@@ -66,15 +65,15 @@ class OutboxTest {
     }
 
     @Test
-    void aJoinedMessageThatFindsNoRoomGoesLaterAsItIs() {
-        room = false;
+    void retriesRejectedBatchUnchanged() {
+        writable = false;
         send(1, true);
         send(1, true);
         outbox.flush();
         send(1, true);
         assertThat(accepted).isEmpty();
 
-        room = true;
+        writable = true;
         outbox.retry();
         assertThat(messages).containsExactly(List.of(1L, 2L), List.of(3L));
         assertThat(accepted).containsExactly(1L, 2L, 3L);

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What a node knows of another one. */
 class PeerBoardTest {
     private static final Member ONE = member("node-1", 1);
     private static final Member TWO = member("node-2", 2);
@@ -29,7 +28,7 @@ class PeerBoardTest {
     private static final Configuration BOTH =
             new Configuration(new ClusterId(new UUID(1, 1)), List.of(ONE, TWO), 0, FeatureLevel.MEMBERS);
 
-    private final PeerBoard board = new PeerBoard();
+    private final PeerBoard tracker = new PeerBoard();
 
     private static Member member(String node, long storage) {
         return new Member(new NodeId(node), new StorageId(new UUID(0, storage)));
@@ -37,11 +36,11 @@ class PeerBoardTest {
 
     private NodeStatus.PeerView two(Configuration configuration) {
         PeerStatus link = new PeerStatus(new NodeInfo(TWO.node(), "h", 7400), true, 0, 0, 0, 0, 0, 0, 0);
-        return board.views(0, List.of(link), List.of(), configuration, null).get(0);
+        return tracker.views(0, List.of(link), List.of(), configuration, null).get(0);
     }
 
     private DiskHealth diskAfter(boolean forfeits, boolean fit, boolean full) {
-        board.heard(
+        tracker.heard(
                 TWO,
                 new Heartbeat(
                         1,
@@ -64,49 +63,49 @@ class PeerBoardTest {
     }
 
     @Test
-    void theDiskIsAsTheLastHeartbeatSays() {
-        board.connected(TWO);
+    void reportsDiskHealthFromLastHeartbeat() {
+        tracker.connected(TWO);
         assertThat(two(BOTH).disk()).isEqualTo(DiskHealth.UNKNOWN);
         assertThat(diskAfter(false, true, false)).isEqualTo(DiskHealth.FINE);
         assertThat(diskAfter(false, true, true)).isEqualTo(DiskHealth.FULL_OR_SLOW);
-        assertThat(diskAfter(true, true, true)).as("it stands aside").isEqualTo(DiskHealth.UNKNOWN);
+        assertThat(diskAfter(true, true, true)).as("the peer forfeits the election").isEqualTo(DiskHealth.UNKNOWN);
         assertThat(diskAfter(false, false, false)).isEqualTo(DiskHealth.DAMAGED);
-        board.disconnected(TWO);
+        tracker.disconnected(TWO);
         assertThat(two(BOTH).disk()).isEqualTo(DiskHealth.UNKNOWN);
     }
 
     @Test
-    void aVoterThatComesWithAnotherStorageIsALearner() {
+    void voterWithNewStorageIsLearner() {
         assertThat(two(BOTH).role()).isEqualTo(MemberRole.VOTER);
         assertThat(two(BOTH).storageId()).isEqualTo(TWO.storage().toString());
-        board.connected(NEW_TWO);
+        tracker.connected(NEW_TWO);
         assertThat(two(BOTH).role()).isEqualTo(MemberRole.LEARNER);
         assertThat(two(BOTH).storageId()).isEqualTo(NEW_TWO.storage().toString());
-        assertThat(two(BOTH).voter()).as("what scripts know").isTrue();
+        assertThat(two(BOTH).voter()).as("kept for existing scripts").isTrue();
     }
 
     @Test
-    void whoIsHeardJustNowIsNotSilent() {
-        assertThat(silentMillis(0)).as("never heard").isEqualTo(-1);
+    void silenceIsNeverNegativeOnceFrameWasReceived() {
+        assertThat(silentMillis(0)).as("nothing received yet").isEqualTo(-1);
         assertThat(silentMillis(3_000_000)).isEqualTo(7);
-        assertThat(silentMillis(12_000_000)).as("since the time was taken").isZero();
+        assertThat(silentMillis(12_000_000)).as("received after the clock was read").isZero();
     }
 
-    /** At 10 ms. */
+    /** The current time is 10 ms. */
     private long silentMillis(long receivedNanos) {
         PeerStatus link = new PeerStatus(new NodeInfo(TWO.node(), "h", 7400), true, 0, 0, 0, 0, 0, 0, receivedNanos);
-        return board.views(10_000_000, List.of(link), List.of(), BOTH, null)
+        return tracker.views(10_000_000, List.of(link), List.of(), BOTH, null)
                 .get(0)
                 .silentMillis();
     }
 
     @Test
     void aVoterLeavesAndIsRemoved() {
-        board.connected(TWO);
+        tracker.connected(TWO);
         Configuration leaving = BOTH.changedTo(new VoterSet(List.of(ONE), 0), TWO);
         assertThat(two(leaving).role()).isEqualTo(MemberRole.LEAVING);
         assertThat(two(leaving.settled()).role()).isEqualTo(MemberRole.REMOVED);
-        board.connected(NEW_TWO);
+        tracker.connected(NEW_TWO);
         assertThat(two(leaving.settled()).role()).as("it joins again").isEqualTo(MemberRole.LEARNER);
     }
 }

@@ -23,13 +23,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** [R7] What happens to requests and answers for which a peer's buffer has no room. */
+/** Backpressure: requests and responses when a peer's buffer is full [R7]. */
 class ProxyLinkTest {
     private static final Member PEER = LeaderScript.NODE;
 
-    private final Narrow transport = new Narrow();
-    private final Node node = new Node();
-    private final ProxyLink link = new ProxyLink(node, new NoLane(), 1);
+    private final FakeTransport transport = new FakeTransport();
+    private final FakeNode node = new FakeNode();
+    private final ProxyLink link = new ProxyLink(node, new StoppedLane(), 1);
     private final List<Integer> accepted = new ArrayList<>();
 
     ProxyLinkTest() {
@@ -55,18 +55,18 @@ class ProxyLinkTest {
     }
 
     @Test
-    void requestsThatFindNoRoomFollowOnceAndInOrder() {
+    void sendsBufferedRequestsOnceAndInOrder() {
         link.follow(PEER.node(), 1, "", true, 0);
         transport.sent.clear();
         request(1);
-        transport.room = false;
+        transport.writable = false;
         request(2);
         request(3);
         link.follow(PEER.node(), 1, "", true, 0);
         link.drain();
         assertThat(link.waitsForRoom()).isTrue();
 
-        transport.room = true;
+        transport.writable = true;
         link.follow(PEER.node(), 1, "", true, 0);
         request(4);
         link.drain();
@@ -75,35 +75,35 @@ class ProxyLinkTest {
     }
 
     @Test
-    void requestsThatWaitedForRoomAreNotSentToTheNextLeader() {
+    void discardsBufferedRequestsOnLeaderChange() {
         link.follow(PEER.node(), 1, "", true, 0);
-        transport.room = false;
+        transport.writable = false;
         request(1);
         link.follow(null, 1, "no leader", true, 0);
-        transport.room = true;
+        transport.writable = true;
         transport.sent.clear();
 
         link.follow(PEER.node(), 2, "", true, 0);
         link.drain();
 
         assertThat(transport.sent)
-                .as("the proxy sends again itself what it still wants")
+                .as("the proxy resends its own pending requests")
                 .extracting(ProxyLinkTest::number)
                 .doesNotContain(1L);
     }
 
     @Test
-    void whoAnswersIsToldWhenThereIsRoomAndTheOrderIsKept() {
+    void acceptsBufferedResponsesInOrderOnceWritable() {
         respond(1);
         assertThat(accepted).containsExactly(1);
-        transport.room = false;
+        transport.writable = false;
         respond(2);
         respond(3);
         link.drain();
         assertThat(accepted).containsExactly(1);
         assertThat(link.waitsForRoom()).isTrue();
 
-        transport.room = true;
+        transport.writable = true;
         link.drain();
         assertThat(accepted).containsExactly(1, 2, 3);
         assertThat(transport.sent).extracting(ProxyLinkTest::number).containsExactly(1L, 2L, 3L);
@@ -111,8 +111,8 @@ class ProxyLinkTest {
     }
 
     @Test
-    void whatWaitsForRoomIsEncodedOnce() {
-        transport.room = false;
+    void encodesBufferedResponseOnce() {
+        transport.writable = false;
         respond(1);
         link.drain();
         link.drain();
@@ -120,18 +120,18 @@ class ProxyLinkTest {
     }
 
     @Test
-    void whatIsAnsweredOnBeingToldComesBehindWhatWaits() {
-        transport.room = false;
+    void responseSentFromCallbackFollowsBufferedOnes() {
+        transport.writable = false;
         link.respond(PEER, new Response.Opened(new UUID(0, 1)), () -> respond(3));
         respond(2);
-        transport.room = true;
+        transport.writable = true;
         link.drain();
         assertThat(transport.sent).extracting(ProxyLinkTest::number).containsExactly(1L, 2L, 3L);
     }
 
     @Test
-    void withItsConnectionWhatWaitsIsForgotten() {
-        transport.room = false;
+    void discardsBufferedResponsesOnDisconnect() {
+        transport.writable = false;
         respond(1);
         node.connections.disconnected(PEER);
         link.disconnected(PEER);
@@ -141,26 +141,26 @@ class ProxyLinkTest {
     }
 
     @Test
-    void aPeerThatIsGoneKeepsNobodyWaiting() {
+    void acceptsResponseToDisconnectedPeerImmediately() {
         node.connections.disconnected(PEER);
         respond(1);
         assertThat(accepted).containsExactly(1);
         assertThat(transport.offered).isEmpty();
     }
 
-    /** A transport whose buffers are full when the test says so. */
-    private static final class Narrow implements Transport {
+    /** A transport whose buffers the test can mark as full. */
+    private static final class FakeTransport implements Transport {
         final List<Message> sent = new ArrayList<>();
         final Set<byte[]> offered = Collections.newSetFromMap(new IdentityHashMap<>());
-        boolean room = true;
+        boolean writable = true;
 
         @Override
         public boolean send(NodeId to, Message message) {
             offered.add(message instanceof ClientRequest request ? request.body() : ((ClientResponse) message).body());
-            if (room) {
+            if (writable) {
                 sent.add(message);
             }
-            return room;
+            return writable;
         }
 
         @Override
@@ -183,7 +183,7 @@ class ProxyLinkTest {
         public void close() {}
     }
 
-    private final class Node implements NodeContext {
+    private final class FakeNode implements NodeContext {
         final Connections connections = new Connections();
 
         @Override
@@ -217,7 +217,7 @@ class ProxyLinkTest {
         }
     }
 
-    private static final class NoLane implements Lane {
+    private static final class StoppedLane implements Lane {
         @Override
         public boolean execute(Runnable task) {
             return false;

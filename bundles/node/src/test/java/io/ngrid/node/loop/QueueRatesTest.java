@@ -12,7 +12,7 @@ class QueueRatesTest {
     private final QueueRates rates = new QueueRates();
 
     @Test
-    void ratesAreThoseOfTheLastTenSeconds() {
+    void averagesOverLastTenSeconds() {
         assertThat(rates.look("q", 100, 10, 0)).isEqualTo(Rate.NONE);
         assertThat(rates.look("q", 101, 10, SECOND / 2)).isEqualTo(new Rate(2, 0));
         assertThat(rates.look("q", 110, 14, 2 * SECOND)).isEqualTo(new Rate(5, 2));
@@ -23,7 +23,7 @@ class QueueRatesTest {
     }
 
     @Test
-    void aQueueThatWasMadeAnewBeginsAnew() {
+    void resetsWhenQueueIsRecreated() {
         rates.look("q", 100, 10, 0);
         assertThat(rates.look("q", 3, 0, SECOND)).isEqualTo(Rate.NONE);
         assertThat(rates.look("q", 5, 1, 2 * SECOND)).isEqualTo(new Rate(2, 1));

@@ -21,15 +21,15 @@ class QuorumHealthTest {
         return new Configuration(new ClusterId(new UUID(1, 1)), all, replicationQuorum);
     }
 
-    /** As node-1 sees it. */
-    private static QuorumHealth health(Configuration configuration, Integer... heard) {
+    /** The view from node-1. */
+    private static QuorumHealth health(Configuration configuration, Integer... reachable) {
         Map<Member, DiskHealth> disks = new HashMap<>(Map.of(LeaderScript.member(1), DiskHealth.FINE));
-        List.of(heard).forEach(number -> disks.put(LeaderScript.member(number), DiskHealth.FINE));
+        List.of(reachable).forEach(number -> disks.put(LeaderScript.member(number), DiskHealth.FINE));
         return new QuorumHealth(configuration, disks);
     }
 
-    private static String missing(int voters, int replicationQuorum, Integer... heard) {
-        return health(configuration(voters, replicationQuorum), heard).describe();
+    private static String describe(int voters, int replicationQuorum, Integer... reachable) {
+        return health(configuration(voters, replicationQuorum), reachable).describe();
     }
 
     @Test
@@ -42,20 +42,20 @@ class QuorumHealthTest {
     }
 
     @Test
-    void itNamesWhoIsAwayAndHowManyMoreMayFail() {
-        assertThat(missing(3, 0, 2, 3)).isEmpty();
-        assertThat(missing(3, 0, 2)).isEqualTo("node-3 is away: no other voter may fail");
-        assertThat(missing(5, 0, 2, 3, 4)).isEqualTo("node-5 is away: 1 more may fail");
-        assertThat(missing(3, 0)).isEqualTo("node-2, node-3 are away: writes need 2 of 3 voters, 1 is there");
+    void namesUnreachableVotersAndRemainingTolerance() {
+        assertThat(describe(3, 0, 2, 3)).isEmpty();
+        assertThat(describe(3, 0, 2)).isEqualTo("node-3 is unreachable: no other voter may fail");
+        assertThat(describe(5, 0, 2, 3, 4)).isEqualTo("node-5 is unreachable: 1 more may fail");
+        assertThat(describe(3, 0)).isEqualTo("node-2, node-3 are unreachable: writes need 2 of 3 voters, 1 is available");
     }
 
     @Test
-    void withAHigherReplicationQuorumOneNodeThatIsAwayEndsWrites() {
-        assertThat(missing(5, 5, 2, 3, 4)).isEqualTo("node-5 is away: writes need 5 of 5 voters, 4 are there");
+    void oneUnreachableVoterBlocksWritesWhenAllAreRequired() {
+        assertThat(describe(5, 5, 2, 3, 4)).isEqualTo("node-5 is unreachable: writes need 5 of 5 voters, 4 are available");
     }
 
     @Test
-    void withALowerOneTheElectionOfTheNextLeaderCounts() {
-        assertThat(missing(5, 1, 2, 3, 4)).isEqualTo("node-5 is away: no other voter may fail");
+    void electionQuorumLimitsToleranceWhenReplicationQuorumIsLow() {
+        assertThat(describe(5, 1, 2, 3, 4)).isEqualTo("node-5 is unreachable: no other voter may fail");
     }
 }

@@ -16,14 +16,14 @@ import io.ngrid.spi.storage.StorageException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a node makes of its cores' decisions and its disk's answers. */
+/** How the group executes the effects of its cores, and how it handles disk failures. */
 class ReplicatedGroupTest {
     private static final LogPosition FORMATION = new LogPosition(1, 1);
 
     private final GroupScript node = new GroupScript();
 
     @Test
-    void entriesAreAcknowledgedWhenTheLogHasBeenForced() {
+    void acknowledgesEntriesOnlyAfterFsync() {
         node.request(2, FORMATION, 0, entry(2, 2));
         assertThat(node.acks()).isEmpty();
         node.run("log");
@@ -32,7 +32,7 @@ class ReplicatedGroupTest {
 
     /** [D1] */
     @Test
-    void H42_aFailedForceIsAcknowledgedNeitherThenNorLater() {
+    void H42_neverAcknowledgesAfterFailedFsync() {
         node.disk.failForce(path -> path.startsWith("group-0/log/"), 1);
         node.request(2, FORMATION, 0, entry(2, 2));
         node.run("log");
@@ -42,18 +42,18 @@ class ReplicatedGroupTest {
         assertThat(node.acks()).isEmpty();
     }
 
-    /** [D1] whichever file it was that failed. */
+    /** [D1] Regardless of which file failed. */
     @Test
-    void aNodeThatIsDegradedAcknowledgesNothingMoreAlthoughItsLogIsSound() {
+    void degradedNodeStopsAcknowledgingEvenWithHealthyLog() {
         node.request(2, FORMATION, 0, entry(2, 2));
         node.group.degraded(node.now);
         node.run("log");
         assertThat(node.acks()).isEmpty();
     }
 
-    /** It has stopped writing by itself. */
+    /** A degraded node stops writing deliberately. */
     @Test
-    void aNodeThatIsDegradedDoesNotSayThatItsDiskHangs() {
+    void degradedNodeDoesNotReportHungDisk() {
         node.request(2, FORMATION, 0, entry(2, 2));
         node.group.degraded(node.now);
         node.now += 60_000_000_000L;
@@ -63,7 +63,7 @@ class ReplicatedGroupTest {
 
     /** [E1], [D1] */
     @Test
-    void anEpochThatCannotBeMadeDurableIsNotAcknowledgedIn() {
+    void doesNotAcknowledgeInEpochThatWasNotPersisted() {
         node.disk.failForce(path -> path.equals("group-0/vote"), 1);
         try {
             node.request(2, FORMATION, 0, entry(2, 2));
@@ -74,9 +74,9 @@ class ReplicatedGroupTest {
         assertThat(node.acks()).isEmpty();
     }
 
-    /** [E1] A heartbeat is due in the very turn in which the tail that it shows is replaced. */
+    /** [E1] A heartbeat falls due in the same turn in which the log's tail is replaced. */
     @Test
-    void aHeartbeatShowsTheLogAsItIsAlsoInTheTurnInWhichAFetchReplacesItsTail() {
+    void heartbeatMatchesLogWhenFetchReplacesTail() {
         node.request(2, FORMATION, 0, entry(2, 2), entry(2, 3));
         node.run("log");
         for (int beats = 0; node.sent(LogFetch.class).isEmpty() && beats < 30; beats++) {
@@ -97,10 +97,13 @@ class ReplicatedGroupTest {
         assertThat(node.untrue).isEmpty();
     }
 
-    /** [E1] An entry is taken, and then what is committed cannot be read: what tells others of that shows the entry. */
+    /**
+     * [E1] An entry is appended, then reading committed entries fails. The heartbeat that announces this must include
+     * the entry.
+     */
     @Test
-    void aHeartbeatShowsTheLogAsItIsAlsoInTheTurnInWhichTheNodeIsDegraded() {
-        LogEntry[] large = new LogEntry[12]; // so that the first are no longer in memory
+    void heartbeatMatchesLogWhenNodeDegrades() {
+        LogEntry[] large = new LogEntry[12]; // evicts the first entries from memory
         for (int i = 0; i < large.length; i++) {
             large[i] = new LogEntry(2 + i, 2, 2 + i, EntryKind.NO_OP, new byte[1 << 20]);
         }
@@ -116,9 +119,9 @@ class ReplicatedGroupTest {
         assertThat(node.untrue).isEmpty();
     }
 
-    /** [D1] Another epoch is seen, its write fails: whoever connects is sent nothing more in the old one. */
+    /** [D1] The leader sees a higher epoch and fails to persist it. It must send no more requests in the old epoch. */
     @Test
-    void aLeaderThatCannotWriteTheEpochThatEndsItLeadsNoMore() {
+    void leaderStepsDownWhenHigherEpochCannotBePersisted() {
         node.lead();
         node.disk.failForce(path -> path.equals("group-0/vote"), 1);
         try {

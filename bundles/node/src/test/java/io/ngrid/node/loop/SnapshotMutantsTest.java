@@ -12,39 +12,39 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A late snapshot, which would take the state back, is found. */
+/** Checks that the tests catch mutants that accept a stale snapshot, which would roll the state back. */
 class SnapshotMutantsTest {
     private static final String LOOP = "node/src/main/java/io/ngrid/node/loop/";
     private static final String TEST =
-            SnapshotReceivingTest.class.getName() + "#aSnapshotThatTheCommitIndexHasReachedIsNeitherInstalledNorTaken";
+            SnapshotReceivingTest.class.getName() + "#ignoresSnapshotAtOrBelowCommitIndex";
 
     @TempDir
     Path directory;
 
     @ParameterizedTest
     @MethodSource("planted")
-    void itIsFound(Planted planted) throws IOException {
+    void detectsMutant(Planted planted) throws IOException {
         assertThat(planted.isFound(directory)).as(planted.toString()).isTrue();
     }
 
     @Test
-    void theTestIsGreenWithoutIt() {
+    void passesWithoutMutant() {
         assertThat(Planted.failure(TEST, directory)).isEmpty();
     }
 
     static List<Planted> planted() {
         Mutant installed = Mutant.of(
                 "27a",
-                "a late snapshot installed",
-                LOOP + "ReplicatedGroup.java",
+                "stale snapshot installed",
+                LOOP + "group/ReplicatedGroup.java",
                 " && snapshot.index() > commitIndex;",
                 ";");
-        Mutant taken = Mutant.of(
+        Mutant accepted = Mutant.of(
                 "27b",
-                "pieces of a late snapshot taken",
-                LOOP + "snapshot/SnapshotReceiving.java",
+                "chunks of a stale snapshot accepted",
+                LOOP + "snapshot/SnapshotReceiver.java",
                 "if (chunk.snapshot().index() <= host.commitIndex()) {",
                 "if (chunk.snapshot().index() < 0) {");
-        return Planted.chosen(List.of(new Planted(installed, TEST), new Planted(taken, TEST)));
+        return Planted.chosen(List.of(new Planted(installed, TEST), new Planted(accepted, TEST)));
     }
 }

@@ -28,12 +28,12 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** [C1] What a follower takes of a snapshot, and what it makes of it. */
+/** How a follower receives and installs snapshots [C1]. */
 public class SnapshotReceivingTest {
     private static final LogPosition FORMATION = new LogPosition(1, 1);
     private final GroupScript node = new GroupScript();
 
-    /** A leader's checkpoint at an index, as bytes. */
+    /** The bytes of a leader's checkpoint at the given index. */
     private static byte[] checkpoint(long index, int size) {
         MemoryDisk disk = new MemoryDisk(7);
         Storage storage = new NqueueStorageFactory()
@@ -60,7 +60,7 @@ public class SnapshotReceivingTest {
     }
 
     @Test
-    void aSnapshotThatIsWholeIsNotDiscardedForAnotherBeforeItIsInstalled() {
+    void completeSnapshotIsNotReplacedBeforeInstallation() {
         byte[] a = checkpoint(40, 100);
         byte[] b = checkpoint(50, 1000);
         List<Long> installed = new ArrayList<>();
@@ -72,9 +72,9 @@ public class SnapshotReceivingTest {
         };
         node.request(2, FORMATION, 3, entry(2, 2), entry(2, 3));
         node.run("log");
-        received(a, 40); // it waits for what was to be applied before
+        received(a, 40); // installation waits for pending applies
 
-        // node-1 becomes the leader, and sends the beginning of its own, 50
+        // node-1 becomes the leader and sends the first chunk of its snapshot at index 50.
         node.request(node.one, 3, new LogPosition(2, 3), 3);
         node.group.received(
                 node.one, new SnapshotChunk(3, new LogPosition(2, 50), b.length, 0, Arrays.copyOf(b, 300)), node.now);
@@ -88,7 +88,7 @@ public class SnapshotReceivingTest {
         assertThatCode(again::openGroup).doesNotThrowAnyException();
     }
 
-    /** Node-3 sends all of it. */
+    /** Delivers the whole snapshot from node-3. */
     private void received(byte[] checkpoint, long index) {
         node.group.received(
                 node.three,
@@ -98,18 +98,18 @@ public class SnapshotReceivingTest {
     }
 
     @Test
-    void theNodesOwnCheckpointThatWasWrittenIsPublishedIfTheSnapshotIsNotWantedAnyMore() {
+    void publishesLocalCheckpointWhenSnapshotIsNoLongerNeeded() {
         List<Boolean> wanted = new ArrayList<>();
         node.onInstall = snapshot -> wanted.add(node.group.wants(snapshot));
         node.request(2, FORMATION, 3, entry(2, 2), entry(2, 3));
         node.run("apply");
-        for (int i = 0; i < 70; i++) { // a checkpoint of its own becomes due
+        for (int i = 0; i < 70; i++) { // a local checkpoint becomes due
             node.now += 500_000_000L;
             node.request(2, new LogPosition(2, 3), 3);
             node.group.tick(node.now);
         }
-        node.run("apply"); // frozen
-        received(checkpoint(6, 100), 6); // whole, and its own is written; the log is not flushed
+        node.run("apply"); // freezes the state
+        received(checkpoint(6, 100), 6); // snapshot complete, local checkpoint written, log not flushed
         node.request(2, new LogPosition(2, 3), 6, entry(2, 4), entry(2, 5), entry(2, 6));
         node.run("log");
         node.run("apply");
@@ -118,11 +118,11 @@ public class SnapshotReceivingTest {
         assertThat(node.group.store().checkpoints().index()).isEqualTo(3);
     }
 
-    /** What it stands for is known to be committed from the log meanwhile: installed, it might take the state back. */
+    /** The log has been committed up to the snapshot in the meantime, so installing it could roll the state back. */
     @Test
-    void aSnapshotThatTheCommitIndexHasReachedIsNeitherInstalledNorTaken() {
-        byte[] late = checkpoint(3, 100);
-        SnapshotChunk all = new SnapshotChunk(2, new LogPosition(2, 3), late.length, 0, late);
+    void ignoresSnapshotAtOrBelowCommitIndex() {
+        byte[] stale = checkpoint(3, 100);
+        SnapshotChunk all = new SnapshotChunk(2, new LogPosition(2, 3), stale.length, 0, stale);
         List<Boolean> wanted = new ArrayList<>();
         node.onInstall = snapshot -> wanted.add(node.group.wants(snapshot));
         node.request(2, FORMATION, 1, entry(2, 2), entry(2, 3));
@@ -139,16 +139,16 @@ public class SnapshotReceivingTest {
         assertThat(node.sent(SnapshotAck.class)).isEmpty();
     }
 
-    /** The checkpoint lane is busy, and the leader sends again and again. */
+    /** The checkpoint lane is busy, and the leader keeps resending. */
     @Test
-    void whatComesBeforeItIsKnownHowMuchIsThereIsBounded() {
+    void boundsChunksBufferedBeforeResumePositionIsKnown() {
         byte[] a = checkpoint(40, 3 * SnapshotSending.PIECE_BYTES);
         node.request(2, FORMATION, 1);
         for (int i = 0; i < 20; i++) {
             for (int at = 0; at < a.length; at += SnapshotSending.PIECE_BYTES) {
-                byte[] piece = Arrays.copyOfRange(a, at, Math.min(a.length, at + SnapshotSending.PIECE_BYTES));
+                byte[] chunk = Arrays.copyOfRange(a, at, Math.min(a.length, at + SnapshotSending.PIECE_BYTES));
                 node.group.received(
-                        node.three, new SnapshotChunk(2, new LogPosition(2, 40), a.length, at, piece), node.now);
+                        node.three, new SnapshotChunk(2, new LogPosition(2, 40), a.length, at, chunk), node.now);
             }
         }
         node.sent.clear();

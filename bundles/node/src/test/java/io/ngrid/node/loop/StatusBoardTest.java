@@ -25,23 +25,22 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a node publishes of itself. */
 class StatusBoardTest {
     private static NodeStatus status(String host, GridState state) {
-        return build(board(host), host, state);
+        return build(builder(host), host, state);
     }
 
-    private static StatusBoard board(String host) {
+    private static StatusBoard builder(String host) {
         NGridConfig config = NGridConfig.builder().nodeId("node-1").host(host).build();
-        StatusBoard board = new StatusBoard(
+        StatusBoard builder = new StatusBoard(
                 config, new MembershipWarning(config, new ConfiguredPeers(config), new Connections()), 0);
-        board.listening(7400, () -> 0);
-        return board;
+        builder.listening(7400, () -> 0);
+        return builder;
     }
 
-    private static NodeStatus build(StatusBoard board, String host, GridState state) {
+    private static NodeStatus build(StatusBoard builder, String host, GridState state) {
         PeerStatus peer = new PeerStatus(new NodeInfo(new NodeId("node-2"), host, 7400), true, 0, 0, 0, 0, 0, 0, 0);
-        return board.build(
+        return builder.build(
                 1,
                 NodeState.FOLLOWER,
                 "",
@@ -52,7 +51,7 @@ class StatusBoardTest {
                 state);
     }
 
-    /** The state after one map was created with one list of classes after the other. */
+    /** The state after creating the same map once with each class list, in order. */
     private static GridState withClasses(List<List<String>> lists) {
         return withMaps(lists.stream()
                 .map(classes -> new MapSettings("m", "string", List.of(), "kryo", classes))
@@ -79,9 +78,12 @@ class StatusBoardTest {
         log.add(new LogEntry(log.size() + 1, 1, log.size(), EntryKind.COMMAND, CommandCodec.encode(command)));
     }
 
-    /** Otherwise consumers elsewhere keep the short list, and cannot read what was written by the longer one. */
+    /**
+     * Otherwise consumers on other nodes would keep the shorter list, and could not read values written with the longer
+     * one.
+     */
     @Test
-    void listenersHearOfALongerListOfClassesOfAMap() {
+    void notifiesListenersWhenMapClassListGrows() {
         NodeStatus before = status("h", withClasses(List.of(List.of("a"))));
         NodeStatus after = status("h", withClasses(List.of(List.of("a"), List.of("a", "b"))));
         assertThat(StatusBoard.tellsListeners(before, after)).isTrue();
@@ -89,21 +91,21 @@ class StatusBoardTest {
     }
 
     @Test
-    void thePauseBetweenStatusesGrowsWithTheNumberOfStructuresButAChangeOfStateIsNeverDelayed() {
+    void intervalGrowsWithStructuresButStateChangesAreImmediate() {
         GridState many = withMaps(IntStream.range(0, 3_000)
                 .mapToObj(i -> new MapSettings("m" + i, "string", List.of(), "string", List.of()))
                 .toList());
-        StatusBoard board = board("h");
-        build(board, "h", GridState.EMPTY);
-        assertThat(board.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1)).isTrue();
-        assertThat(build(board, "h", many).maps()).hasSize(3_000);
-        assertThat(board.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1)).isFalse();
-        assertThat(board.isDue(400_000_000L, NodeState.FOLLOWER, null, many, 1)).isTrue();
-        assertThat(board.isDue(2, NodeState.DEGRADED, null, many, 1)).isTrue();
+        StatusBoard builder = builder("h");
+        build(builder, "h", GridState.EMPTY);
+        assertThat(builder.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1)).isTrue();
+        assertThat(build(builder, "h", many).maps()).hasSize(3_000);
+        assertThat(builder.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1)).isFalse();
+        assertThat(builder.isDue(400_000_000L, NodeState.FOLLOWER, null, many, 1)).isTrue();
+        assertThat(builder.isDue(2, NodeState.DEGRADED, null, many, 1)).isTrue();
     }
 
     @Test
-    void addressesCanBeReadBackAlsoThoseOfIpv6() {
+    void formatsParsableAddressesIncludingIpv6() {
         assertThat(status("::1", GridState.EMPTY).address()).isEqualTo("[::1]:7400");
         assertThat(status("::1", GridState.EMPTY).peers())
                 .extracting(NodeStatus.PeerView::address)

@@ -21,72 +21,72 @@ class UpgradeWatchTest {
     private final Member three = LeaderScript.member(3);
     private final Configuration voters = new Configuration(new ClusterId(new UUID(1, 1)), List.of(one, two, three), 0);
     private final Connections connections = new Connections();
-    private final UpgradeWatch watch = new UpgradeWatch(three.node(), 1, SETTLE, 0);
+    private final UpgradeWatch upgrades = new UpgradeWatch(three.node(), 1, SETTLE, 0);
 
     private void connect(Member member, int knownLevel, long now) {
         connections.connected(member);
-        watch.connected(
+        upgrades.connected(
                 new Peer(new NodeInfo(member.node(), "host", 7400), member.storage(), voters.cluster(), knownLevel),
                 now);
     }
 
     @Test
-    void theLevelIsWhatAllVotersKnowOnceTheyHaveShownItLongEnough() {
+    void settlesOnLevelThatAllVotersSupport() {
         connect(one, 0, 0);
         connect(two, 1, 0);
-        assertThat(watch.common(voters)).isZero();
-        assertThat(watch.obstacle(voters, connections)).isEqualTo("node-1 knows level 0: upgrade it");
+        assertThat(upgrades.common(voters)).isZero();
+        assertThat(upgrades.obstacle(voters, connections)).isEqualTo("node-1 supports level 0: upgrade it");
 
         connect(one, 1, 5_000);
-        assertThat(watch.common(voters)).isEqualTo(1);
-        assertThat(watch.obstacle(voters, connections)).isEmpty();
-        assertThat(watch.isSettled(voters, connections, 5_000 + SETTLE - 1)).isFalse();
-        assertThat(watch.isSettled(voters, connections, 5_000 + SETTLE)).isTrue();
+        assertThat(upgrades.common(voters)).isEqualTo(1);
+        assertThat(upgrades.obstacle(voters, connections)).isEmpty();
+        assertThat(upgrades.isSettled(voters, connections, 5_000 + SETTLE - 1)).isFalse();
+        assertThat(upgrades.isSettled(voters, connections, 5_000 + SETTLE)).isTrue();
     }
 
     @Test
-    void aVoterThatIsAwayIsWaitedForButABrokenConnectionBeginsNothingAnew() {
+    void disconnectedVoterBlocksUpgradeButReconnectKeepsSettleTime() {
         connect(one, 1, 0);
         connect(two, 1, 0);
         connections.disconnected(one);
-        assertThat(watch.isSettled(voters, connections, 9_000)).isFalse();
-        assertThat(watch.obstacle(voters, connections)).isEqualTo("node-1 is away");
+        assertThat(upgrades.isSettled(voters, connections, 9_000)).isFalse();
+        assertThat(upgrades.obstacle(voters, connections)).isEqualTo("node-1 is unreachable");
 
         connect(one, 1, 9_000);
-        assertThat(watch.isSettled(voters, connections, 9_000)).isTrue();
+        assertThat(upgrades.isSettled(voters, connections, 9_000)).isTrue();
     }
 
     @Test
-    void aNodeThatWentBackToTheOlderVersionBeginsAnew() {
+    void downgradeRestartsSettlePeriod() {
         connect(one, 1, 0);
         connect(two, 1, 0);
         connect(one, 0, 9_000);
-        assertThat(watch.common(voters)).isZero();
+        assertThat(upgrades.common(voters)).isZero();
         connect(one, 1, 9_500);
-        assertThat(watch.isSettled(voters, connections, 9_600)).isFalse();
+        assertThat(upgrades.isSettled(voters, connections, 9_600)).isFalse();
     }
 
     @Test
-    void whatAnotherStorageOfTheNodeShowedCountsForNothing() {
+    void ignoresLevelAdvertisedByAnotherStorage() {
         connect(one, 1, 0);
         connect(two, 1, 0);
         connect(new Member(one.node(), new StorageId(new UUID(0, 99))), 1, 0);
-        assertThat(watch.common(voters)).isZero();
+        assertThat(upgrades.common(voters)).isZero();
     }
 
     @Test
-    void aNodeOfAnOlderVersionIsSeenAsLongAsItIsConnected() {
+    void reportsOlderPeerOnlyWhileConnected() {
         connect(one, 0, 0);
-        assertThat(watch.hasOlder(0, connections)).isFalse();
-        assertThat(watch.hasOlder(1, connections)).isTrue();
+        assertThat(upgrades.hasOlder(0, connections)).isFalse();
+        assertThat(upgrades.hasOlder(1, connections)).isTrue();
         connections.disconnected(one);
-        assertThat(watch.hasOlder(1, connections)).isFalse();
+        assertThat(upgrades.hasOlder(1, connections)).isFalse();
     }
 
     @Test
-    void itLooksNowAndThenAndOnlyWhileThereIsAHigherLevel() {
-        assertThat(watch.isDue(1, 1_000_000_000L)).isFalse();
-        assertThat(watch.isDue(0, 1_000_000_000L)).isTrue();
-        assertThat(watch.isDue(0, 1_000_000_001L)).isFalse();
+    void checksPeriodicallyAndOnlyBelowHighestLevel() {
+        assertThat(upgrades.isDue(1, 1_000_000_000L)).isFalse();
+        assertThat(upgrades.isDue(0, 1_000_000_000L)).isTrue();
+        assertThat(upgrades.isDue(0, 1_000_000_001L)).isFalse();
     }
 }

@@ -12,42 +12,32 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Applies committed entries to the state, in order, on the apply lane or, while that has nothing to do, on the event loop: one writer at a
- * time. Does no I/O [R6]. What it publishes is immutable, so that every other lane reads it without a lock.
+ * Applies committed entries to the state, in order. Runs on the apply lane or, while that lane is idle, on the event
+ * loop, so there is one writer at a time. Performs no I/O [R6]. The published state is immutable, so other lanes read
+ * it without locking.
  */
 public final class Applier {
-    /** Hears of what was applied, where it was. */
+    /** Notified of each batch, on the thread that applied it. */
     public interface Listener {
         /**
-         * A batch was applied.
+         * Called after a batch was applied.
          *
-         * @param state the state after it
-         * @param outcomes what its commands came to, by rising index
-         * @param hashes the running hash after each of its entries
-         * @param bytes size of the batch's entries
+         * @param state the resulting state
+         * @param outcomes the outcomes of its commands, in index order
+         * @param hashes the running hash after each entry
+         * @param bytes the total size of the entries
          */
         void applied(GridState state, List<AppliedCommand> outcomes, long[] hashes, long bytes);
     }
 
-    /**
-     * What a command came to.
-     *
-     * @param entry its entry
-     * @param outcome what it came to
-     */
+    /** A command's log entry and its outcome. */
     public record AppliedCommand(LogEntry entry, Outcome outcome) {
-        /** The entry's index. */
         public long index() {
             return entry.index();
         }
     }
 
-    /**
-     * A state and the bodies that were live with it, for a checkpoint.
-     *
-     * @param state the state
-     * @param bodies the bodies
-     */
+    /** A state and the element bodies that were live in it, captured for a checkpoint. */
     record Frozen(GridState state, FrozenBodies bodies) {}
 
     private final Bodies bodies;
@@ -55,14 +45,18 @@ public final class Applier {
     private final BiConsumer<GridState, List<MapChange>> maps;
     private volatile GridState state;
 
-    /** Whether a batch has begun and not ended: bodies of it may be there that the state knows nothing of. Guarded by this. */
-    private boolean halfApplied;
+    /** Whether a batch was started but not finished, so the body store may be ahead of the state. Guarded by this. */
+    private boolean partiallyApplied;
 
     public Applier(GridState state, Bodies bodies, Listener listener) {
         this(state, bodies, listener, (after, changes) -> {});
     }
 
-    /** @param maps told what each batch did to maps, where it was applied */
+    /**
+     * Creates an applier that also reports map changes.
+     *
+     * @param maps notified of each batch's map changes, on the thread that applied it
+     */
     Applier(GridState state, Bodies bodies, Listener listener, BiConsumer<GridState, List<MapChange>> maps) {
         this.maps = maps;
         this.state = state;
@@ -70,15 +64,15 @@ public final class Applier {
         this.listener = listener;
     }
 
-    /** The state published last. Any thread. */
+    /** The most recently published state. Any thread. */
     public GridState state() {
         return state;
     }
 
-    /** After an exception the state and the bodies belong together no more: nothing else is applied. */
+    /** Applies a batch. After an exception the state and the bodies are inconsistent, so all later calls fail. */
     public synchronized void apply(List<LogEntry> entries) {
-        checkWhole();
-        halfApplied = true;
+        checkConsistent();
+        partiallyApplied = true;
         GridState next = state;
         List<AppliedCommand> outcomes = new ArrayList<>(entries.size());
         long[] hashes = new long[entries.size()];
@@ -97,27 +91,28 @@ public final class Applier {
                 outcomes.add(new AppliedCommand(entry, outcome));
             }
         }
-        state = next; // marks and effects of a command become visible in one step [H01]
-        halfApplied = false;
+        state = next; // publishes a command's deduplication marks and effects atomically [H01]
+        partiallyApplied = false;
         maps.accept(next, changes);
         listener.applied(next, outcomes, hashes, bytes);
     }
 
     /**
-     * Apply lane, between two batches.
+     * Captures the state for a checkpoint. Called on the apply lane, between batches.
      *
-     * @throws IllegalStateException if a batch was applied in part: no later start could replay the log from there
+     * @throws IllegalStateException if a batch was partially applied; a restart could not replay the log from such a
+     *     state
      */
     synchronized Frozen freeze() {
-        checkWhole();
-        GridState now = state;
-        return new Frozen(now, bodies.freeze(now.appliedIndex(), now.appliedEpoch(), now.time()));
+        checkConsistent();
+        GridState current = state;
+        return new Frozen(current, bodies.freeze(current.appliedIndex(), current.appliedEpoch(), current.time()));
     }
 
-    private void checkWhole() {
-        if (halfApplied) {
+    private void checkConsistent() {
+        if (partiallyApplied) {
             throw new IllegalStateException(
-                    "a batch behind " + state.appliedIndex() + " was applied in part: start the node again");
+                    "the batch after index " + state.appliedIndex() + " was partially applied: restart the node");
         }
     }
 }

@@ -12,23 +12,26 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Applies committed entries: few and small ones at once, the others on the apply lane, within bounds of memory. Event loop only.
+ * Schedules committed entries for application, within memory limits. Small batches are applied inline, all others on
+ * the apply lane. Event loop only.
  */
 public final class Applying {
     private static final int BATCH_BYTES = 1 << 20;
 
-    /** What is smaller is applied sooner than another lane wakes up. */
-    private static final long BRIEF_BYTES = 8 << 10;
+    /** Applying a batch up to this size is faster than waking the apply lane. */
+    private static final long MAX_INLINE_BYTES = 8 << 10;
 
-    private static final long MAX_HANDED_BYTES = 8L << 20;
+    private static final long MAX_IN_FLIGHT_BYTES = 8L << 20;
 
-    /** A quarter of a small heap: a node must not run out of memory because a queue grows faster than checkpoints are written. */
+    /**
+     * Limited to a quarter of the heap, so that a queue that grows faster than checkpoints are written cannot exhaust
+     * memory.
+     */
     static final long MAX_BODIES_IN_MEMORY =
             Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
 
-    /** Hears of what was applied, on the event loop. */
+    /** Notified of each applied batch, on the event loop. */
     public interface Listener {
-        /** A batch was applied. */
         void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes);
     }
 
@@ -38,20 +41,24 @@ public final class Applying {
     private final Listener listener;
     private final Applier applier;
     private long commitIndex;
-    private long handedIndex;
-    private long handedBytes;
+    private long submittedIndex;
+    private long inFlightBytes;
 
-    /** Batches handed over, and those whose end was heard of. */
-    private long handed;
+    /** Numbers of batches submitted and completed. */
+    private long submitted;
 
-    private long ended;
+    private long completed;
 
-    /** The last batch that went to the apply lane: before its end, nothing may be applied here. */
+    /** The last batch submitted to the apply lane. Nothing may be applied inline until it has completed. */
     private long lastOnLane;
 
-    private boolean over;
+    private boolean stopped;
 
-    /** @param maps told what each batch did to maps, where it was applied */
+    /**
+     * Starts after the last index applied to the given state.
+     *
+     * @param maps notified of each batch's map changes, on the thread that applied it
+     */
     public Applying(
             GridState start,
             ChangeLog log,
@@ -69,7 +76,7 @@ public final class Applying {
                 (state, outcomes, hashes, bytes) -> lanes.loop().execute(() -> applied(state, outcomes, hashes, bytes)),
                 maps);
         this.commitIndex = start.appliedIndex();
-        this.handedIndex = start.appliedIndex();
+        this.submittedIndex = start.appliedIndex();
     }
 
     public Applier applier() {
@@ -85,31 +92,33 @@ public final class Applying {
         feed();
     }
 
-    /** Goes on, now that there may be room. */
+    /** Submits further batches as far as the memory limits allow. */
     public void feed() {
-        while (handedIndex < commitIndex
-                && handedBytes < MAX_HANDED_BYTES
+        while (submittedIndex < commitIndex
+                && inFlightBytes < MAX_IN_FLIGHT_BYTES
                 && bodies.memoryBytes() < MAX_BODIES_IN_MEMORY) {
-            List<LogEntry> entries = log.entries(handedIndex + 1, BATCH_BYTES);
+            List<LogEntry> entries = log.entries(submittedIndex + 1, BATCH_BYTES);
             long last = entries.get(entries.size() - 1).index();
             if (last > commitIndex) {
-                entries = entries.subList(0, (int) (commitIndex - handedIndex));
+                entries = entries.subList(0, (int) (commitIndex - submittedIndex));
             }
             List<LogEntry> batch = List.copyOf(entries);
-            handedIndex += batch.size();
+            submittedIndex += batch.size();
             long bytes = batch.stream().mapToLong(LogEntry::size).sum();
-            handedBytes += bytes;
-            handed++;
-            if (ended >= lastOnLane && bytes <= BRIEF_BYTES && batch.stream().allMatch(Applying::isBrief)) {
+            inFlightBytes += bytes;
+            submitted++;
+            if (completed >= lastOnLane && bytes <= MAX_INLINE_BYTES && batch.stream().allMatch(Applying::isBrief)) {
                 applier.apply(batch);
             } else {
-                lastOnLane = handed;
+                lastOnLane = submitted;
                 lanes.apply().execute(() -> applier.apply(batch));
             }
         }
     }
 
-    /** Whether it cannot take long, however large the state is: heartbeats wait meanwhile. */
+    /**
+     * Whether the entry is quick to apply regardless of the state's size. Heartbeats wait while it is applied inline.
+     */
     private static boolean isBrief(LogEntry entry) {
         return switch (entry.kind()) {
             case COMMAND -> CommandCodec.isBrief(entry.payload());
@@ -120,17 +129,17 @@ public final class Applying {
     }
 
     private void applied(GridState state, List<Applier.AppliedCommand> outcomes, long[] hashes, long bytes) {
-        if (over) {
+        if (stopped) {
             return;
         }
-        handedBytes -= bytes;
-        ended++;
+        inFlightBytes -= bytes;
+        completed++;
         listener.applied(state, outcomes, hashes);
         feed();
     }
 
-    /** Whatever is still under way is of no interest. */
+    /** Ignores the results of batches still in flight. */
     public void end() {
-        over = true;
+        stopped = true;
     }
 }

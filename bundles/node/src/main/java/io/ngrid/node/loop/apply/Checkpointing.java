@@ -17,40 +17,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When a checkpoint is due, and the way of one: frozen on the apply lane between two entries, written on the checkpoint
- * lane, and published there once the node's own log is durable up to it. A checkpoint ahead of its log would be taken for
- * damage at the next start.
+ * Decides when a checkpoint is due, and takes it. The state is frozen on the apply lane between two entries, written on
+ * the checkpoint lane, and published there once the local log is durable up to its index. A checkpoint ahead of the log
+ * would be treated as corruption at the next start.
  */
 public final class Checkpointing {
     /**
-     * A checkpoint is due at the latest so long after the first change since the last one; or when the log behind that, or
-     * the bodies in memory, are as long as a segment of the log; or when the bodies take half of the memory that they may.
+     * Maximum time from the first change after a checkpoint to the next checkpoint. One is due earlier if the log after
+     * the checkpoint, or the bodies in memory, reach the size of a log segment, or if the bodies use half of their
+     * memory limit.
      */
     static final long MAX_AGE_NANOS = 30_000_000_000L;
 
-    /** The same while the disk is full: what was taken frees space only with a checkpoint [D3]. */
+    /** The maximum while the disk is full: consumed elements free disk space only after a checkpoint [D3]. */
     private static final long FULL_AGE_NANOS = 2_000_000_000L;
 
     private static final Logger LOG = LoggerFactory.getLogger(Checkpointing.class);
-    private static final long PUBLISH_PAUSE_NANOS = 1_000_000_000L;
+    private static final long PUBLISH_RETRY_NANOS = 1_000_000_000L;
 
     private final Group store;
     private final LongConsumer published;
     private @Nullable Applier applier;
     private @Nullable GroupLanes lanes;
 
-    // event loop
+    // Event loop only.
     private final RetryPause backoff = new RetryPause();
     private boolean running;
-    private long changedSinceNanos;
-    private boolean changed;
+    private long dirtySinceNanos;
+    private boolean dirty;
     private long compactedIndex;
     private boolean compactedForSpace;
-    private boolean ending;
-    private final List<Wanted> wanted = new ArrayList<>();
+    private boolean paused;
+    private final List<Request> requests = new ArrayList<>();
 
-    // checkpoint lane; any lane may read what is volatile
-    private boolean held;
+    // Checkpoint lane only, except that any lane may read the volatile fields.
+    private boolean publishingPaused;
     private volatile Applier.@Nullable Frozen written;
     private boolean publishFailed;
     private long publishNotBeforeNanos;
@@ -62,30 +63,33 @@ public final class Checkpointing {
         this.published = published;
     }
 
-    /** A checkpoint that somebody waits for. */
-    private record Wanted(long index, CompletableFuture<Void> reached) {}
+    /** A pending request for a checkpoint. */
+    private record Request(long index, CompletableFuture<Void> reached) {}
 
     /**
-     * Event loop: has a checkpoint written as soon as an index is applied, unless there is one at it or beyond it.
+     * Requests a checkpoint as soon as the index is applied, unless an existing one covers it. Event loop only.
      *
-     * @param reached completed when that is published; who waits no more cancels it
+     * @param reached completed when the checkpoint is published; cancel it to withdraw the request
      */
     public void want(long index, CompletableFuture<Void> reached) {
-        wanted.add(new Wanted(index, reached));
+        requests.add(new Request(index, reached));
     }
 
-    /** Whether somebody waits for more than the present checkpoint has, and all of it is applied. */
-    private boolean isWanted(long index, long appliedIndex) {
-        wanted.removeIf(one -> one.reached.isDone() || one.index <= index && one.reached.complete(null));
-        return wanted.stream().anyMatch(one -> one.index <= appliedIndex);
+    /** Completes satisfied requests, and returns whether any remaining request is for an applied index. */
+    private boolean isRequested(long index, long appliedIndex) {
+        requests.removeIf(pending -> pending.reached.isDone() || pending.index <= index && pending.reached.complete(null));
+        return requests.stream().anyMatch(pending -> pending.index <= appliedIndex);
     }
 
-    /** The shortage that failed the last attempt, unless it was free space, which {@link SpaceWatch} reports. Any thread. */
+    /**
+     * The shortage that failed the last attempt, unless it was disk space, which {@link SpaceWatch} reports. Any
+     * thread.
+     */
     public String shortage() {
         return shortage;
     }
 
-    private void note(UnfinishedException failure) {
+    private void recordShortage(UnfinishedException failure) {
         Shortage cause = Shortage.of(failure);
         shortage = cause == null || cause == Shortage.SPACE ? "" : String.valueOf(failure.getMessage());
     }
@@ -95,62 +99,63 @@ public final class Checkpointing {
         this.lanes = groupLanes;
     }
 
-    /** Event loop: begins a checkpoint if one is due, and goes on compacting as the voters catch up. */
+    /** Starts a checkpoint if one is due, and continues compaction as the voters catch up. Event loop only. */
     public void tick(GridState state, long releaseIndex, boolean spaceNeeded, long nowNanos) {
         long index = store.checkpoints().index();
-        if (state.appliedIndex() > index && !changed) {
-            changed = true;
-            changedSinceNanos = nowNanos;
+        if (state.appliedIndex() > index && !dirty) {
+            dirty = true;
+            dirtySinceNanos = nowNanos;
         }
-        boolean due = isWanted(index, state.appliedIndex()) || isDue(index, spaceNeeded, nowNanos);
-        if (!running && changed && !ending && backoff.isOver(nowNanos) && due) {
-            begin();
+        boolean due = isRequested(index, state.appliedIndex()) || isDue(index, spaceNeeded, nowNanos);
+        if (!running && dirty && !paused && backoff.isOver(nowNanos) && due) {
+            start();
         }
         long releasable = Math.min(index, releaseIndex);
-        boolean lessStays = spaceNeeded && !compactedForSpace; // the log keeps nothing for its comfort then
+        // the log then gives up the entries that it retains as a margin
+        boolean compactForSpace = spaceNeeded && !compactedForSpace;
         compactedForSpace = spaceNeeded;
-        if (releasable > compactedIndex || lessStays) {
+        if (releasable > compactedIndex || compactForSpace) {
             compactedIndex = releasable;
             published.accept(index);
         }
     }
 
     /**
-     * Event loop: begins and publishes no more checkpoints, and runs something there as soon as none is being frozen, written
-     * or published. One that is written does not go on waiting for the log's flush: that may wait for space, which a snapshot
-     * in the place of the log would make [D3].
+     * Stops starting and publishing checkpoints, and runs the callback on the event loop once none is being frozen,
+     * written or published. A written checkpoint no longer waits for the log's flush, because the flush may be waiting
+     * for disk space that only installing a snapshot would free [D3]. Event loop only.
      */
-    public void end(Runnable whenEnded) {
-        ending = true;
-        GroupLanes all = Objects.requireNonNull(lanes);
-        Runnable hold = () -> {
-            held = true;
-            all.loop().execute(whenEnded);
+    public void end(Runnable whenIdle) {
+        paused = true;
+        GroupLanes groupLanes = Objects.requireNonNull(lanes);
+        Runnable barrier = () -> {
+            publishingPaused = true;
+            groupLanes.loop().execute(whenIdle);
         };
-        all.apply().execute(() -> all.checkpoint().execute(hold)); // behind whatever has begun
+        groupLanes.apply().execute(() -> groupLanes.checkpoint().execute(barrier)); // queues after any checkpoint in progress
     }
 
-    /** Event loop: takes {@link #end} back, once it has run what it was given. */
+    /** Undoes {@link #pause}, after its callback has run. Event loop only. */
     public void goOn() {
-        ending = false;
-        Objects.requireNonNull(lanes).checkpoint().execute(() -> held = false);
+        paused = false;
+        Objects.requireNonNull(lanes).checkpoint().execute(() -> publishingPaused = false);
     }
 
     private boolean isDue(long index, boolean spaceNeeded, long nowNanos) {
-        long enough = store.log().segmentBytes();
-        return nowNanos - changedSinceNanos >= (spaceNeeded ? FULL_AGE_NANOS : MAX_AGE_NANOS)
-                || store.bodies().memoryBytes() >= Math.min(enough, Applying.MAX_BODIES_IN_MEMORY / 2)
-                || store.log().bytesBehind(index) >= Math.max(enough, lastBytes);
+        long threshold = store.log().segmentBytes();
+        return nowNanos - dirtySinceNanos >= (spaceNeeded ? FULL_AGE_NANOS : MAX_AGE_NANOS)
+                || store.bodies().memoryBytes() >= Math.min(threshold, Applying.MAX_BODIES_IN_MEMORY / 2)
+                || store.log().bytesBehind(index) >= Math.max(threshold, lastBytes);
     }
 
-    private void begin() {
+    private void start() {
         running = true;
-        changed = false;
+        dirty = false;
         Applier owner = Objects.requireNonNull(applier);
-        GroupLanes all = Objects.requireNonNull(lanes);
-        all.apply().execute(() -> {
+        GroupLanes groupLanes = Objects.requireNonNull(lanes);
+        groupLanes.apply().execute(() -> {
             Applier.Frozen frozen = owner.freeze();
-            all.checkpoint().execute(() -> write(frozen));
+            groupLanes.checkpoint().execute(() -> write(frozen));
         });
     }
 
@@ -160,12 +165,15 @@ public final class Checkpointing {
                     .write(frozen.bodies(), out -> StateCodec.write(frozen.state(), out), frozen.state()::liveBodies);
             written = frozen;
         } catch (UnfinishedException e) {
-            note(e);
-            Objects.requireNonNull(lanes).loop().execute(() -> ended(frozen, e));
+            recordShortage(e);
+            Objects.requireNonNull(lanes).loop().execute(() -> finished(frozen, e));
         }
     }
 
-    /** Event loop: the log was flushed. Only a checkpoint that waited for it is worth waking another thread. */
+    /**
+     * Called on the event loop after a log flush. Wakes the checkpoint lane only if a checkpoint was waiting for the
+     * flush.
+     */
     public void flushed() {
         Applier.Frozen waiting = written;
         if (waiting != null && store.log().flushedIndex() >= waiting.bodies().index()) {
@@ -173,9 +181,9 @@ public final class Checkpointing {
         }
     }
 
-    /** Checkpoint lane, after its tasks and when the log was flushed. */
+    /** Called on the checkpoint lane after its tasks, and after a log flush. */
     public long publishIfDurable(long nowNanos) {
-        Applier.Frozen frozen = held ? null : written;
+        Applier.Frozen frozen = publishingPaused ? null : written;
         if (frozen == null || store.log().flushedIndex() < frozen.bodies().index()) {
             return Long.MAX_VALUE;
         }
@@ -185,30 +193,33 @@ public final class Checkpointing {
         try {
             store.checkpoints().publish();
         } catch (UnfinishedException e) {
-            note(e);
+            recordShortage(e);
             publishFailed = true;
-            publishNotBeforeNanos = nowNanos + PUBLISH_PAUSE_NANOS;
-            LOG.warn("event=checkpoint_failed reason=\"{}\"; tried again", e.getMessage());
+            publishNotBeforeNanos = nowNanos + PUBLISH_RETRY_NANOS;
+            LOG.warn("event=checkpoint_failed reason=\"{}\"; retrying", e.getMessage());
             return publishNotBeforeNanos;
         }
         written = null;
         publishFailed = false;
         shortage = "";
-        Objects.requireNonNull(lanes).loop().execute(() -> ended(frozen, null));
+        Objects.requireNonNull(lanes).loop().execute(() -> finished(frozen, null));
         return Long.MAX_VALUE;
     }
 
-    /** Event loop. No space is no failure of the node: nothing was released, and it is tried again later [D3]. */
-    private void ended(Applier.Frozen frozen, @Nullable UnfinishedException failure) {
+    /**
+     * Runs on the event loop. A full disk does not fail the node: nothing was released, and the checkpoint is retried
+     * [D3].
+     */
+    private void finished(Applier.Frozen frozen, @Nullable UnfinishedException failure) {
         running = false;
         if (failure == null) {
             backoff.succeeded();
             published.accept(frozen.bodies().index());
         } else {
-            changed = true;
+            dirty = true;
             backoff.failed(Objects.requireNonNull(lanes).nanoTime());
             LOG.warn(
-                    "event=checkpoint_failed reason=\"{}\"; tried again in {} s",
+                    "event=checkpoint_failed reason=\"{}\"; retrying in {} s",
                     failure.getMessage(),
                     backoff.seconds());
         }

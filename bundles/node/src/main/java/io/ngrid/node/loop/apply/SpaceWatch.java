@@ -8,54 +8,56 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the space on the disk [D3]: says in time when nothing more is to be taken on that takes space, and holds a
- * reserve once there is something to lose. Checkpoint lane; the reason may be read by any.
+ * Monitors free disk space [D3]. Reports a full disk early enough to reject writes that need space, and keeps a reserve
+ * once there is data to protect. Runs on the checkpoint lane; the getters may be called from any thread.
  */
 public final class SpaceWatch {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceWatch.class);
-    private static final long EVERY_NANOS = 1_000_000_000L;
-    private static final long STEP_NANOS = 20_000_000L;
+    private static final long CHECK_INTERVAL_NANOS = 1_000_000_000L;
+    private static final long RESERVE_STEP_NANOS = 20_000_000L;
 
     private final Group store;
     private volatile String full = "";
     private volatile String shortage = "";
     private String reserveFailure = "";
-    private boolean begun;
+    private boolean started;
     private long nextNanos;
 
     public SpaceWatch(Group store) {
         this.store = store;
     }
 
-    /** Why nothing is taken on that takes space, and others should lead; empty if there is enough. Any thread. */
+    /**
+     * Present while the disk is full: writes that need space are rejected, and another node should lead. Any thread.
+     */
     public String full() {
         return full;
     }
 
-    /** Why the storage cannot open or write files, apart from a full disk; empty if it can. Any thread. */
+    /** The reason, other than a full disk, why the storage cannot open or write files, if any. Any thread. */
     public String shortage() {
         return shortage;
     }
 
-    /** Returns when to be called again. */
+    /** Returns the time of the next tick. */
     public long tick(long now) {
-        if (begun && now - nextNanos < 0) {
+        if (started && now - nextNanos < 0) {
             return nextNanos;
         }
-        begun = true;
-        nextNanos = now + EVERY_NANOS;
+        started = true;
+        nextNanos = now + CHECK_INTERVAL_NANOS;
         try {
             Space space = store.space();
             reportShortage("");
-            judge(space);
-            long plenty = space.isCritical() ? space.enoughBytes() + space.reserveLacks() : 4 * space.lowBytes();
-            if (space.leftBytes() >= plenty && store.checkpoints().index() > 0 && buildReserve()) {
-                nextNanos = now + STEP_NANOS;
+            evaluate(space);
+            long reserveThreshold = space.isCritical() ? space.enoughBytes() + space.reserveLacks() : 4 * space.lowBytes();
+            if (space.leftBytes() >= reserveThreshold && store.checkpoints().index() > 0 && buildReserve()) {
+                nextNanos = now + RESERVE_STEP_NANOS;
             }
         } catch (UnfinishedException e) {
             Shortage cause = Shortage.of(e);
             if (cause == null) {
-                LOG.debug("the space is not known", e);
+                LOG.debug("cannot determine the free disk space", e);
             } else if (cause.isDiskFull()) {
                 reportFull("storage full: " + e.getMessage());
             } else {
@@ -65,7 +67,7 @@ public final class SpaceWatch {
         return nextNanos;
     }
 
-    /** Makes one step, and returns whether the next one should follow at once. */
+    /** Extends the reserve by one step, and returns whether more steps are needed. */
     private boolean buildReserve() {
         try {
             boolean held = store.reserve();
@@ -77,42 +79,42 @@ public final class SpaceWatch {
         }
     }
 
-    private void reportShortage(String why) {
-        if (why.isEmpty() && !shortage.isEmpty()) {
+    private void reportShortage(String reason) {
+        if (reason.isEmpty() && !shortage.isEmpty()) {
             LOG.info("state=shortage_ended");
-        } else if (!why.isEmpty() && shortage.isEmpty()) {
-            LOG.warn("state=shortage reason=\"{}\"", why);
+        } else if (!reason.isEmpty() && shortage.isEmpty()) {
+            LOG.warn("state=shortage reason=\"{}\"", reason);
         }
-        shortage = why;
+        shortage = reason;
     }
 
-    private void reportFull(String why) {
-        if (why.isEmpty() != full.isEmpty()) {
-            LOG.warn("state={} {}", why.isEmpty() ? "storage_not_full" : "storage_full", why);
+    private void reportFull(String reason) {
+        if (reason.isEmpty() != full.isEmpty()) {
+            LOG.warn("state={} {}", reason.isEmpty() ? "storage_not_full" : "storage_full", reason);
         }
-        full = why;
+        full = reason;
     }
 
-    /** A disk that was full is so until there is a quarter more than is needed, and the reserve is held again. */
-    private void judge(Space space) {
+    /** A full disk stays full until it has a quarter more than the minimum free space and the reserve is restored. */
+    private void evaluate(Space space) {
         boolean wasFull = !full.isEmpty();
-        long wanted = wasFull || space.isCritical() ? space.enoughBytes() : space.lowBytes();
+        long required = wasFull || space.isCritical() ? space.enoughBytes() : space.lowBytes();
         if (space.isCritical()) {
-            wanted += space.reserveLacks();
+            required += space.reserveLacks();
         }
-        boolean low = space.leftBytes() < wanted || space.isCritical();
-        String why = "";
+        boolean low = space.leftBytes() < required || space.isCritical();
+        String reason = "";
         if (low) {
-            why = "storage full: " + Math.max(0, space.leftBytes() >> 20) + " MiB will be left on the disk after the"
-                    + " next checkpoint, " + mibUp(wanted) + " MiB are needed to take more"
+            reason = "storage full: " + Math.max(0, space.leftBytes() >> 20) + " MiB will be left on the disk after the"
+                    + " next checkpoint, " + ceilMib(required) + " MiB are needed to accept writes"
                     + (space.isCritical() ? "; the log ran out of space, and no reserve is held" + reserveFailure : "")
-                    + ". Take elements, or make room";
+                    + ". Consume elements, or free disk space";
         }
-        reportFull(why);
+        reportFull(reason);
     }
 
-    /** Rounded up, as what is left is rounded down: so that the one never seems to suffice for the other. */
-    private static long mibUp(long bytes) {
+    /** Rounds up, while free space is rounded down, so that the message never shows enough space. */
+    private static long ceilMib(long bytes) {
         return (bytes + (1 << 20) - 1) >> 20;
     }
 }

@@ -10,40 +10,41 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Whether this node's state is the one that a majority of voters has [R6]. Every node shows, in its heartbeats, the
- * running hash of its state at one index, which the leader names by showing its own: the end of what it has applied. It goes
- * on to the next index when the voters that it hears have shown that one, or after an election time-out. So in a quiet
- * cluster all is compared soon, and under load a part is, which says as much, since states that differ stay different.
+ * Checks that this node's state matches that of a majority of voters [R6]. Each node advertises, in its heartbeats, the
+ * running hash of its state at one index. The leader selects that index by advertising the hash at its last applied
+ * index. It advances once all reachable voters have advertised that index, or after an election timeout. An idle
+ * cluster therefore soon compares everything. Under load only some indexes are compared, which is sufficient because
+ * diverged states never converge.
  *
  * <p>Event loop only.
  */
 public final class StateAgreement {
-    /** What the voters' hashes mean for this node. */
+    /** The result of comparing the voters' hashes. */
     public enum Verdict {
-        /** It serves: a majority agrees with it, or nobody is known to differ. */
+        /** A majority agrees with this node, or no voter is known to differ. The node serves requests. */
         AGREES,
         /**
-         * Voters differ, and no majority is known to agree, nor can those that are heard make one, or they have not for an
-         * election time-out: nobody serves.
+         * Voters differ, no majority is known to agree, and the reachable voters cannot form one or have not done so
+         * within an election timeout. No node serves requests.
          */
         DIVIDED,
-        /** A majority agrees on another state than this node's. */
+        /** A majority agrees on a state that differs from this node's. */
         DIFFERS
     }
 
-    /** So many of the latest hashes are kept; a power of two. */
+    /** Number of recent hashes kept; must be a power of two. */
     static final int REMEMBERED = 1 << 14;
 
     private final Member self;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final long[] hashes = new long[REMEMBERED];
-    private final Map<Member, StateHash> others = new HashMap<>();
+    private final Map<Member, StateHash> peerHashes = new HashMap<>();
     private Configuration configuration;
     private long oldest;
     private long newest;
     private StateHash shown;
     private long named;
-    private long shownSinceNanos;
+    private long advertisedSinceNanos;
     private Verdict verdict = Verdict.AGREES;
     private String reason = "";
     private long agreedIndex;
@@ -51,50 +52,50 @@ public final class StateAgreement {
     private long disputedSinceNanos;
 
     public StateAgreement(
-            Member self, Configuration configuration, StateHash start, long patienceNanos, long nowNanos) {
+            Member self, Configuration configuration, StateHash start, long timeoutNanos, long nowNanos) {
         this.self = self;
         this.configuration = configuration;
-        this.patienceNanos = patienceNanos;
+        this.timeoutNanos = timeoutNanos;
         this.oldest = start.index();
         this.newest = start.index();
         this.shown = start;
-        this.shownSinceNanos = nowNanos;
+        this.advertisedSinceNanos = nowNanos;
         remember(start.index(), start.hash());
     }
 
-    // ---- what it is told
+    // ---- inputs
 
     public void configured(Configuration latest, long nowNanos) {
         configuration = latest;
-        judge(nowNanos);
+        evaluate(nowNanos);
     }
 
-    /** The state was applied up to an index; the hashes of all entries applied with it. */
-    public void applied(long index, long[] news) {
-        for (int i = 0; i < news.length; i++) {
-            remember(index - news.length + 1 + i, news[i]);
+    /** Records the hashes of a batch that was applied up to the given index. */
+    public void applied(long index, long[] batchHashes) {
+        for (int i = 0; i < batchHashes.length; i++) {
+            remember(index - batchHashes.length + 1 + i, batchHashes[i]);
         }
         newest = index;
         oldest = Math.max(oldest, newest - REMEMBERED + 1);
     }
 
-    /** A heartbeat showed a hash. */
+    /** Records the hash in a peer's heartbeat. */
     public void heard(Member from, StateHash hash, long nowNanos) {
-        if (!hash.equals(others.put(from, hash)) || disputed) { // patience ends with time
-            judge(nowNanos);
+        if (!hash.equals(peerHashes.put(from, hash)) || disputed) { // a dispute can time out
+            evaluate(nowNanos);
         }
     }
 
     public void disconnected(Member peer) {
-        others.remove(peer);
+        peerHashes.remove(peer);
     }
 
-    /** The leader shows its hash at an index, and so names it to the others. */
+    /** Records the index that the leader selected for comparison. */
     public void named(long index) {
         named = index;
     }
 
-    /** Shows the hash at the next index, if it is time. */
+    /** Advertises the hash at the next index, if it is due. */
     public void showNext(boolean leads, long nowNanos) {
         if (leads) {
             lead(nowNanos);
@@ -105,20 +106,20 @@ public final class StateAgreement {
 
     void follow(long index, long nowNanos) {
         if (index != shown.index() && index >= oldest && index <= newest) {
-            show(index, nowNanos);
+            advertise(index, nowNanos);
         }
     }
 
     void lead(long nowNanos) {
-        if (newest > shown.index() && (yetToShow() == 0 || nowNanos - shownSinceNanos >= patienceNanos)) {
-            shownSinceNanos = nowNanos;
-            show(newest, nowNanos);
+        if (newest > shown.index() && (pendingVoters() == 0 || nowNanos - advertisedSinceNanos >= timeoutNanos)) {
+            advertisedSinceNanos = nowNanos;
+            advertise(newest, nowNanos);
         }
     }
 
-    // ---- what it says
+    // ---- results
 
-    /** What heartbeats show. */
+    /** The hash to include in heartbeats. */
     public StateHash shown() {
         return shown;
     }
@@ -127,37 +128,36 @@ public final class StateAgreement {
         return verdict;
     }
 
-    /** Who differs, as a sentence; empty if nobody does. */
+    /** Describes which voters differ; empty if none do. */
     public String reason() {
         return reason;
     }
 
-    /** Why no node serves although there is a leader; empty if it does. */
+    /** The reason why no node serves requests, if the verdict is {@link Verdict#DIVIDED}. */
     public String division() {
         return verdict == Verdict.DIVIDED ? reason : "";
     }
 
-    /** Highest index at which a majority of voters, this node included, is known to have one state. */
+    /** The highest index at which a majority of voters, including this node, is known to have the same state. */
     public long agreedIndex() {
         return agreedIndex;
     }
 
-    // ---- inside
 
     private void remember(long index, long hash) {
         hashes[(int) (index & REMEMBERED - 1)] = hash;
     }
 
-    private void show(long index, long nowNanos) {
+    private void advertise(long index, long nowNanos) {
         shown = new StateHash(index, hashes[(int) (index & REMEMBERED - 1)]);
-        judge(nowNanos);
+        evaluate(nowNanos);
     }
 
-    /** Voters that are heard and may yet show the index. */
-    private int yetToShow() {
+    /** Number of reachable voters that have not advertised the current index yet. */
+    private int pendingVoters() {
         int count = 0;
         for (Member voter : configuration.voters()) {
-            StateHash other = others.get(voter);
+            StateHash other = peerHashes.get(voter);
             if (other != null && other.index() != shown.index()) {
                 count++;
             }
@@ -165,10 +165,10 @@ public final class StateAgreement {
         return count;
     }
 
-    private void judge(long nowNanos) {
+    private void evaluate(long nowNanos) {
         TreeMap<Long, TreeSet<NodeId>> voters = new TreeMap<>();
         for (Member voter : configuration.voters()) {
-            StateHash at = voter.equals(self) ? shown : others.get(voter);
+            StateHash at = voter.equals(self) ? shown : peerHashes.get(voter);
             if (at != null && at.index() > 0 && at.index() == shown.index()) {
                 voters.computeIfAbsent(at.hash(), hash -> new TreeSet<>()).add(voter.node());
             }
@@ -183,18 +183,18 @@ public final class StateAgreement {
             disputed = false;
         } else if (largest >= majority) {
             verdict = Verdict.DIFFERS;
-            reason = "a majority of voters has another state than this node: " + text(voters);
+            reason = "this node's state differs from that of a majority of voters: " + text(voters);
         } else if (voters.size() > 1 || mine.isEmpty() && voters.size() > 0) {
             if (!disputed) {
                 disputed = true;
                 disputedSinceNanos = nowNanos;
             }
-            boolean settles = largest + yetToShow() >= majority && nowNanos - disputedSinceNanos < patienceNanos;
-            if (!settles) {
+            boolean maySettle = largest + pendingVoters() >= majority && nowNanos - disputedSinceNanos < timeoutNanos;
+            if (!maySettle) {
                 verdict = Verdict.DIVIDED;
-                reason = "no majority of voters has one state, so no node serves: " + text(voters);
+                reason = "no majority of voters has the same state, so no node serves requests: " + text(voters);
             }
-        } // otherwise too few have shown this index: what was said before holds
+        } // Otherwise too few voters have advertised this index, and the previous verdict stands.
     }
 
     private String text(Map<Long, TreeSet<NodeId>> voters) {

@@ -8,39 +8,33 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * The lanes of one group: log writer, apply, checkpoint, reader. The event loop's is the node's.
+ * The lanes of one replicated group. The event loop belongs to the node; the group starts and stops the others.
  *
  * @param loop the event loop
  * @param writer flushes the log
  * @param apply applies committed entries
- * @param checkpoint writes checkpoints, watches the space on the disk
- * @param reader reads bodies that are not in memory
- * @param lanes where they come from
+ * @param checkpoint writes checkpoints and monitors disk space
+ * @param reader reads element bodies that are not in memory
+ * @param lanes the source of lanes and time
  */
 public record GroupLanes(Lane loop, Lane writer, Lane apply, Lane checkpoint, Lane reader, Lanes lanes) {
-    /** Makes them. */
+    /** Creates the lanes of a group. */
     @FunctionalInterface
     public interface Factory {
         /**
          * Starts the lanes.
          *
-         * @param log the log
-         * @param checkpoint what the checkpoint lane does after its tasks, and whenever it is woken
-         * @param flushed told, on the event loop, what became durable
-         * @return the lanes
+         * @param log the log that the writer lane flushes
+         * @param checkpoint run by the checkpoint lane after its tasks, and whenever it is woken
+         * @param flushed notified on the event loop after each flush
          */
         GroupLanes start(ChangeLog log, Lane.Tick checkpoint, Flushed flushed);
     }
 
-    /** Hears what became durable. */
+    /** Notified when log writes become durable. */
     @FunctionalInterface
     public interface Flushed {
-        /**
-         * The log is durable up to a ticket.
-         *
-         * @param ticket the ticket
-         * @param nowNanos monotonic time
-         */
+        /** The log is durable up to the given ticket. */
         void flushed(long ticket, long nowNanos);
     }
 
@@ -74,7 +68,7 @@ public record GroupLanes(Lane loop, Lane writer, Lane apply, Lane checkpoint, La
         return lanes.nanoTime();
     }
 
-    /** What was applied or appended is finished first; the log is flushed last. */
+    /** Finishes pending applies and appends, then stops the lanes. The log is flushed last. */
     public void stop() {
         apply.stop();
         reader.stop();

@@ -4,50 +4,48 @@ import io.ngrid.spi.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thread's worth of work: tasks in order, and after them a tick. In production a thread drives it, under test a
- * scheduler on virtual time drives all lanes of all nodes in one thread.
+ * A single-threaded executor that runs tasks in order, followed by a tick. In production each lane has its own thread;
+ * in the simulator one thread drives all lanes of all nodes on virtual time.
  */
 public interface Lane {
     /**
-     * Runs a task on this lane, in order. Any thread.
+     * Submits a task. Any thread.
      *
-     * @param task the task
      * @return false if the lane has been stopped and the task will never run
      */
     boolean execute(Runnable task);
 
-    /** Makes the lane tick soon. Any thread. */
+    /** Requests a tick as soon as possible. Any thread. */
     void wake();
 
-    /**
-     * Whether this lane's thread can do the work of sockets where it would only wait.
-     *
-     * @return true if {@link #serve} may be called
-     */
+    /** Whether this lane supports {@link #serve}. */
     default boolean canServe() {
         return false;
     }
 
     /**
-     * From now on this lane's thread does the work of sockets where it would only wait. Called on the lane.
+     * Makes this lane's thread perform socket I/O instead of parking when idle. Must be called on the lane.
      *
-     * @param sockets the sockets, or null for none any more
+     * @param sockets the sockets, or null to stop serving them
      */
     default void serve(Transport.@Nullable Sockets sockets) {
         throw new UnsupportedOperationException("this lane serves no sockets");
     }
 
-    /** Runs what was handed over before, then ends the lane; returns when it has ended, unless called by the lane. */
+    /**
+     * Runs the tasks already submitted, then stops the lane. Blocks until it has stopped, unless called on the lane
+     * itself.
+     */
     void stop();
 
-    /** What a lane does after its tasks, and when time has come. */
+    /** Periodic work, run after a lane's tasks and when its deadline passes. */
     @FunctionalInterface
     interface Tick {
         /**
-         * Does what is due.
+         * Performs the work that is due.
          *
          * @param nowNanos monotonic time
-         * @return when to be called again at the latest, monotonic time; {@link Long#MAX_VALUE} for never
+         * @return the deadline for the next tick in monotonic time, or {@link Long#MAX_VALUE} for none
          */
         long run(long nowNanos);
     }

@@ -3,7 +3,7 @@ package io.ngrid.node.loop.lanes;
 import io.ngrid.spi.storage.ChangeLog;
 import java.util.function.LongConsumer;
 
-/** Flushes the log on its lane: whatever has been staged meanwhile is the next batch, with one fsync for all of it. */
+/** Flushes the log on the writer lane. Everything staged since the last flush shares one fsync (group commit). */
 final class LogFlusher {
     private final ChangeLog log;
     private final LongConsumer flushed;

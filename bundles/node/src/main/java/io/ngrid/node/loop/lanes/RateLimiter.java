@@ -1,17 +1,17 @@
 package io.ngrid.node.loop.lanes;
 
-/** Bounds bytes a second; what was not used of the last moment may be made up for. Event loop only. */
+/** Limits throughput in bytes per second. Unused capacity carries over for a short burst. Event loop only. */
 public final class RateLimiter {
     private static final long SECOND = 1_000_000_000L;
-    private static final long MOMENT_NANOS = 10_000_000L;
+    private static final long BURST_NANOS = 10_000_000L;
 
     private final long bytesPerSecond;
     private long freeNanos;
 
     /**
-     * A bound.
+     * Creates a limiter.
      *
-     * @param bytesPerSecond the bytes a second; 0 for no bound
+     * @param bytesPerSecond the limit, or 0 for no limit
      */
     public RateLimiter(long bytesPerSecond, long now) {
         this.bytesPerSecond = bytesPerSecond;
@@ -22,14 +22,14 @@ public final class RateLimiter {
         return now - freeNanos >= 0;
     }
 
-    /** When it allows more. */
+    /** The time at which more bytes are allowed. */
     public long freeNanos() {
         return freeNanos;
     }
 
     public void took(long bytes, long now) {
         if (bytesPerSecond > 0) {
-            freeNanos = Math.max(freeNanos, now - MOMENT_NANOS) + bytes * SECOND / bytesPerSecond;
+            freeNanos = Math.max(freeNanos, now - BURST_NANOS) + bytes * SECOND / bytesPerSecond;
         }
     }
 }

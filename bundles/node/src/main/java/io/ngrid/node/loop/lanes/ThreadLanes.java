@@ -9,18 +9,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Lanes driven by threads {@code ngrid-<node>-<role>} and the machine's monotonic clock. */
+/** Lanes backed by threads named {@code ngrid-<node>-<role>} and the system's monotonic clock. */
 public final class ThreadLanes implements Lanes {
     private static final int MAX_BATCH = 1_024;
-    private static final long PAUSE_NANOS = 100_000_000L;
+    private static final long FAILURE_PAUSE_NANOS = 100_000_000L;
 
     private final NodeId node;
 
-    /**
-     * Makes lanes for a node.
-     *
-     * @param node the node
-     */
     public ThreadLanes(NodeId node) {
         this.node = node;
     }
@@ -50,10 +45,10 @@ public final class ThreadLanes implements Lanes {
         private final Tick tick;
         private final Consumer<Throwable> failed;
         private final Thread thread;
-        private @Nullable Throwable untold;
+        private @Nullable Throwable unreported;
         private volatile Transport.@Nullable Sockets sockets;
 
-        /** Whether it waits, or is about to: only then does a signal cost a system call. */
+        /** Whether the thread is blocked or about to block. Only then does a signal need a system call. */
         private volatile boolean waiting;
 
         private volatile boolean stopping;
@@ -73,17 +68,17 @@ public final class ThreadLanes implements Lanes {
             }
             tasks.add(task);
             wake();
-            return !ended || !tasks.remove(task); // it may have ended between the question and the addition
+            return !ended || !tasks.remove(task); // the lane may have ended between the check and the add
         }
 
         @Override
         public void wake() {
-            if (!signalled.getAndSet(true) && waiting) { // it looks for a signal after it has said that it waits
-                endWait();
+            if (!signalled.getAndSet(true) && waiting) { // the thread checks the signal after it sets waiting
+                unblock();
             }
         }
 
-        private void endWait() {
+        private void unblock() {
             Transport.Sockets served = sockets;
             if (served == null) {
                 LockSupport.unpark(thread);
@@ -106,7 +101,7 @@ public final class ThreadLanes implements Lanes {
         public void stop() {
             stopping = true;
             signalled.set(true);
-            endWait();
+            unblock();
             if (Thread.currentThread() != thread) {
                 joinUninterruptibly();
             }
@@ -134,7 +129,7 @@ public final class ThreadLanes implements Lanes {
                 if (last) {
                     drain();
                     ended = true;
-                    drain(); // what came between the question and the answer
+                    drain(); // tasks added just before ended was set
                     return;
                 }
                 long wait = next == Long.MAX_VALUE ? Long.MAX_VALUE : next - System.nanoTime();
@@ -147,7 +142,7 @@ public final class ThreadLanes implements Lanes {
                     LockSupport.parkNanos(this, wait);
                 }
                 waiting = false;
-                Thread.interrupted(); // nobody's business here [D4]
+                Thread.interrupted(); // lanes ignore interrupts [D4]
             }
         }
 
@@ -166,18 +161,18 @@ public final class ThreadLanes implements Lanes {
         }
 
         private long turn() {
-            if (untold != null) {
-                fail(untold);
+            if (unreported != null) {
+                fail(unreported);
             }
             @Nullable Runnable task = null;
             for (int i = 0; i < MAX_BATCH && (task = next()) != null; i++) {
                 try {
                     task.run();
-                } catch (Throwable e) { // a lane survives whatever a task does [H20]; the node decides
+                } catch (Throwable e) { // a lane survives any task failure [H20]; the node decides what to do
                     fail(e);
                 }
             }
-            if (task != null) { // more may wait: tick first, it is what sends the batch off
+            if (task != null) { // more tasks may be queued, but tick first: the tick sends this batch
                 signalled.set(true);
             }
             long next;
@@ -185,12 +180,12 @@ public final class ThreadLanes implements Lanes {
                 next = tick.run(System.nanoTime());
             } catch (Throwable e) {
                 fail(e);
-                next = System.nanoTime() + PAUSE_NANOS;
+                next = System.nanoTime() + FAILURE_PAUSE_NANOS;
             }
-            return untold == null ? next : Math.min(next, System.nanoTime() + PAUSE_NANOS);
+            return unreported == null ? next : Math.min(next, System.nanoTime() + FAILURE_PAUSE_NANOS);
         }
 
-        /** Takes the signals back that came with tasks done by now: they would cost a turn in which there is nothing to do. */
+        /** Clears the signal when the queue is empty, because signals for completed tasks would cause an idle turn. */
         private @Nullable Runnable next() {
             Runnable task = tasks.poll();
             if (task == null) {
@@ -200,14 +195,14 @@ public final class ThreadLanes implements Lanes {
             return task;
         }
 
-        /** What the node cannot take in, for lack of memory say, it is told again with the next turn. */
+        /** If the handler fails too, for example for lack of memory, it is called again in the next turn. */
         private void fail(Throwable e) {
-            untold = e;
+            unreported = e;
             try {
                 failed.accept(e);
-                untold = null;
-            } catch (Throwable another) {
-                untold = another;
+                unreported = null;
+            } catch (Throwable handlerFailure) {
+                unreported = handlerFailure;
             }
         }
     }

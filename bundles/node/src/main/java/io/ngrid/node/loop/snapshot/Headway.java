@@ -1,33 +1,33 @@
 package io.ngrid.node.loop.snapshot;
 
-/** How far something is that takes long, and how long the rest will take at the rate so far. */
+/** Estimates the remaining time of a long operation from its average rate so far. */
 public final class Headway {
     private static final long SECOND = 1_000_000_000L;
 
-    private final long begun;
-    private final long begunNanos;
+    private final long initial;
+    private final long startNanos;
 
     /**
-     * Begins to measure.
+     * Starts measuring.
      *
-     * @param done what is done already, and says nothing about the rate
+     * @param done the amount already done, which does not count toward the rate
      */
     public Headway(long done, long nowNanos) {
-        this.begun = done;
-        this.begunNanos = nowNanos;
+        this.initial = done;
+        this.startNanos = nowNanos;
     }
 
-    /** Whether it has lasted for long enough to be worth a word. */
+    /** Whether the operation has run long enough to be worth reporting. */
     public boolean isLong(long nowNanos) {
-        return nowNanos - begunNanos >= SECOND;
+        return nowNanos - startNanos >= SECOND;
     }
 
-    /** The time left, as the end of a sentence; empty while there is no rate. */
+    /** The remaining time, as a suffix for a progress message; empty while the rate is unknown. */
     public String left(long done, long total, long nowNanos) {
-        if (!isLong(nowNanos) || done <= begun || done >= total) {
+        if (!isLong(nowNanos) || done <= initial || done >= total) {
             return "";
         }
-        double rate = (double) (done - begun) / (nowNanos - begunNanos);
+        double rate = (double) (done - initial) / (nowNanos - startNanos);
         return ", about " + duration((long) Math.ceil((total - done) / rate / SECOND)) + " left";
     }
 

@@ -18,60 +18,59 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives the leader's checkpoint at a follower that its log can no longer reach [C1]. Nothing depends on it until it is
- * whole; then it is installed. Event loop; files are written on the checkpoint lane.
+ * Receives the leader's checkpoint on a follower that needs entries the leader has already compacted [C1]. Nothing
+ * depends on the snapshot until it is complete; it is then installed. Runs on the event loop, and writes files on the
+ * checkpoint lane.
  */
 public final class SnapshotReceiving {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiving.class);
 
-    /** As many pieces as are on the way at once. */
-    private static final int MOST_EARLY = SnapshotSending.WINDOW_BYTES / SnapshotSending.PIECE_BYTES;
+    /** The number of chunks that can be in flight. */
+    private static final int MAX_BUFFERED_CHUNKS = SnapshotSending.WINDOW_BYTES / SnapshotSending.PIECE_BYTES;
 
-    /** What it needs of its group. */
+    /** Callbacks to the group. */
     public interface Host {
-        /** Sends an answer. */
         void send(Member to, SnapshotAck ack);
 
-        /** The commit index. */
         long commitIndex();
 
-        /** A snapshot is whole, verified and on disk. */
+        /** The snapshot is complete, verified and durable. */
         void whole(IncomingSnapshot snapshot);
     }
 
-    /** One snapshot on its way in. */
-    private static final class Receipt {
+    /** An incoming transfer. */
+    private static final class Transfer {
         final Member from;
         final LogPosition snapshot;
         final long checkpointLength;
         long epoch;
-        /** End of what was handed to the checkpoint lane. */
-        long taken;
-        /** End of what it has written. */
+        /** End of the data submitted to the checkpoint lane. */
+        long submitted;
+        /** End of the data written to disk. */
         long written;
-        /** Length of all files; 0 before it is known. */
+        /** Total length of the files; 0 until it is known. */
         long length;
 
         @Nullable
-        Headway headway;
+        Headway estimate;
 
         boolean whole;
 
-        /** What came before it was known how much of it is there already; then null. */
+        /** Chunks received before the resume position is known; null afterwards. */
         @Nullable
-        List<SnapshotChunk> early = new ArrayList<>();
+        List<SnapshotChunk> buffered = new ArrayList<>();
 
-        /** Of the checkpoint lane. */
+        /** Checkpoint lane only. */
         @Nullable
         IncomingSnapshot files;
 
-        Receipt(Member from, SnapshotChunk first) {
+        Transfer(Member from, SnapshotChunk first) {
             this.from = from;
             this.snapshot = first.snapshot();
             this.checkpointLength = first.checkpointLength();
         }
 
-        boolean isOf(Member sender, SnapshotChunk chunk) {
+        boolean matches(Member sender, SnapshotChunk chunk) {
             return from.equals(sender)
                     && snapshot.equals(chunk.snapshot())
                     && checkpointLength == chunk.checkpointLength();
@@ -81,10 +80,10 @@ public final class SnapshotReceiving {
     private final Checkpoints checkpoints;
     private final GroupLanes lanes;
     private final Host host;
-    private @Nullable Receipt receipt;
+    private @Nullable Transfer transfer;
     private String failure = ""; // of the last attempt
     private long failedIndex;
-    private boolean ended; // of the checkpoint lane
+    private boolean stopped; // checkpoint lane only
 
     public SnapshotReceiving(Checkpoints checkpoints, GroupLanes lanes, Host host) {
         this.checkpoints = checkpoints;
@@ -92,36 +91,36 @@ public final class SnapshotReceiving {
         this.host = host;
     }
 
-    /** A piece came from the leader of this node's epoch. */
+    /** Handles a chunk from the leader of the current epoch. */
     public void received(Member from, SnapshotChunk chunk) {
         if (chunk.snapshot().index() <= host.commitIndex()) {
-            return; // it is late
+            return; // stale
         }
-        Receipt present = receipt;
-        if (present != null && present.whole) {
-            return; // it is about to be installed, or will turn out not to be wanted
+        Transfer active = transfer;
+        if (active != null && active.whole) {
+            return; // about to be installed or discarded
         }
-        if (present == null || !present.isOf(from, chunk)) {
-            present = begin(from, chunk);
+        if (active == null || !active.matches(from, chunk)) {
+            active = begin(from, chunk);
         }
-        Receipt current = present;
+        Transfer current = active;
         current.epoch = chunk.epoch();
-        List<SnapshotChunk> early = current.early;
-        if (early != null) {
-            if (early.size() < MOST_EARLY) { // the rest comes again
-                early.add(chunk);
+        List<SnapshotChunk> buffered = current.buffered;
+        if (buffered != null) {
+            if (buffered.size() < MAX_BUFFERED_CHUNKS) { // the leader resends the rest
+                buffered.add(chunk);
             }
             return;
         }
-        take(current, chunk);
+        accept(current, chunk);
     }
 
-    private void take(Receipt current, SnapshotChunk chunk) {
-        if (chunk.position() != current.taken) { // some piece was lost, or this one came twice
-            answer(current, Outcome.WANTED);
+    private void accept(Transfer current, SnapshotChunk chunk) {
+        if (chunk.position() != current.submitted) { // a chunk was lost or duplicated
+            acknowledge(current, Outcome.WANTED);
             return;
         }
-        current.taken += chunk.bytes().length;
+        current.submitted += chunk.bytes().length;
         onFiles(current, files -> {
             boolean whole = files.write(chunk.bytes());
             long position = files.position();
@@ -133,57 +132,57 @@ public final class SnapshotReceiving {
         });
     }
 
-    private Receipt begin(Member from, SnapshotChunk chunk) {
-        Receipt before = receipt;
-        if (before != null) {
-            discard(before);
+    private Transfer begin(Member from, SnapshotChunk chunk) {
+        Transfer previous = transfer;
+        if (previous != null) {
+            discard(previous);
         }
-        Receipt begun = new Receipt(from, chunk);
-        receipt = begun;
+        Transfer started = new Transfer(from, chunk);
+        transfer = started;
         LOG.info(
                 "state=receiving_snapshot from={} index={}",
                 from,
                 chunk.snapshot().index());
         lanes.checkpoint()
-                .execute(() -> attempt(begun, () -> {
+                .execute(() -> attempt(started, () -> {
                     IncomingSnapshot files = checkpoints.receive(
-                            begun.snapshot.index(), begun.snapshot.epoch(), begun.checkpointLength, from.storage());
-                    begun.files = files;
+                            started.snapshot.index(), started.snapshot.epoch(), started.checkpointLength, from.storage());
+                    started.files = files;
                     long position = files.position();
                     long length = files.length();
                     lanes.loop().execute(() -> {
-                        begun.length = length;
-                        begun(begun, position);
+                        started.length = length;
+                        started(started, position);
                     });
                 }));
-        return begun;
+        return started;
     }
 
-    /** It is known how much of it is there already, from before a restart perhaps. */
-    private void begun(Receipt current, long position) {
-        List<SnapshotChunk> early = current.early;
-        if (receipt != current || early == null) {
+    /** Resumes at the position already on disk, which may date from before a restart. */
+    private void started(Transfer current, long position) {
+        List<SnapshotChunk> buffered = current.buffered;
+        if (transfer != current || buffered == null) {
             return;
         }
-        current.early = null;
-        current.taken = position;
+        current.buffered = null;
+        current.submitted = position;
         current.written = position;
-        current.headway = new Headway(position, lanes.nanoTime());
-        early.forEach(chunk -> take(current, chunk));
+        current.estimate = new Headway(position, lanes.nanoTime());
+        buffered.forEach(chunk -> accept(current, chunk));
     }
 
-    private void onFiles(Receipt current, Consumer<IncomingSnapshot> step) {
+    private void onFiles(Transfer current, Consumer<IncomingSnapshot> step) {
         lanes.checkpoint().execute(() -> {
             IncomingSnapshot files = current.files;
-            if (files != null) { // else it failed before
+            if (files != null) { // null after a failure
                 attempt(current, () -> step.accept(files));
             }
         });
     }
 
-    /** Checkpoint lane. A failed fsync is none of these, and fails the node [D1]. */
-    private void attempt(Receipt current, Runnable step) {
-        if (ended) {
+    /** Runs on the checkpoint lane. A failed fsync is not recoverable, and degrades the node [D1]. */
+    private void attempt(Transfer current, Runnable step) {
+        if (stopped) {
             return;
         }
         try {
@@ -196,26 +195,26 @@ public final class SnapshotReceiving {
             }
             lanes.loop().execute(() -> failed(current, e));
         } catch (RuntimeException e) {
-            ended = true; // more may wait behind this: nothing is tried again on what has failed
+            stopped = true; // more steps may be queued, and a failed file must not be retried
             throw e;
         }
     }
 
-    private void written(Receipt current, long position, boolean whole, IncomingSnapshot files) {
-        if (receipt != current) {
+    private void written(Transfer current, long position, boolean whole, IncomingSnapshot files) {
+        if (transfer != current) {
             return;
         }
         current.written = position;
-        answer(current, Outcome.WANTED);
+        acknowledge(current, Outcome.WANTED);
         if (whole) {
             current.whole = true;
             host.whole(files);
         }
     }
 
-    private void failed(Receipt current, RuntimeException e) {
-        if (receipt == current) {
-            receipt = null;
+    private void failed(Transfer current, RuntimeException e) {
+        if (transfer == current) {
+            transfer = null;
             failure = String.valueOf(e.getMessage());
             failedIndex = current.snapshot.index();
             LOG.warn(
@@ -224,52 +223,55 @@ public final class SnapshotReceiving {
                     current.snapshot.index(),
                     e.getMessage());
             current.written = 0;
-            answer(current, e instanceof UnfinishedException ? Outcome.FAILED : Outcome.DAMAGED);
+            acknowledge(current, e instanceof UnfinishedException ? Outcome.FAILED : Outcome.DAMAGED);
         }
     }
 
-    /** What is being received, and why the last attempt failed, until this node has what it was to bring; or empty. */
+    /**
+     * Describes the current transfer, and the last failure until the node has caught up past it; empty if there is
+     * neither.
+     */
     public String note() {
-        Receipt present = receipt;
-        String receiving = present == null
+        Transfer active = transfer;
+        String receiving = active == null
                 ? ""
-                : "receiving a snapshot at " + present.snapshot + " from " + present.from.node() + ", "
-                        + progress(present);
+                : "receiving a snapshot at " + active.snapshot + " from " + active.from.node() + ", "
+                        + progress(active);
         if (failure.isEmpty() || host.commitIndex() >= failedIndex) {
             return receiving;
         }
-        return receiving.isEmpty() ? failure : receiving + "; before: " + failure;
+        return receiving.isEmpty() ? failure : receiving + "; previous attempt: " + failure;
     }
 
-    private String progress(Receipt present) {
-        Headway headway = present.headway;
-        if (headway == null || present.length == 0) {
-            return (present.written >> 20) + " MiB so far";
+    private String progress(Transfer active) {
+        Headway estimate = active.estimate;
+        if (estimate == null || active.length == 0) {
+            return (active.written >> 20) + " MiB so far";
         }
-        return (present.written >> 20) + " of " + (present.length >> 20) + " MiB"
-                + headway.left(present.written, present.length, lanes.nanoTime());
+        return (active.written >> 20) + " of " + (active.length >> 20) + " MiB"
+                + estimate.left(active.written, active.length, lanes.nanoTime());
     }
 
-    /** The snapshot that was whole is not wanted any more. */
+    /** Discards the current snapshot, which is no longer needed. */
     public void discard() {
-        Receipt before = receipt;
-        receipt = null;
-        if (before != null) {
-            discard(before);
+        Transfer previous = transfer;
+        transfer = null;
+        if (previous != null) {
+            discard(previous);
         }
     }
 
-    private void discard(Receipt before) {
+    private void discard(Transfer previous) {
         lanes.checkpoint().execute(() -> {
-            IncomingSnapshot files = before.files;
-            before.files = null;
+            IncomingSnapshot files = previous.files;
+            previous.files = null;
             if (files != null) {
                 files.discard();
             }
         });
     }
 
-    private void answer(Receipt current, Outcome outcome) {
+    private void acknowledge(Transfer current, Outcome outcome) {
         host.send(current.from, new SnapshotAck(current.epoch, current.snapshot, current.written, outcome));
     }
 }

@@ -21,30 +21,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a leader's checkpoint to followers that its log can no longer reach [C1], in one epoch. The files are pinned while
- * that lasts, and the log behind them stays. Event loop; files are pinned on the checkpoint lane and read on the reader's.
+ * Sends the leader's checkpoint to followers that need entries it has already compacted [C1]. An instance lives for one
+ * epoch. During a transfer the checkpoint's files are pinned, and the log after it is retained. Runs on the event loop;
+ * files are pinned on the checkpoint lane and read on the reader lane.
  */
 public final class SnapshotSending {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSending.class);
 
-    /** Bytes in a piece, at most. */
     public static final int PIECE_BYTES = 256 << 10;
 
-    /** Bytes sent and not yet written by the follower, at most. */
+    /** Maximum number of bytes sent but not yet written by the follower. */
     static final int WINDOW_BYTES = 16 * PIECE_BYTES;
 
-    /** So long the files are kept for a follower that takes nothing. */
-    static final long EXPIRES_NANOS = 60_000_000_000L;
+    /** How long the files stay pinned for a follower that makes no progress. */
+    static final long IDLE_TIMEOUT_NANOS = 60_000_000_000L;
 
-    /** What it needs of its group. */
+    /** Callbacks to the group. */
     public interface Host {
-        /** Sends a piece. */
         void send(NodeId to, SnapshotChunk chunk);
 
-        /** The log behind an index has to stay for a follower; 0: no more. */
+        /** The log after the index must be retained for the follower; 0 releases it. */
         void pinned(Member to, long index);
 
-        /** A follower has written more. */
+        /** The follower has written more bytes. */
         void moved(Member to, long bytes);
     }
 
@@ -61,15 +60,15 @@ public final class SnapshotSending {
         boolean reading;
         long servedNanos;
         long sentNanos;
-        long movedNanos;
+        long progressNanos;
         boolean paused;
-        /** Begins anew where the follower does. */
-        Headway headway;
+        /** Reset whenever the follower's position jumps. */
+        Headway estimate;
 
         Transfer(Member to, long now) {
             this.to = to;
-            this.movedNanos = now;
-            this.headway = new Headway(0, now);
+            this.progressNanos = now;
+            this.estimate = new Headway(0, now);
         }
     }
 
@@ -77,49 +76,49 @@ public final class SnapshotSending {
     private final Checkpoints checkpoints;
     private final GroupLanes lanes;
     private final long retryNanos;
-    private final RateLimiter pace;
+    private final RateLimiter rateLimiter;
     private final Host host;
     private final Map<NodeId, Transfer> transfers = new TreeMap<>();
-    private final Verification verification;
+    private final Verification verifyTask;
     private long verifiedIndex;
-    private boolean ended;
+    private boolean closed;
 
     public SnapshotSending(
-            long epoch, Checkpoints checkpoints, GroupLanes lanes, long retryNanos, RateLimiter pace, Host host) {
+            long epoch, Checkpoints checkpoints, GroupLanes lanes, long retryNanos, RateLimiter rateLimiter, Host host) {
         this.epoch = epoch;
         this.checkpoints = checkpoints;
         this.lanes = lanes;
         this.retryNanos = retryNanos;
-        this.pace = pace;
+        this.rateLimiter = rateLimiter;
         this.host = host;
-        this.verification = new Verification(lanes.lanes(), lanes.loop());
+        this.verifyTask = new Verification(lanes.lanes(), lanes.loop());
     }
 
     /**
-     * A follower needs a snapshot, or, after a break, still does.
+     * Starts a transfer to a follower, or resumes it after an interruption.
      *
-     * @param firstIndex of the log: a snapshot that ends before it is of no use any more
+     * @param firstIndex the first index of the log; a snapshot that ends before it is useless
      */
     public void needed(Member to, long firstIndex, long now) {
-        Transfer known = transfers.get(to.node());
-        if (known != null && known.to.equals(to) && !isBefore(known.snapshot, firstIndex)) {
-            known.connected = true;
-            known.movedNanos = now;
-            Snapshot snapshot = known.snapshot;
-            if (snapshot != null && known.acked == snapshot.length()) {
-                known.acked = 0; // it could not install it
+        Transfer existing = transfers.get(to.node());
+        if (existing != null && existing.to.equals(to) && !isBefore(existing.snapshot, firstIndex)) {
+            existing.connected = true;
+            existing.progressNanos = now;
+            Snapshot snapshot = existing.snapshot;
+            if (snapshot != null && existing.acked == snapshot.length()) {
+                existing.acked = 0; // the follower failed to install it
             }
-            known.sent = known.acked;
-            known.headway = new Headway(known.acked, now);
-            pump(known, now);
+            existing.sent = existing.acked;
+            existing.estimate = new Headway(existing.acked, now);
+            sendNext(existing, now);
             return;
         }
-        if (known != null) {
-            drop(known);
+        if (existing != null) {
+            drop(existing);
         }
-        Transfer begun = new Transfer(to, now);
-        transfers.put(to.node(), begun);
-        pin(begun);
+        Transfer started = new Transfer(to, now);
+        transfers.put(to.node(), started);
+        pin(started);
     }
 
     private static boolean isBefore(@Nullable Snapshot snapshot, long firstIndex) {
@@ -146,20 +145,20 @@ public final class SnapshotSending {
 
     private void pinned(Transfer transfer, @Nullable Snapshot snapshot) {
         if (snapshot == null) {
-            throw new IllegalStateException("the log begins behind its beginning, but there is no checkpoint");
+            throw new IllegalStateException("the log is compacted, but there is no checkpoint");
         }
-        if (ended || transfers.get(transfer.to.node()) != transfer) {
+        if (closed || transfers.get(transfer.to.node()) != transfer) {
             close(snapshot);
             return;
         }
         transfer.snapshot = snapshot;
-        transfer.movedNanos = lanes.nanoTime();
+        transfer.progressNanos = lanes.nanoTime();
         transfer.sent = 0;
         transfer.acked = 0;
-        transfer.headway = new Headway(0, transfer.movedNanos);
+        transfer.estimate = new Headway(0, transfer.progressNanos);
         LOG.info("state=sending_snapshot to={} index={} bytes={}", transfer.to, snapshot.index(), snapshot.length());
         host.pinned(transfer.to, snapshot.index());
-        pump(transfer, lanes.nanoTime());
+        sendNext(transfer, lanes.nanoTime());
     }
 
     public void acked(Member from, SnapshotAck ack, long now) {
@@ -185,7 +184,7 @@ public final class SnapshotSending {
             return;
         }
         if (ack.position() != transfer.acked) {
-            transfer.movedNanos = now;
+            transfer.progressNanos = now;
             transfer.sentNanos = now;
         }
         if (ack.position() > transfer.acked) {
@@ -193,45 +192,45 @@ public final class SnapshotSending {
         }
         boolean within = ack.position() >= transfer.acked && ack.position() <= transfer.sent;
         transfer.acked = ack.position();
-        if (!within) { // it begins anew, or is further than was thought
+        if (!within) { // the follower restarted, or is further ahead than assumed
             transfer.sent = ack.position();
-            transfer.headway = new Headway(ack.position(), now);
+            transfer.estimate = new Headway(ack.position(), now);
         }
-        pump(transfer, now);
+        sendNext(transfer, now);
     }
 
-    /** [D2] Perhaps it was damaged here, where nobody has read it since: then this node must not lead. */
+    /** The local copy may have been corrupted since it was last read. If so, this node must not lead [D2]. */
     private void verify(Transfer transfer, Snapshot snapshot) {
         if (snapshot.index() == verifiedIndex) {
-            return; // it is the follower's disk
+            return; // already verified, so the follower's disk is at fault
         }
-        transfer.snapshot = null; // its files stay as long as they are read
+        transfer.snapshot = null; // the files stay pinned until verification ends
         host.pinned(transfer.to, 0);
-        CompletableFuture<Snapshot> answer = new CompletableFuture<>();
-        answer.whenComplete((sound, failure) -> {
+        CompletableFuture<Snapshot> result = new CompletableFuture<>();
+        result.whenComplete((verifiedSnapshot, failure) -> {
             if (!lanes.loop().execute(() -> verified(snapshot, failure))) {
                 snapshot.close();
             }
         });
-        verification.begin(
+        verifyTask.begin(
                 reading -> {
                     snapshot.verify(reading);
                     return snapshot;
                 },
-                answer);
+                result);
     }
 
     private void verified(Snapshot snapshot, @Nullable Throwable failure) {
         close(snapshot);
-        if (failure instanceof StorageException damaged && !(failure instanceof UnfinishedException)) {
-            throw damaged;
+        if (failure instanceof StorageException corruption && !(failure instanceof UnfinishedException)) {
+            throw corruption;
         }
         verifiedIndex = failure == null ? snapshot.index() : verifiedIndex;
     }
 
-    /** The follower could not take it: later, and then the checkpoint of that day. */
+    /** The follower could not store the snapshot. Retries later, with the checkpoint that is current then. */
     private void pause(Transfer transfer, long now) {
-        pause(transfer, "it could not take it; its log says why", now);
+        pause(transfer, "the follower could not store it; see its log", now);
     }
 
     private void pause(Transfer transfer, String reason, long now) {
@@ -242,7 +241,7 @@ public final class SnapshotSending {
         transfer.paused = true;
         transfer.backoff.failed(now);
         LOG.warn(
-                "state=snapshot_failed to={}: {}; tried again in {} s",
+                "state=snapshot_failed to={}: {}; retrying in {} s",
                 transfer.to,
                 reason,
                 transfer.backoff.seconds());
@@ -252,11 +251,11 @@ public final class SnapshotSending {
         Transfer transfer = transfers.get(peer.node());
         if (transfer != null && transfer.to.equals(peer)) {
             transfer.connected = false;
-            transfer.movedNanos = now;
+            transfer.progressNanos = now;
         }
     }
 
-    /** The log has reached the follower. */
+    /** The follower can be replicated from the log again. */
     public void done(Member to) {
         Transfer transfer = transfers.get(to.node());
         if (transfer != null && transfer.to.equals(to)) {
@@ -273,26 +272,26 @@ public final class SnapshotSending {
             if (transfer.paused) {
                 if (transfer.backoff.isOver(now)) {
                     transfer.paused = false;
-                    transfer.movedNanos = now;
+                    transfer.progressNanos = now;
                     pin(transfer);
                 }
-            } else if (now - transfer.movedNanos >= EXPIRES_NANOS && transfer.snapshot != null) {
+            } else if (now - transfer.progressNanos >= IDLE_TIMEOUT_NANOS && transfer.snapshot != null) {
                 expire(transfer, now);
             } else if (transfer.sent > transfer.acked && now - transfer.sentNanos >= retryNanos) {
                 transfer.sent = transfer.acked;
             }
         }
-        transfers.values().stream() // whoever has waited longest comes first
+        transfers.values().stream() // least recently served first
                 .sorted(Comparator.comparingLong(transfer -> transfer.servedNanos))
                 .toList()
-                .forEach(transfer -> pump(transfer, now));
+                .forEach(transfer -> sendNext(transfer, now));
     }
 
-    /** When the pace allows the next piece; {@link Long#MAX_VALUE} if none waits for that. */
+    /** When the rate limit allows the next chunk; {@link Long#MAX_VALUE} if no transfer is waiting for it. */
     public long nextNanos() {
         for (Transfer transfer : transfers.values()) {
             if (isSending(transfer)) {
-                return pace.freeNanos();
+                return rateLimiter.freeNanos();
             }
         }
         return Long.MAX_VALUE;
@@ -309,25 +308,25 @@ public final class SnapshotSending {
 
     private void expire(Transfer transfer, long now) {
         LOG.warn(
-                "state=snapshot_given_up to={}: it took nothing for {} s", transfer.to, EXPIRES_NANOS / 1_000_000_000L);
-        if (transfer.connected) { // it may still want one
+                "state=snapshot_given_up to={}: no progress for {} s", transfer.to, IDLE_TIMEOUT_NANOS / 1_000_000_000L);
+        if (transfer.connected) { // it may still need a snapshot
             pause(transfer, now);
         } else {
             drop(transfer);
         }
     }
 
-    /** This node leads no more. */
+    /** Cancels all transfers, because this node has stepped down. */
     public void end() {
-        ended = true;
-        verification.end();
+        closed = true;
+        verifyTask.end();
         for (Transfer transfer : transfers.values()) {
             close(transfer);
         }
         transfers.clear();
     }
 
-    /** What is being sent; empty if nothing. */
+    /** Describes the current transfers; empty if there are none. */
     public String note() {
         StringBuilder note = new StringBuilder();
         for (Transfer transfer : transfers.values()) {
@@ -343,7 +342,7 @@ public final class SnapshotSending {
                         .append(" of ")
                         .append(snapshot.length() >> 20)
                         .append(" MiB")
-                        .append(transfer.headway.left(transfer.acked, snapshot.length(), lanes.nanoTime()));
+                        .append(transfer.estimate.left(transfer.acked, snapshot.length(), lanes.nanoTime()));
             }
         }
         return note.toString();
@@ -369,16 +368,16 @@ public final class SnapshotSending {
         }
     }
 
-    /** Behind what is being read of it. */
+    /** Closes the snapshot after any pending reads. */
     private void close(Snapshot snapshot) {
-        if (!lanes.reader().execute(snapshot::close)) { // that lane has ended
+        if (!lanes.reader().execute(snapshot::close)) { // the lane has stopped
             snapshot.close();
         }
     }
 
-    private void pump(Transfer transfer, long now) {
+    private void sendNext(Transfer transfer, long now) {
         Snapshot snapshot = transfer.snapshot;
-        if (snapshot == null || !isSending(transfer) || !pace.allows(now)) {
+        if (snapshot == null || !isSending(transfer) || !rateLimiter.allows(now)) {
             return;
         }
         if (transfer.sent == transfer.acked) {
@@ -402,18 +401,18 @@ public final class SnapshotSending {
 
     private void read(Transfer transfer, Snapshot snapshot, long position, byte[] bytes) {
         transfer.reading = false;
-        if (ended || transfer.snapshot != snapshot || !transfer.connected) {
+        if (closed || transfer.snapshot != snapshot || !transfer.connected) {
             return;
         }
         long now = lanes.nanoTime();
         if (transfer.sent == position) {
-            pace.took(bytes.length, now);
+            rateLimiter.took(bytes.length, now);
             host.send(
                     transfer.to.node(),
                     new SnapshotChunk(epoch, position(snapshot), snapshot.checkpointLength(), position, bytes));
             transfer.sent += bytes.length;
         }
-        pump(transfer, now);
+        sendNext(transfer, now);
     }
 
     private static LogPosition position(Snapshot snapshot) {

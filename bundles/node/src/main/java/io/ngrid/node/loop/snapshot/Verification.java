@@ -9,12 +9,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads files of a node when asked to, one time at a time, on a lane that lives no longer than that. Event loop only. */
+/**
+ * Runs a task that reads the node's files, such as a verification or a backup, on a temporary lane. Only one runs at a
+ * time. Event loop only.
+ */
 public final class Verification {
     private final Lanes lanes;
     private final Lane loop;
     private final String role;
-    private final String what;
+    private final String activity;
     private @Nullable Lane lane;
     private volatile boolean closed;
 
@@ -23,63 +26,64 @@ public final class Verification {
     }
 
     /**
-     * The same for another purpose.
+     * Creates a runner for tasks other than verification.
      *
-     * @param role name of the lane
-     * @param what what happens while there is one, as a sentence without its end
+     * @param role the name of the lane
+     * @param activity describes a running task, for the message that rejects a second one
      */
-    public Verification(Lanes lanes, Lane loop, String role, String what) {
+    public Verification(Lanes lanes, Lane loop, String role, String activity) {
         this.lanes = lanes;
         this.loop = loop;
         this.role = role;
-        this.what = what;
+        this.activity = activity;
     }
 
     /**
-     * Begins one.
+     * Starts a task.
      *
-     * @param files reads the files; is given what it has to tell each one to before it reads it
-     * @param answer told what was found
+     * @param task reads the files; must pass each file's name to the given callback first, which throws once the node
+     *     is closed
+     * @param result completed with the task's result
      */
-    public <T> void begin(Function<Consumer<String>, T> files, CompletableFuture<T> answer) {
+    public <T> void begin(Function<Consumer<String>, T> task, CompletableFuture<T> result) {
         if (lane != null) {
-            answer.completeExceptionally(new IllegalStateException(what + " already: try later"));
+            result.completeExceptionally(new IllegalStateException(activity + " already: try later"));
             return;
         }
         Lane started;
         try {
-            started = lanes.start(role, now -> Long.MAX_VALUE, answer::completeExceptionally);
+            started = lanes.start(role, now -> Long.MAX_VALUE, result::completeExceptionally);
         } catch (UnfinishedException e) {
-            answer.completeExceptionally(e);
+            result.completeExceptionally(e);
             return;
         }
         lane = started;
         started.execute(() -> {
             try {
-                answer.complete(files.apply(this::reads));
+                result.complete(task.apply(this::checkOpen));
             } finally {
-                loop.execute(this::close);
+                loop.execute(this::stopLane);
             }
         });
     }
 
-    private void reads(String file) {
+    private void checkOpen(String file) {
         if (closed) {
-            throw new NodeClosedException("the node was closed while " + file + " was to be read");
+            throw new NodeClosedException("the node was closed before " + file + " could be read");
         }
     }
 
-    /** Before the storage is closed: returns when nothing is read any more. */
+    /** Aborts the task and blocks until it has stopped reading. Must be called before the storage is closed. */
     public void end() {
         closed = true;
-        close();
+        stopLane();
     }
 
-    private void close() {
-        Lane present = lane;
+    private void stopLane() {
+        Lane running = lane;
         lane = null;
-        if (present != null) {
-            present.stop();
+        if (running != null) {
+            running.stop();
         }
     }
 }

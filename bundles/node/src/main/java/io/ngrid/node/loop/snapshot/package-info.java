@@ -1,14 +1,7 @@
 /**
- * Checkpoints on their way to other nodes, and files that are read as a whole.
+ * Snapshot transfer between nodes, and background tasks that read a node's files.
  *
- * <ul>
- *   <li>{@link SnapshotSending}: sends a checkpoint to a follower that the log can no longer reach
- *   <li>{@link SnapshotReceiving}: receives one
- *   <li>{@link Headway}: how far a transfer is, and how long the rest will take
- *   <li>{@link Verification}: reads all files of the node on request
- * </ul>
- *
- * <p>Numbers such as [D3] are the rules of docs/protocol.md.
+ * <p>Tags such as [D3] refer to the rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.node.loop.snapshot;

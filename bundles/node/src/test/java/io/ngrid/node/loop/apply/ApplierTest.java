@@ -42,9 +42,9 @@ class ApplierTest {
         return new Command.Execute(SESSION, sequence, sequence, List.of(), List.of(), action);
     }
 
-    /** The bodies have gone on by then, the state has not: as a checkpoint they would keep the node from ever starting. */
+    /** The bodies are then ahead of the state. A checkpoint of both would prevent the node from ever starting again. */
     @Test
-    void H20_afterAnErrorAmongABatchThereIsNoMoreToFreezeOrApply() {
+    void H20_rejectsFreezeAndApplyAfterPartialBatch() {
         applier.apply(entries(
                 new Command.OpenSession(SESSION, new Member(new NodeId("node-1"), new StorageId(new UUID(7, 1))), 1),
                 execute(
@@ -61,7 +61,7 @@ class ApplierTest {
         bodies.room = Long.MAX_VALUE;
         assertThatThrownBy(applier::freeze)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("start the node again");
+                .hasMessageContaining("restart the node");
         assertThatThrownBy(() -> applier.apply(batch)).isInstanceOf(IllegalStateException.class);
         assertThat(applier.state().appliedIndex()).isEqualTo(2);
     }

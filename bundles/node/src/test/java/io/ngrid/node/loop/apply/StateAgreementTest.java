@@ -15,10 +15,10 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a node makes of the state hashes that heartbeats show [R6]. It is node-1, and starts at index 10. */
+/** Comparison of the state hashes in heartbeats [R6]. The node under test is node-1, and starts at index 10. */
 class StateAgreementTest {
-    private static final long PATIENCE = 1_000;
-    private static final long RIGHT = 0xAAAA;
+    private static final long TIMEOUT = 1_000;
+    private static final long LOCAL_HASH = 0xAAAA;
 
     private static StateAgreement of(int voters) {
         List<Member> members =
@@ -26,12 +26,12 @@ class StateAgreementTest {
         return new StateAgreement(
                 members.get(0),
                 new Configuration(new ClusterId(new UUID(1, 1)), members, 0),
-                new StateHash(10, RIGHT),
-                PATIENCE,
+                new StateHash(10, LOCAL_HASH),
+                TIMEOUT,
                 0);
     }
 
-    private static void shows(StateAgreement agreement, int node, long index, long hash) {
+    private static void advertise(StateAgreement agreement, int node, long index, long hash) {
         agreement.heard(LeaderScript.member(node), new StateHash(index, hash), 0);
     }
 
@@ -40,19 +40,19 @@ class StateAgreementTest {
     }
 
     @Test
-    void aMajorityThatAgreesIsSeen() {
+    void agreesWithMajority() {
         StateAgreement agreement = of(3);
         assertThat(agreement.agreedIndex()).isZero();
-        shows(agreement, 2, 10, RIGHT);
+        advertise(agreement, 2, 10, LOCAL_HASH);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
         assertThat(agreement.agreedIndex()).isEqualTo(10);
     }
 
     @Test
-    void aNodeThatDiffersFromAMajorityKnowsIt() {
+    void detectsDivergenceFromMajority() {
         StateAgreement agreement = of(3);
-        shows(agreement, 2, 10, 1);
-        shows(agreement, 3, 10, 1);
+        advertise(agreement, 2, 10, 1);
+        advertise(agreement, 3, 10, 1);
         assertThat(agreement.verdict()).isEqualTo(DIFFERS);
         assertThat(agreement.reason())
                 .contains("index 10")
@@ -61,24 +61,24 @@ class StateAgreementTest {
     }
 
     @Test
-    void aMinorityThatDiffersIsNobodysTroubleButItsOwn() {
+    void ignoresDivergedMinority() {
         StateAgreement agreement = of(3);
-        shows(agreement, 2, 10, RIGHT);
-        shows(agreement, 3, 10, 1);
+        advertise(agreement, 2, 10, LOCAL_HASH);
+        advertise(agreement, 3, 10, 1);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
         assertThat(agreement.reason()).isEmpty();
     }
 
     @Test
-    void withoutAMajorityNobodyServesUntilThereIsOne() {
+    void staysDividedUntilMajorityAgrees() {
         StateAgreement agreement = of(3);
-        shows(agreement, 2, 10, 1);
+        advertise(agreement, 2, 10, 1);
         assertThat(agreement.verdict()).isEqualTo(DIVIDED);
         assertThat(agreement.reason())
                 .contains("no majority")
                 .contains("[node-1]")
                 .contains("[node-2]");
-        shows(agreement, 3, 10, RIGHT);
+        advertise(agreement, 3, 10, LOCAL_HASH);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
         assertThat(agreement.reason()).isEmpty();
     }
@@ -86,62 +86,64 @@ class StateAgreementTest {
     @Test
     void threeStatesOnThreeNodesAreNoMajority() {
         StateAgreement agreement = of(3);
-        shows(agreement, 2, 10, 1);
-        shows(agreement, 3, 10, 2);
+        advertise(agreement, 2, 10, 1);
+        advertise(agreement, 3, 10, 2);
         assertThat(agreement.verdict()).isEqualTo(DIVIDED);
     }
 
     @Test
-    void ofFourTwoAreNoMajority() {
+    void twoOfFourAreNoMajority() {
         StateAgreement agreement = of(4);
-        shows(agreement, 2, 10, RIGHT);
-        shows(agreement, 3, 10, 1);
-        shows(agreement, 4, 10, 1);
+        advertise(agreement, 2, 10, LOCAL_HASH);
+        advertise(agreement, 3, 10, 1);
+        advertise(agreement, 4, 10, 1);
         assertThat(agreement.verdict()).isEqualTo(DIVIDED);
     }
 
-    /** A healthy majority goes on serving while the last voter's next heartbeat is on its way, and not for ever. */
+    /**
+     * A healthy majority keeps serving while the last voter's next heartbeat is in flight, but only until a timeout.
+     */
     @Test
-    void aDisputeIsLeftOpenForAnElectionTimeoutWhileAVoterThatIsHeardMaySettleIt() {
+    void waitsOneElectionTimeoutForReachableVoterToSettleDispute() {
         StateAgreement agreement = of(3);
-        shows(agreement, 3, 9, 7);
+        advertise(agreement, 3, 9, 7);
         agreement.heard(LeaderScript.member(2), at(10, 1), 100);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
         agreement.applied(11, new long[] {11});
-        agreement.lead(PATIENCE);
-        agreement.heard(LeaderScript.member(2), at(11, 2), PATIENCE + 99);
+        agreement.lead(TIMEOUT);
+        agreement.heard(LeaderScript.member(2), at(11, 2), TIMEOUT + 99);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
-        agreement.heard(LeaderScript.member(2), at(11, 2), PATIENCE + 100);
+        agreement.heard(LeaderScript.member(2), at(11, 2), TIMEOUT + 100);
         assertThat(agreement.verdict()).isEqualTo(DIVIDED);
-        agreement.heard(LeaderScript.member(3), at(11, 2), PATIENCE + 101);
+        agreement.heard(LeaderScript.member(3), at(11, 2), TIMEOUT + 101);
         assertThat(agreement.verdict()).isEqualTo(DIFFERS);
     }
 
     @Test
-    void aDisputeThatNoVoterThatIsHeardCanSettleIsADivisionAtOnce() {
+    void dividesImmediatelyWhenReachableVotersCannotSettleDispute() {
         StateAgreement agreement = of(5);
-        shows(agreement, 3, 9, 7);
-        shows(agreement, 2, 10, 1);
+        advertise(agreement, 3, 9, 7);
+        advertise(agreement, 2, 10, 1);
         assertThat(agreement.verdict()).isEqualTo(DIVIDED);
     }
 
-    /** Whoever was wrong does not become right by going away. */
+    /** A disconnect does not resolve which node was wrong. */
     @Test
-    void aDivisionDoesNotEndWithAConnection() {
+    void staysDividedAfterDisconnect() {
         StateAgreement agreement = of(3);
-        shows(agreement, 2, 10, 1);
+        advertise(agreement, 2, 10, 1);
         agreement.disconnected(LeaderScript.member(2));
         agreement.applied(11, new long[] {11});
-        agreement.lead(PATIENCE);
+        agreement.lead(TIMEOUT);
         assertThat(agreement.shown()).isEqualTo(at(11, 11));
         assertThat(agreement.verdict()).isEqualTo(DIVIDED);
     }
 
     @Test
-    void whoIsNoVoterDoesNotCount() {
+    void ignoresNonVoters() {
         StateAgreement agreement = of(3);
-        shows(agreement, 8, 10, 1);
-        shows(agreement, 9, 10, 1);
+        advertise(agreement, 8, 10, 1);
+        advertise(agreement, 9, 10, 1);
         agreement.heard(
                 new Member(LeaderScript.member(2).node(), LeaderScript.member(9).storage()), at(10, 1), 0);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
@@ -151,8 +153,8 @@ class StateAgreementTest {
     @Test
     void hashesAtOtherIndexesAreNotCompared() {
         StateAgreement agreement = of(3);
-        shows(agreement, 2, 9, 1);
-        shows(agreement, 3, 11, 1);
+        advertise(agreement, 2, 9, 1);
+        advertise(agreement, 3, 11, 1);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
         assertThat(agreement.agreedIndex()).isZero();
         StateAgreement fresh = new StateAgreement(
@@ -160,46 +162,46 @@ class StateAgreementTest {
                 new Configuration(
                         new ClusterId(new UUID(1, 1)), List.of(LeaderScript.member(1), LeaderScript.member(2)), 0),
                 StateHash.NONE,
-                PATIENCE,
+                TIMEOUT,
                 0);
-        shows(fresh, 2, 0, 1);
+        advertise(fresh, 2, 0, 1);
         assertThat(fresh.verdict()).as("nothing applied, nothing to compare").isEqualTo(AGREES);
     }
 
     @Test
-    void theLeaderNamesTheNextIndexWhenAllThatItHearsHaveShownThisOne() {
+    void leaderAdvancesOnceAllReachableVotersAdvertisedIndex() {
         StateAgreement leader = of(3);
-        shows(leader, 2, 10, RIGHT);
-        shows(leader, 3, 7, 7);
+        advertise(leader, 2, 10, LOCAL_HASH);
+        advertise(leader, 3, 7, 7);
         leader.applied(12, new long[] {11, 12});
         leader.lead(1);
-        assertThat(leader.shown()).isEqualTo(at(10, RIGHT));
-        shows(leader, 3, 10, RIGHT);
+        assertThat(leader.shown()).isEqualTo(at(10, LOCAL_HASH));
+        advertise(leader, 3, 10, LOCAL_HASH);
         leader.lead(2);
         assertThat(leader.shown()).isEqualTo(at(12, 12));
-        leader.lead(PATIENCE * 5);
+        leader.lead(TIMEOUT * 5);
         assertThat(leader.shown()).as("nothing new").isEqualTo(at(12, 12));
     }
 
     @Test
-    void theLeaderWaitsForNobodyLongerThanAnElectionTimeout() {
+    void leaderAdvancesAfterElectionTimeout() {
         StateAgreement leader = of(3);
-        shows(leader, 2, 7, 7);
+        advertise(leader, 2, 7, 7);
         leader.applied(11, new long[] {11});
-        leader.lead(PATIENCE - 1);
-        assertThat(leader.shown()).isEqualTo(at(10, RIGHT));
-        leader.lead(PATIENCE);
+        leader.lead(TIMEOUT - 1);
+        assertThat(leader.shown()).isEqualTo(at(10, LOCAL_HASH));
+        leader.lead(TIMEOUT);
         assertThat(leader.shown()).isEqualTo(at(11, 11));
         leader.applied(12, new long[] {12});
-        leader.lead(2 * PATIENCE - 1);
+        leader.lead(2 * TIMEOUT - 1);
         assertThat(leader.shown()).isEqualTo(at(11, 11));
     }
 
     @Test
-    void aFollowerShowsTheIndexThatTheLeaderNamesOnceItIsApplied() {
+    void followerAdvertisesLeadersIndexOnceApplied() {
         StateAgreement follower = of(3);
         follower.follow(12, 0);
-        assertThat(follower.shown()).isEqualTo(at(10, RIGHT));
+        assertThat(follower.shown()).isEqualTo(at(10, LOCAL_HASH));
         follower.applied(13, new long[] {11, 12, 13});
         follower.follow(12, 0);
         assertThat(follower.shown()).isEqualTo(at(12, 12));
@@ -210,31 +212,31 @@ class StateAgreementTest {
     }
 
     @Test
-    void aBoundedNumberOfHashesIsRemembered() {
+    void keepsBoundedHashHistory() {
         StateAgreement follower = of(3);
-        int more = StateAgreement.REMEMBERED;
-        long[] hashes = new long[more];
-        for (int i = 0; i < more; i++) {
+        int capacity = StateAgreement.REMEMBERED;
+        long[] hashes = new long[capacity];
+        for (int i = 0; i < capacity; i++) {
             hashes[i] = 11 + i;
         }
-        follower.applied(10 + more, hashes);
+        follower.applied(10 + capacity, hashes);
         follower.follow(10, 0);
-        assertThat(follower.shown()).isEqualTo(at(10, RIGHT));
+        assertThat(follower.shown()).isEqualTo(at(10, LOCAL_HASH));
         follower.follow(11, 0);
-        assertThat(follower.shown()).as("the oldest that is left").isEqualTo(at(11, 11));
-        follower.applied(11 + more, new long[] {11 + more});
+        assertThat(follower.shown()).as("the oldest retained hash").isEqualTo(at(11, 11));
+        follower.applied(11 + capacity, new long[] {11 + capacity});
         follower.follow(12, 0);
         assertThat(follower.shown()).isEqualTo(at(12, 12));
         follower.follow(11, 0);
-        assertThat(follower.shown()).as("gone").isEqualTo(at(12, 12));
-        follower.follow(11 + more, 0);
-        assertThat(follower.shown()).isEqualTo(at(11 + more, 11 + more));
+        assertThat(follower.shown()).as("evicted").isEqualTo(at(12, 12));
+        follower.follow(11 + capacity, 0);
+        assertThat(follower.shown()).isEqualTo(at(11 + capacity, 11 + capacity));
     }
 
     @Test
-    void aNewConfigurationIsJudgedAnew() {
+    void reevaluatesOnNewConfiguration() {
         StateAgreement agreement = of(3);
-        shows(agreement, 2, 10, 1);
+        advertise(agreement, 2, 10, 1);
         assertThat(agreement.verdict()).isEqualTo(DIVIDED);
         agreement.configured(new Configuration(new ClusterId(new UUID(1, 1)), List.of(LeaderScript.member(1)), 0), 0);
         assertThat(agreement.verdict()).isEqualTo(AGREES);

@@ -8,14 +8,14 @@ class RateLimiterTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long MILLI = 1_000_000L;
 
-    /** However late it is asked, but for a hundredth of a second. */
+    /** The rate is reached even if the caller polls late, by up to 10 ms. */
     @Test
-    void noMoreThanTheRateGoesInASecond() {
-        RateLimiter pace = new RateLimiter(1 << 20, 0);
+    void limitsThroughputToRate() {
+        RateLimiter limiter = new RateLimiter(1 << 20, 0);
         long sent = 0;
         for (long now = 0; now < 10 * SECOND; now += 3 * MILLI) {
-            for (int i = 0; i < 100 && pace.allows(now); i++) {
-                pace.took(64 << 10, now);
+            for (int i = 0; i < 100 && limiter.allows(now); i++) {
+                limiter.took(64 << 10, now);
                 sent += 64 << 10;
             }
         }
@@ -23,21 +23,21 @@ class RateLimiterTest {
     }
 
     @Test
-    void whatWasNotSentInAQuietTimeIsNotMadeUpFor() {
-        RateLimiter pace = new RateLimiter(1 << 20, 0);
+    void doesNotAccumulateIdleCapacity() {
+        RateLimiter limiter = new RateLimiter(1 << 20, 0);
         long now = 60 * SECOND;
         int sent = 0;
-        for (; sent < 100 && pace.allows(now); sent++) {
-            pace.took(8 << 10, now);
+        for (; sent < 100 && limiter.allows(now); sent++) {
+            limiter.took(8 << 10, now);
         }
         assertThat(sent * 8).as("KiB").isLessThanOrEqualTo(16 + 8);
-        assertThat(pace.freeNanos()).isGreaterThan(now);
+        assertThat(limiter.freeNanos()).isGreaterThan(now);
     }
 
     @Test
-    void zeroIsNoBound() {
-        RateLimiter pace = new RateLimiter(0, 0);
-        pace.took(1L << 40, 0);
-        assertThat(pace.allows(0)).isTrue();
+    void zeroMeansUnlimited() {
+        RateLimiter limiter = new RateLimiter(0, 0);
+        limiter.took(1L << 40, 0);
+        assertThat(limiter.allows(0)).isTrue();
     }
 }

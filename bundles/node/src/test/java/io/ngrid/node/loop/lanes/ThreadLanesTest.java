@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ThreadLanesTest {
     @Test
-    void aLaneThatIsStoppedRunsAllThatItWasHandedBefore() throws InterruptedException {
+    void stopRunsAllAcceptedTasks() throws InterruptedException {
         Lane lane = new ThreadLanes(new NodeId("node-1")).start("lane", now -> Long.MAX_VALUE, e -> {});
         CountDownLatch begin = new CountDownLatch(1);
         AtomicInteger done = new AtomicInteger();
@@ -34,46 +34,46 @@ class ThreadLanesTest {
         assertThat(done).hasValue(accepted);
     }
 
-    /** Two lanes that only wait for each other stop for good when one misses the other's signal. */
+    /** Two lanes that only wake each other would deadlock if either missed a signal. */
     @Test
-    void noSignalIsMissedByALaneThatIsAboutToWait() throws InterruptedException {
+    void neverMissesSignalWhileAboutToPark() throws InterruptedException {
         Lane[] lanes = new Lane[2];
         for (int i = 0; i < 2; i++) {
             lanes[i] = new ThreadLanes(new NodeId("node-1")).start("lane-" + i, now -> Long.MAX_VALUE, e -> {});
         }
         CountDownLatch turns = new CountDownLatch(100_000);
-        lanes[0].execute(() -> toAndFro(lanes, 1, turns));
+        lanes[0].execute(() -> pingPong(lanes, 1, turns));
         assertThat(turns.await(2, TimeUnit.MINUTES)).as("%s are left", turns).isTrue();
         lanes[0].stop();
         lanes[1].stop();
     }
 
-    private static void toAndFro(Lane[] lanes, int next, CountDownLatch turns) {
+    private static void pingPong(Lane[] lanes, int next, CountDownLatch turns) {
         turns.countDown();
         if (turns.getCount() > 0) {
-            lanes[next].execute(() -> toAndFro(lanes, 1 - next, turns));
+            lanes[next].execute(() -> pingPong(lanes, 1 - next, turns));
         }
     }
 
-    /** H20: what the node cannot take in at once, for lack of memory say, it is told again, and the lane lives. */
+    /** H20: if the failure handler throws, for example for lack of memory, it is called again and the lane survives. */
     @Test
-    void H20_aFailureThatTheNodeCannotTakeInIsToldAgainAndTheLaneGoesOn() throws InterruptedException {
-        AtomicInteger told = new AtomicInteger();
-        CountDownLatch taken = new CountDownLatch(1);
+    void H20_retriesFailingHandlerAndKeepsRunning() throws InterruptedException {
+        AtomicInteger handlerCalls = new AtomicInteger();
+        CountDownLatch handled = new CountDownLatch(1);
         Lane lane = new ThreadLanes(new NodeId("node-1")).start("lane", now -> Long.MAX_VALUE, e -> {
-            if (told.incrementAndGet() < 3) {
+            if (handlerCalls.incrementAndGet() < 3) {
                 throw new OutOfMemoryError("planned");
             }
-            taken.countDown();
+            handled.countDown();
         });
         lane.execute(() -> {
             throw new IllegalStateException("planned");
         });
-        assertThat(taken.await(2, TimeUnit.MINUTES)).isTrue();
+        assertThat(handled.await(2, TimeUnit.MINUTES)).isTrue();
         CountDownLatch ran = new CountDownLatch(1);
         assertThat(lane.execute(ran::countDown)).isTrue();
         assertThat(ran.await(2, TimeUnit.MINUTES)).isTrue();
         lane.stop();
-        assertThat(told).hasValue(3);
+        assertThat(handlerCalls).hasValue(3);
     }
 }

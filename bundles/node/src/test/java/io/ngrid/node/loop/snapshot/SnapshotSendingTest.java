@@ -24,20 +24,20 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** [D2] A snapshot that came damaged is read where it lies: of one that is large for long. */
+/** When a follower reports a corrupt snapshot, the sender verifies its own copy, which may take long [D2]. */
 class SnapshotSendingTest {
-    private static final Duration SOON = Timeouts.HANG;
-    private static final Member TO = new Member(new NodeId("node-1"), new StorageId(new UUID(1, 1)));
+    private static final Duration TIMEOUT = Timeouts.HANG;
+    private static final Member FOLLOWER = new Member(new NodeId("node-1"), new StorageId(new UUID(1, 1)));
 
     private final CountDownLatch sent = new CountDownLatch(1);
     private final CountDownLatch verifying = new CountDownLatch(1);
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final GroupLanes lanes = lanes();
-    private final SnapshotSending sending = new SnapshotSending(
-            2, checkpoints(), lanes, SOON.toNanos(), new RateLimiter(0, System.nanoTime()), new Sent());
+    private final SnapshotSending sender = new SnapshotSending(
+            2, checkpoints(), lanes, TIMEOUT.toNanos(), new RateLimiter(0, System.nanoTime()), new RecordingHost());
 
-    /** It has no end of files. */
-    private final class Endless implements Snapshot {
+    /** A snapshot whose verification never finishes. */
+    private final class EndlessSnapshot implements Snapshot {
         @Override
         public long index() {
             return 7;
@@ -78,7 +78,7 @@ class SnapshotSendingTest {
         }
     }
 
-    private final class Sent implements SnapshotSending.Host {
+    private final class RecordingHost implements SnapshotSending.Host {
         @Override
         public void send(NodeId to, SnapshotChunk chunk) {
             sent.countDown();
@@ -108,41 +108,41 @@ class SnapshotSendingTest {
 
     private Checkpoints checkpoints() {
         return (Checkpoints) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Checkpoints.class}, (self, method, args) -> new Endless());
+                getClass().getClassLoader(), new Class<?>[] {Checkpoints.class}, (self, method, args) -> new EndlessSnapshot());
     }
 
-    private void cameDamaged() throws InterruptedException {
-        lanes.loop().execute(() -> sending.needed(TO, 1, System.nanoTime()));
+    private void reportCorruption() throws InterruptedException {
+        lanes.loop().execute(() -> sender.needed(FOLLOWER, 1, System.nanoTime()));
         sent.await();
         SnapshotAck damaged = new SnapshotAck(2, new LogPosition(2, 7), 0, SnapshotAck.Outcome.DAMAGED);
-        lanes.loop().execute(() -> sending.acked(TO, damaged, System.nanoTime()));
+        lanes.loop().execute(() -> sender.acked(FOLLOWER, damaged, System.nanoTime()));
         verifying.await();
     }
 
     @Test
-    void checkpointsGoOnMeanwhileAndTheEndOfTheLeadershipEndsIt() throws InterruptedException {
-        cameDamaged();
+    void verificationDoesNotBlockCheckpointsAndStopsOnStepDown() throws InterruptedException {
+        reportCorruption();
         CompletableFuture<Void> next = new CompletableFuture<>();
         lanes.checkpoint().execute(() -> next.complete(null));
-        assertThat(next).succeedsWithin(SOON);
-        lanes.loop().execute(sending::end);
-        assertThat(closed).succeedsWithin(SOON);
+        assertThat(next).succeedsWithin(TIMEOUT);
+        lanes.loop().execute(sender::end);
+        assertThat(closed).succeedsWithin(TIMEOUT);
         lanes.stop();
         lanes.loop().stop();
     }
 
     @Test
-    void aSnapshotThatTheLogNoLongerFollowsIsReplaced() throws InterruptedException {
-        lanes.loop().execute(() -> sending.needed(TO, 8, System.nanoTime()));
+    void replacesSnapshotOnceLogIsCompactedPastIt() throws InterruptedException {
+        lanes.loop().execute(() -> sender.needed(FOLLOWER, 8, System.nanoTime()));
         sent.await();
-        lanes.loop().execute(() -> sending.disconnected(TO, System.nanoTime()));
-        lanes.loop().execute(() -> sending.needed(TO, 8, System.nanoTime()));
+        lanes.loop().execute(() -> sender.disconnected(FOLLOWER, System.nanoTime()));
+        lanes.loop().execute(() -> sender.needed(FOLLOWER, 8, System.nanoTime()));
         CompletableFuture<Boolean> isKept = new CompletableFuture<>();
         lanes.loop().execute(() -> lanes.reader().execute(() -> isKept.complete(!closed.isDone())));
-        assertThat(isKept).succeedsWithin(SOON).isEqualTo(true);
-        lanes.loop().execute(() -> sending.needed(TO, 9, System.nanoTime()));
-        assertThat(closed).succeedsWithin(SOON);
-        lanes.loop().execute(sending::end);
+        assertThat(isKept).succeedsWithin(TIMEOUT).isEqualTo(true);
+        lanes.loop().execute(() -> sender.needed(FOLLOWER, 9, System.nanoTime()));
+        assertThat(closed).succeedsWithin(TIMEOUT);
+        lanes.loop().execute(sender::end);
         lanes.stop();
         lanes.loop().stop();
     }
