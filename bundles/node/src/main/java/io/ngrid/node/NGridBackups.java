@@ -32,7 +32,7 @@ public final class NGridBackups {
      *     partial result is left
      */
     public static void restore(Path backup, NodeId node, Path dataDirectory, Consumer<String> progress) {
-        StorageFactory storage = NGridNodes.part(StorageFactory.class);
+        StorageFactory storage = NGridNodes.loadService(StorageFactory.class);
         try (SavedGrid grid = SavedGrid.open(storage, backup, true, progress)) {
             grid.refuseDamage();
             grid.uncertain().forEach(progress);
@@ -60,6 +60,7 @@ public final class NGridBackups {
             @Nullable ClassLoader classes,
             OutputStream out,
             Consumer<String> notes) {
-        return new Export(NGridNodes.part(StorageFactory.class), true, classes, notes).run(directory, selection, out);
+        return new Export(NGridNodes.loadService(StorageFactory.class), true, classes, notes)
+                .run(directory, selection, out);
     }
 }

@@ -67,10 +67,10 @@ public final class NGridNodes {
         return start(
                 config,
                 lanes,
-                part(TransportFactory.class),
-                part(ElectionFactory.class),
-                part(ReplicationFactory.class),
-                part(StorageFactory.class));
+                loadService(TransportFactory.class),
+                loadService(ElectionFactory.class),
+                loadService(ReplicationFactory.class),
+                loadService(StorageFactory.class));
     }
 
     /**
@@ -115,7 +115,7 @@ public final class NGridNodes {
         return node;
     }
 
-    static <T> T part(Class<T> type) {
+    static <T> T loadService(Class<T> type) {
         return ServiceLoader.load(type, NGridNodes.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new ConfigurationException("no " + type.getName()

@@ -190,7 +190,8 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     @Override
     public String forceRecover(boolean really) {
-        NodeOperations.Wish marker = (last, epoch) -> Recovery.want(storage, config.dataDirectory(), last, epoch);
+        NodeOperations.RecoveryMarker marker =
+                (last, epoch) -> Recovery.want(storage, config.dataDirectory(), last, epoch);
         return await(engine.operations().forceRecover(really ? marker : null), "while inspecting the voters");
     }
 

@@ -57,7 +57,7 @@ class ApplyErrorTest {
         return node.queue("orders", Codecs.string());
     }
 
-    private static NGridNode leaderOf(Nodes nodes) {
+    private static NGridNode leaderOf(TestCluster nodes) {
         await().atMost(TIMEOUT).until(() -> nodes.all().stream().anyMatch(node -> node.state() == NodeState.LEADER));
         return nodes.all().stream()
                 .filter(node -> node.state() == NodeState.LEADER)
@@ -67,13 +67,13 @@ class ApplyErrorTest {
 
     @Test
     void H20_errorInApplyDegradesLeaderAndOthersKeepCommittedEntries() throws Exception {
-        Nodes nodes = new Nodes(directory, 3).start();
+        TestCluster nodes = new TestCluster(directory, 3).start();
         NGridNode leader = leaderOf(nodes);
         List<NGridNode> others =
                 nodes.all().stream().filter(node -> node != leader).toList();
         queue(leader).put("a");
 
-        nodes.memory(leader).usedUp = true;
+        nodes.faults(leader).bodiesOutOfMemory = true;
         CompletableFuture<Boolean> onLeader = queue(leader).offerAsync("b");
         CompletableFuture<Boolean> onFollower = queue(others.get(0)).offerAsync("c");
 
@@ -96,13 +96,13 @@ class ApplyErrorTest {
     /** The entry is in the replication core but not in the log, so the core must not be used again. */
     @Test
     void H20_leaderStepsDownAfterErrorBeforeLogAppend() throws Exception {
-        Nodes nodes = new Nodes(directory, 3).start();
+        TestCluster nodes = new TestCluster(directory, 3).start();
         NGridNode leader = leaderOf(nodes);
         NGridNode other =
                 nodes.all().stream().filter(node -> node != leader).findFirst().orElseThrow();
         queue(leader).put("a");
 
-        nodes.memory(leader).logUsedUp = true;
+        nodes.faults(leader).logOutOfMemory = true;
         CompletableFuture<Boolean> onLeader = queue(leader).offerAsync("b");
 
         await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
@@ -138,7 +138,7 @@ class ApplyErrorTest {
                     });
         };
         SkippingLanes lanes = new SkippingLanes(singleNodeConfig().nodeId());
-        NGridNode node = Nodes.start(singleNodeConfig(), lanes, failing, new NqueueStorageFactory());
+        NGridNode node = TestCluster.start(singleNodeConfig(), lanes, failing, new NqueueStorageFactory());
         queue(node).put("a");
         fails.set(true);
         CompletableFuture<Boolean> offer = queue(node).offerAsync("b");
@@ -160,7 +160,11 @@ class ApplyErrorTest {
             return new NettyTransportFactory().create(options, listener);
         };
         NGridNode node = NGridNodes.start(
-                singleNodeConfig(), capturing, new CoreElectionFactory(), new CoreReplicationFactory(), new NqueueStorageFactory());
+                singleNodeConfig(),
+                capturing,
+                new CoreElectionFactory(),
+                new CoreReplicationFactory(),
+                new NqueueStorageFactory());
         Member stranger = new Member(new NodeId("node-9"), new StorageId(new UUID(9, 9)));
         byte[] unreadable = {9, 9};
         queue(node).put("a");

@@ -99,7 +99,7 @@ class BackupUnderLoadTest {
     void backupOfAnyNodeIsConsistentAndContainsAllAcknowledgedWrites() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(PRODUCERS);
         List<long[]> before = new ArrayList<>();
-        try (Nodes nodes = new Nodes(directory, 3).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
             await().atMost(Timeouts.HANG).until(() -> nodes.node(1).leader().isPresent());
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < PRODUCERS; i++) {

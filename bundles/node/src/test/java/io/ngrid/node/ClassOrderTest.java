@@ -25,7 +25,7 @@ class ClassOrderTest {
         Codec<Object> right = Codecs.kryo(loader, Debit.class, Credit.class);
         Codec<Object> swapped = Codecs.kryo(loader, Credit.class, Debit.class);
         Codec<Object> renamed = Codecs.kryo(loader, Charge.class, Credit.class);
-        try (Nodes nodes = new Nodes(directory, 3).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
             for (int round = 0; round < 9; round++) {
                 String name = "bookings-" + round;
                 NGridNode writer = nodes.all().get(round / 3);

@@ -34,12 +34,12 @@ class ExactlyOnceTest {
     @TempDir
     Path directory;
 
-    private Nodes nodes;
+    private TestCluster nodes;
     private final List<QueueConsumer> workers = new ArrayList<>();
 
     @BeforeEach
     void start() {
-        nodes = new Nodes(directory, 3).start();
+        nodes = new TestCluster(directory, 3).start();
         await().atMost(Timeouts.HANG)
                 .until(() -> nodes.all().stream()
                         .allMatch(node -> ((NodeView) node).status().featureLevel() >= FeatureLevel.DELIVERIES));

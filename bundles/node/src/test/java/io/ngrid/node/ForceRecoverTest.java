@@ -104,7 +104,10 @@ class ForceRecoverTest {
         assertThat(dryRun(3))
                 .contains("node-3: its log ends at entry ", " (this node)")
                 .contains("node-1: not reachable", "node-2: not reachable")
-                .contains("recover on this node", "May be lost: writes acknowledged after entry ", "only on node-1, node-2.");
+                .contains(
+                        "recover on this node",
+                        "May be lost: writes acknowledged after entry ",
+                        "only on node-1, node-2.");
         assertThat(directory.resolve("node-3/recovery")).doesNotExist();
         assertThat(view(3).forceRecover(true)).contains("node-3 becomes a new cluster at its next start");
         long epoch = view(3).status().epoch();
@@ -159,7 +162,9 @@ class ForceRecoverTest {
         stop(3);
         start(3);
         await().atMost(TIMEOUT).until(() -> state(3) == NodeState.LEADER || state(3) == NodeState.FOLLOWER);
-        assertThat(view(3).status().clusterId()).as("the recovery marker was stale").isEqualTo(cluster);
+        assertThat(view(3).status().clusterId())
+                .as("the recovery marker was stale")
+                .isEqualTo(cluster);
         assertThat(directory.resolve("node-3/recovery")).doesNotExist();
         assertThat(queue(3).pollBatch(10)).containsExactly("one", "two");
     }

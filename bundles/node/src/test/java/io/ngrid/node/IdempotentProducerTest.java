@@ -23,7 +23,7 @@ class IdempotentProducerTest {
 
     @Test
     void concurrentProducersAddEachOrderOnce() {
-        try (Nodes nodes = new Nodes(directory, 1).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 1).start()) {
             DistributedQueue<String> orders = nodes.node(1).queue("orders", Codecs.string());
             IntStream.range(0, 8)
                     .mapToObj(partition -> CompletableFuture.runAsync(
@@ -43,7 +43,7 @@ class IdempotentProducerTest {
 
     @Test
     void retryIgnoresElementAndReturnsOriginalResult() {
-        try (Nodes nodes = new Nodes(directory, 1).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 1).start()) {
             DistributedQueue<String> orders = nodes.node(1)
                     .queue(new QueueSettings("orders", "string", List.of(), 1, FullPolicy.REJECT), Codecs.string());
             OperationId first = new OperationId("web-shop", 1);

@@ -38,8 +38,8 @@ class MembershipTest {
     Path directory;
 
     /** Nodes wait for an election timeout before they start alone or disconnect a removed node. */
-    private Nodes threeNodes() {
-        return new Nodes(directory, 3, Timeouts.SHORT_ELECTION, Timeouts.HANG);
+    private TestCluster threeNodes() {
+        return new TestCluster(directory, 3, Timeouts.SHORT_ELECTION, Timeouts.HANG);
     }
 
     private static NodeStatus status(NGridNode node) {
@@ -64,7 +64,7 @@ class MembershipTest {
         }
     }
 
-    private static void awaitThreeHealthyVoters(Nodes nodes) {
+    private static void awaitThreeHealthyVoters(TestCluster nodes) {
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes.all()).allSatisfy(node -> {
                     assertThat(HealthCheck.of(status(node))).allMatch(HealthCheck::ok);
@@ -76,7 +76,7 @@ class MembershipTest {
 
     @Test
     void singleNodeWithDataGrowsToThreeVoters() {
-        try (Nodes nodes = threeNodes()) {
+        try (TestCluster nodes = threeNodes()) {
             useAlone(nodes.config(1), "hello");
             awaitThreeHealthyVoters(nodes.start());
             nodes.node(1).close();
@@ -86,7 +86,7 @@ class MembershipTest {
 
     @Test
     void twoClustersWithDataAreKeptApartAndEveryNodeReportsIt() {
-        try (Nodes nodes = threeNodes()) {
+        try (TestCluster nodes = threeNodes()) {
             useAlone(nodes.config(1), "first");
             useAlone(nodes.config(2), "second");
             nodes.start();
@@ -105,7 +105,7 @@ class MembershipTest {
 
     @Test
     void aNodeWithDataOnlyInItsLogIsNeverProvisional() {
-        NGridConfig config = new Nodes(directory, 1).config(1);
+        NGridConfig config = new TestCluster(directory, 1).config(1);
         useAlone(config, "kept");
         AtomicReference<LocalIdentity> beforeReplay = new AtomicReference<>();
         TransportFactory observed = (options, listener) -> {
@@ -124,7 +124,7 @@ class MembershipTest {
 
     @Test
     void aNodeWithDataKeepsItWhenAnotherClusterHasAVoterWithItsId() {
-        try (Nodes nodes = threeNodes().start()) {
+        try (TestCluster nodes = threeNodes().start()) {
             awaitThreeHealthyVoters(nodes);
             nodes.node(2).close();
             NGridConfig.Builder separate = alone(nodes.config(2)).dataDirectory(directory.resolve("separate"));
@@ -143,7 +143,7 @@ class MembershipTest {
 
     @Test
     void anEmptyNodeWithoutPeersJoinsTheClusterThatHasAVoterWithItsId() {
-        try (Nodes nodes = threeNodes().start()) {
+        try (TestCluster nodes = threeNodes().start()) {
             assertThat(queue(nodes.node(3)).offer("shared")).isTrue();
             nodes.node(2).close();
             try (NGridNode node = NGridNodes.start(alone(nodes.config(2))
@@ -158,7 +158,7 @@ class MembershipTest {
 
     @Test
     void removedNodeRejectsCallsAndIsDisconnected() {
-        try (Nodes nodes = threeNodes().start()) {
+        try (TestCluster nodes = threeNodes().start()) {
             NGridNode removed = nodes.node(1);
             NGridNode leader = nodes.node(3);
             DistributedQueue<String> queue = queue(removed);

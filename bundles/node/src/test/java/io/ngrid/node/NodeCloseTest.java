@@ -124,8 +124,8 @@ class NodeCloseTest {
         }
         assertThat(failures)
                 .hasSize(16)
-                .allMatch(failure ->
-                        failure instanceof NodeClosedException || (stalled && failure instanceof OutcomeUnknownException));
+                .allMatch(failure -> failure instanceof NodeClosedException
+                        || (stalled && failure instanceof OutcomeUnknownException));
     }
 
     @Test

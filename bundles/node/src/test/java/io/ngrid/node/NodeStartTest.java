@@ -125,7 +125,7 @@ class NodeStartTest {
 
     @Test
     void aProvisionalNodeThatIsGivenPeersDropsItsCluster() throws IOException {
-        try (Nodes nodes = new Nodes(directory, 3)) {
+        try (TestCluster nodes = new TestCluster(directory, 3)) {
             NGridConfig config = nodes.config(1);
             NGridConfig withoutPeers = Timeouts.config()
                     .nodeId("node-1")
@@ -263,7 +263,7 @@ class NodeStartTest {
     /** {@code ClientProxyTest} verifies in virtual time that the reason is reported before the timeout. */
     @Test
     void H03_nodeWithoutQuorumRejectsWritesWithReason() throws IOException {
-        try (Nodes nodes = new Nodes(directory, 3)) {
+        try (TestCluster nodes = new TestCluster(directory, 3)) {
             NGridConfig config = nodes.config(1);
             SkippingLanes lanes = new SkippingLanes(config.nodeId());
             try (NGridNode node = NGridNodes.start(config, lanes)) {

@@ -39,7 +39,7 @@ class StateDivergenceTest {
         return node.map("m", Codecs.string(), Codecs.string());
     }
 
-    private static NGridNode awaitLeader(Nodes nodes) {
+    private static NGridNode awaitLeader(TestCluster nodes) {
         await().atMost(TIMEOUT).until(() -> nodes.all().stream().anyMatch(node -> node.state() == NodeState.LEADER));
         return nodes.all().stream()
                 .filter(node -> node.state() == NodeState.LEADER)
@@ -49,14 +49,14 @@ class StateDivergenceTest {
 
     @Test
     void H43_divergedFollowerStopsServingAndOthersContinue() throws IOException {
-        try (Nodes nodes = new Nodes(directory, 3).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
             NGridNode leader = awaitLeader(nodes);
             map(leader).put("a", "1");
             NGridNode follower = nodes.all().stream()
                     .filter(node -> node != leader)
                     .findFirst()
                     .orElseThrow();
-            nodes.memory(follower).rots = true;
+            nodes.faults(follower).flipsBits = true;
             map(leader).put("b", "rot");
             await().atMost(TIMEOUT).until(() -> follower.state() == NodeState.DEGRADED);
             assertThat(follower.reason())
@@ -86,11 +86,11 @@ class StateDivergenceTest {
 
     @Test
     void H43_divergedLeaderStepsDown() throws IOException {
-        try (Nodes nodes = new Nodes(directory, 3).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 3).start()) {
             NGridNode leader = awaitLeader(nodes);
             NodeId diverged = leader.id();
             map(leader).put("a", "1");
-            nodes.memory(leader).rots = true;
+            nodes.faults(leader).flipsBits = true;
             map(leader).put("b", "rot");
             await().atMost(TIMEOUT).until(() -> leader.state() == NodeState.DEGRADED);
             NGridNode other = nodes.all().stream()
@@ -98,7 +98,8 @@ class StateDivergenceTest {
                     .findFirst()
                     .orElseThrow();
             await().atMost(TIMEOUT)
-                    .until(() -> other.leader().filter(id -> !id.equals(diverged)).isPresent());
+                    .until(() ->
+                            other.leader().filter(id -> !id.equals(diverged)).isPresent());
             assertThat(map(other).get("b")).isEqualTo("rot");
             assertThat(map(other).put("b", "2")).isEqualTo("rot");
         }
@@ -110,11 +111,11 @@ class StateDivergenceTest {
      */
     @Test
     void H43_allNodesStopServingWithoutAgreeingMajority() throws IOException {
-        try (Nodes nodes = new Nodes(directory, 2, Timeouts.ELECTION, Duration.ofSeconds(1)).start()) {
+        try (TestCluster nodes = new TestCluster(directory, 2, Timeouts.ELECTION, Duration.ofSeconds(1)).start()) {
             NGridNode leader = awaitLeader(nodes);
             await().ignoreExceptionsInstanceOf(NGridException.class)
                     .untilAsserted(() -> map(leader).put("a", "1"));
-            nodes.memory(leader).rots = true;
+            nodes.faults(leader).flipsBits = true;
 
             await().ignoreExceptionsInstanceOf(NGridException.class).until(() -> {
                 boolean degraded = nodes.all().stream().allMatch(node -> node.state() == NodeState.DEGRADED);

@@ -44,12 +44,12 @@ class ThreeNodesTest {
     @TempDir
     static Path directory;
 
-    private static Nodes nodes;
+    private static TestCluster nodes;
     private static ExecutorService threads;
 
     @BeforeAll
     static void start() throws IOException {
-        nodes = new Nodes(directory, 3).start();
+        nodes = new TestCluster(directory, 3).start();
         threads = Executors.newFixedThreadPool(16);
         await().atMost(Timeouts.HANG).until(() -> nodes.node(1).leader().isPresent());
     }

@@ -1,7 +1,7 @@
 package io.ngrid.node.loop;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.loop.snapshot.Headway;
+import io.ngrid.node.loop.snapshot.ProgressEstimate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class CatchingUp {
     private @Nullable NodeId leader;
-    private @Nullable Headway estimate;
+    private @Nullable ProgressEstimate estimate;
 
     /**
      * Updates the progress and describes it for the status; empty if there is nothing to report.
      *
      * @param currentLeader the leader, or null if none is reachable
      */
-    String look(@Nullable NodeId currentLeader, long lastIndex, long leaderLastIndex, long now) {
+    String describe(@Nullable NodeId currentLeader, long lastIndex, long leaderLastIndex, long now) {
         if (currentLeader == null) {
             leader = null;
             estimate = null;
@@ -25,14 +25,15 @@ final class CatchingUp {
         }
         if (!currentLeader.equals(leader)) {
             leader = currentLeader;
-            estimate = new Headway(lastIndex, now);
+            estimate = new ProgressEstimate(lastIndex, now);
         }
         if (lastIndex >= leaderLastIndex) {
             estimate = null;
         }
-        Headway current = estimate;
-        return current == null || !current.isLong(now)
+        ProgressEstimate current = estimate;
+        return current == null || !current.isReportable(now)
                 ? ""
-                : "catching up with " + currentLeader + ": " + lastIndex + " of " + leaderLastIndex + " entries" + current.left(lastIndex, leaderLastIndex, now);
+                : "catching up with " + currentLeader + ": " + lastIndex + " of " + leaderLastIndex + " entries"
+                        + current.remaining(lastIndex, leaderLastIndex, now);
     }
 }

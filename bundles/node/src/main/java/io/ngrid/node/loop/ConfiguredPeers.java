@@ -19,10 +19,10 @@ final class ConfiguredPeers {
     private final Map<PeerAddress, Long> foreignNanos = new HashMap<>();
 
     ConfiguredPeers(NGridConfig config) {
-        this.addresses = otherThanOwn(config);
+        this.addresses = remoteAddresses(config);
     }
 
-    static List<PeerAddress> otherThanOwn(NGridConfig config) {
+    static List<PeerAddress> remoteAddresses(NGridConfig config) {
         return config.peers().stream()
                 .filter(peer -> peer.port() != config.port() || !peer.host().equals(config.host()))
                 .distinct()

@@ -23,7 +23,7 @@ final class DiskPace {
     private boolean timing;
     private long ticket;
     private long startNanos;
-    private String note = "";
+    private String problem = "";
 
     /** A write is slow if it takes a fifth of the election timeout, and hung if it takes twice the timeout. */
     DiskPace(NodeId self, long electionTimeoutNanos) {
@@ -56,7 +56,7 @@ final class DiskPace {
     }
 
     /** Whether a write has been in flight for so long that it may never complete. */
-    boolean hangs(long nowNanos) {
+    boolean isHung(long nowNanos) {
         return timing && nowNanos - startNanos >= hungNanos;
     }
 
@@ -66,17 +66,17 @@ final class DiskPace {
     }
 
     /** Logs when the disk becomes slow or hangs, and when it recovers. */
-    void judge(boolean hangs) {
+    void report(boolean hangs) {
         String next = "";
         if (hangs) {
             next = "disk hangs: a write has taken longer than " + timeoutNanos / MILLI + " ms and has not ended";
         } else if (isSlow()) {
             next = "disk slow: writes to the log take " + slowNanos / MILLI + " ms or longer";
         }
-        if (next.equals(note)) {
+        if (next.equals(problem)) {
             return;
         }
-        note = next;
+        problem = next;
         if (next.isEmpty()) {
             LOG.info("state=disk_ok node={}", self);
         } else {
@@ -85,7 +85,7 @@ final class DiskPace {
     }
 
     /** The problem last passed to the log by {@link #report}, if any. */
-    String note() {
-        return note;
+    String problem() {
+        return problem;
     }
 }

@@ -11,28 +11,28 @@ import java.util.List;
  */
 final class FollowerAnswers {
     /** The local calls of this node. */
-    interface Callers {
+    interface LocalCalls {
         /** Whether a call may still be waiting for the command's outcome. */
-        boolean await(AppliedCommand command);
+        boolean isAwaited(AppliedCommand command);
 
         /** The command is applied, and is on as many disks as an acknowledgement guarantees. */
-        void answerable(AppliedCommand command);
+        void complete(AppliedCommand command);
     }
 
-    private final Callers callers;
+    private final LocalCalls callers;
 
     /** Commands applied before they became answerable. Bounded by the client's write window. */
     private final Deque<AppliedCommand> pending = new ArrayDeque<>();
 
     private long answerableIndex;
 
-    FollowerAnswers(Callers callers) {
+    FollowerAnswers(LocalCalls callers) {
         this.callers = callers;
     }
 
     /** Called with applied commands, in log order. */
     void applied(List<AppliedCommand> commands) {
-        while (!pending.isEmpty() && !callers.await(pending.element())) {
+        while (!pending.isEmpty() && !callers.isAwaited(pending.element())) {
             pending.remove(); // the leader has already responded
         }
         for (AppliedCommand command : commands) {
@@ -40,8 +40,8 @@ final class FollowerAnswers {
                 continue;
             }
             if (command.index() <= answerableIndex) {
-                callers.answerable(command);
-            } else if (callers.await(command)) {
+                callers.complete(command);
+            } else if (callers.isAwaited(command)) {
                 pending.add(command);
             }
         }
@@ -51,7 +51,7 @@ final class FollowerAnswers {
     void answerable(long index) {
         answerableIndex = index;
         while (!pending.isEmpty() && pending.element().index() <= index) {
-            callers.answerable(pending.remove());
+            callers.complete(pending.remove());
         }
     }
 }

@@ -34,7 +34,7 @@ final class InitialVoters {
      * A node sends a heartbeat before it accepts entries. The handshake does not show whether it is fresh, because
      * another learner may already have sent it the formation entry.
      */
-    void heard(Member from, Heartbeat heartbeat) {
+    void onHeartbeat(Member from, Heartbeat heartbeat) {
         if (heartbeat.last().index() <= 1) {
             fresh.add(from);
         } else if (!fresh.contains(from)) {

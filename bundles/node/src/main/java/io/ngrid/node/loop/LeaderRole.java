@@ -6,7 +6,7 @@ import io.ngrid.node.loop.leader.Admission;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.Leadership;
 import io.ngrid.node.loop.leader.SessionWatch;
-import io.ngrid.node.loop.snapshot.SnapshotSending;
+import io.ngrid.node.loop.snapshot.SnapshotSender;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.Member;
@@ -22,17 +22,17 @@ import java.util.Set;
  * What a node has only while it leads, for one epoch: the requests of all callers, and the snapshots on their way to
  * followers. Connects both with the cores of its group. Event loop only.
  */
-final class LeaderRole implements Leadership.Log, SnapshotSending.Host {
+final class LeaderRole implements Leadership.Log, SnapshotSender.Host {
     private final ReplicatedGroup group;
     final Leadership requests;
-    final SnapshotSending snapshots;
+    final SnapshotSender snapshots;
     private final Set<Member> weakDisks = new HashSet<>();
 
     /** Made before the replication core hears of the epoch: its first entry is the no-op [R2]. */
     LeaderRole(long epoch, ReplicatedGroup group, ElementReader bodies, long now) {
         this.group = group;
         long timeoutNanos = group.config.electionTimeout().toNanos();
-        snapshots = new SnapshotSending(
+        snapshots = new SnapshotSender(
                 epoch,
                 group.store.checkpoints(),
                 group.lanes,
@@ -57,7 +57,7 @@ final class LeaderRole implements Leadership.Log, SnapshotSending.Host {
     }
 
     /** Writes do not wait for a voter whose disk is weak [R7]. */
-    void heard(Member from, Heartbeat beat) {
+    void onHeartbeat(Member from, Heartbeat beat) {
         boolean weak = beat.showsWeakDisk();
         if (weak) {
             weakDisks.add(from);
@@ -78,7 +78,7 @@ final class LeaderRole implements Leadership.Log, SnapshotSending.Host {
 
     void end() {
         requests.end();
-        snapshots.end();
+        snapshots.stop();
     }
 
     // ---- the log, for requests
@@ -143,7 +143,7 @@ final class LeaderRole implements Leadership.Log, SnapshotSending.Host {
     }
 
     @Override
-    public void moved(Member to, long bytes) {
+    public void progressed(Member to, long bytes) {
         group.replicate(new ReplicationEvent.SnapshotMoved(to, bytes));
     }
 }

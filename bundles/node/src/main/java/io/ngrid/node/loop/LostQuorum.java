@@ -35,7 +35,7 @@ final class LostQuorum {
      * @param epoch the highest known epoch
      * @param better a reachable node that is a better choice for recovery, or null
      */
-    record Found(
+    record Analysis(
             String report,
             LogPosition last,
             long epoch,
@@ -51,15 +51,15 @@ final class LostQuorum {
      * @param leader the leader that it knows of, or null
      * @param isHealthy whether it can vote
      */
-    record Own(
+    record LocalNode(
             Member member,
             Configuration configuration,
             LogPosition last,
             long epoch,
             @Nullable NodeId leader,
             boolean isHealthy) {
-        static Own of(Member member, ReplicatedGroup group, boolean isHealthy) {
-            return new Own(
+        static LocalNode of(Member member, ReplicatedGroup group, boolean isHealthy) {
+            return new LocalNode(
                     member,
                     group.replicationView().configuration(),
                     group.log().last(),
@@ -74,12 +74,11 @@ final class LostQuorum {
      *
      * @throws IllegalStateException if the cluster has a leader, or could elect one
      */
-    Found look(Own local, Connections connections, long now) {
+    Analysis analyze(LocalNode local, Connections connections, long now) {
         requireNoLeader(local.leader());
         if (now - startedNanos < graceNanos) {
-            throw new IllegalStateException(
-                    "this node has just started, and its peers may still be connecting: wait "
-                            + ((graceNanos - (now - startedNanos)) / 1_000_000_000L + 1) + " s");
+            throw new IllegalStateException("this node has just started, and its peers may still be connecting: wait "
+                    + ((graceNanos - (now - startedNanos)) / 1_000_000_000L + 1) + " s");
         }
         if (local.configuration()
                 .canElect(voter -> voter.equals(local.member()) ? local.isHealthy() : canVote(voter, connections))) {
@@ -91,7 +90,7 @@ final class LostQuorum {
 
     private void requireNoLeader(@Nullable NodeId local) {
         NodeId leader = local;
-        for (Heartbeat beat : peers.beats()) {
+        for (Heartbeat beat : peers.lastHeartbeats()) {
             leader = leader == null && !beat.lostLeader() ? beat.leader() : leader;
         }
         if (leader != null) {
@@ -101,20 +100,21 @@ final class LostQuorum {
 
     /** A connected voter that has not sent a heartbeat yet is assumed to be healthy. */
     private boolean canVote(Member voter, Connections connections) {
-        Heartbeat beat = peers.beat(voter.node());
+        Heartbeat beat = peers.lastHeartbeat(voter.node());
         return connections.isConnected(voter) && (beat == null || beat.fit());
     }
 
-    private Found report(Own local, Connections connections) {
+    private Analysis report(LocalNode local, Connections connections) {
         LogPosition longest = local.last();
         long epoch = local.epoch();
         NodeId better = null;
         List<String> missing = new ArrayList<>();
         StringBuilder lines = new StringBuilder(line(
                 local.member(),
-                "its log ends at entry " + longest + " (this node" + (local.isHealthy() ? ")" : ", which is damaged)")));
+                "its log ends at entry " + longest + " (this node"
+                        + (local.isHealthy() ? ")" : ", which is damaged)")));
         for (Member voter : local.configuration().allVoters()) {
-            Heartbeat beat = connections.isConnected(voter) ? peers.beat(voter.node()) : null;
+            Heartbeat beat = connections.isConnected(voter) ? peers.lastHeartbeat(voter.node()) : null;
             if (voter.equals(local.member())) {
                 continue;
             }
@@ -143,7 +143,7 @@ final class LostQuorum {
         lines.append("May be lost: writes acknowledged after entry ")
                 .append(longest)
                 .append(missing.isEmpty() ? "." : " and stored only on " + String.join(", ", missing) + ".");
-        return new Found(lines.toString(), local.last(), epoch, better);
+        return new Analysis(lines.toString(), local.last(), epoch, better);
     }
 
     private static String line(Member voter, String description) {

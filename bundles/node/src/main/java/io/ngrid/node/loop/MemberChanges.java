@@ -37,7 +37,8 @@ final class MemberChanges {
     /** Maximum time that an operator waits for a change to complete. */
     private static final long CHANGE_TIMEOUT_NANOS = 30_000_000_000L;
 
-    private record PendingChange(Configuration target, String successMessage, long deadlineNanos, CompletableFuture<String> result) {}
+    private record PendingChange(
+            Configuration target, String successMessage, long deadlineNanos, CompletableFuture<String> result) {}
 
     private final NodeId self;
     private final Membership policy;
@@ -45,7 +46,7 @@ final class MemberChanges {
     private final long startedNanos;
 
     /** When each member last connected or disconnected. */
-    private final Map<Member, Long> seen = new HashMap<>();
+    private final Map<Member, Long> onConnectionChange = new HashMap<>();
 
     /**
      * Learners that this node promoted as initial voters. A script may still request their promotion, and expects
@@ -69,8 +70,8 @@ final class MemberChanges {
     }
 
     /** Called when a member connects or disconnects. */
-    void seen(Member member, long now) {
-        seen.put(member, now);
+    void onConnectionChange(Member member, long now) {
+        onConnectionChange.put(member, now);
     }
 
     void tick(ReplicatedGroup group, Connections connections, long now) {
@@ -101,7 +102,7 @@ final class MemberChanges {
                         lost == null ? "promoting" : "replacing",
                         learner.node(),
                         learner);
-                group.configure(current.changedTo(next, null));
+                group.proposeConfiguration(current.changedTo(next, null));
                 return;
             }
         }
@@ -115,7 +116,8 @@ final class MemberChanges {
         List<Member> learners = voters.members().stream()
                 .filter(member -> !current.isVoter(member))
                 .toList();
-        if (!learners.stream().allMatch(learner -> promotionObstacle(group, learner).isEmpty())) {
+        if (!learners.stream()
+                .allMatch(learner -> promotionObstacle(group, learner).isEmpty())) {
             return false;
         }
         LOG.info(
@@ -124,16 +126,16 @@ final class MemberChanges {
                 names(voters),
                 voters.quorums().replication());
         promoted = learners;
-        group.configure(current.changedTo(voters, null));
+        group.proposeConfiguration(current.changedTo(voters, null));
         return true;
     }
 
     private long absentNanos(Member voter, long now) {
-        return now - seen.getOrDefault(voter, startedNanos);
+        return now - onConnectionChange.getOrDefault(voter, startedNanos);
     }
 
     private static boolean canPropose(ReplicatedGroup group) {
-        return group.mayConfigure()
+        return group.canReconfigure()
                 && !group.replicationView().configuration().isJoint()
                 && group.replicationView().configuration().level() >= FeatureLevel.MEMBERS;
     }
@@ -161,7 +163,8 @@ final class MemberChanges {
                 long matchIndex = Math.max(progress.matchIndex(), group.log().firstIndex() - 1);
                 long bytes = group.log().bytesBehind(matchIndex);
                 boolean hasCaughtUp =
-                        progress.matchIndex() >= group.replicationView().noOpIndex() && bytes <= MAX_PROMOTION_LAG_BYTES;
+                        progress.matchIndex() >= group.replicationView().noOpIndex()
+                                && bytes <= MAX_PROMOTION_LAG_BYTES;
                 return hasCaughtUp
                         ? ""
                         : learner.node() + " has not caught up yet: " + (bytes >> 10) + " KiB of the log remain";
@@ -229,12 +232,11 @@ final class MemberChanges {
                     + " needs as many voters: set it to " + remaining.size() + " or less first, with ngrid:quorum-set");
         }
         VoterSet next = new VoterSet(remaining, current.replicationQuorum());
-        Member removed =
-                current.removed().contains(member) ? null : member; // already listed if this is a retry
+        Member removed = current.removed().contains(member) ? null : member; // already listed if this is a retry
         propose(group, connections, current, next, removed, node + " is removed", now, result);
     }
 
-    void replicationQuorum(
+    void setReplicationQuorum(
             int value, ReplicatedGroup group, Connections connections, long now, CompletableFuture<String> result) {
         Configuration current = requireReady(group);
         if (value < 0 || value > current.voters().size()) {
@@ -285,7 +287,7 @@ final class MemberChanges {
                 next.replicationQuorum());
         proposed = false;
         pending = new PendingChange(change.settled(), successMessage, now + CHANGE_TIMEOUT_NANOS, result);
-        group.configure(change);
+        group.proposeConfiguration(change);
     }
 
     private void result(ReplicatedGroup group, long now) {
@@ -301,16 +303,18 @@ final class MemberChanges {
                     .complete(change.successMessage() + "; voters: "
                             + names(change.target().present()));
         } else if (group.leadership() == null) {
-            end(new IllegalStateException("the leader changed; ngrid:node-list shows whether the change completed"));
+            failPending(new IllegalStateException(
+                    "the leader changed; ngrid:node-list shows whether the change completed"));
         } else if (proposed && canPropose(group) && !latest.equals(change.target())) {
-            end(new IllegalStateException("the change was reverted: too few of the new voters could replicate the log"));
+            failPending(new IllegalStateException(
+                    "the change was reverted: too few of the new voters could replicate the log"));
         } else if (now - change.deadlineNanos() >= 0) {
-            end(new IllegalStateException("the change is still in progress: it is waiting for a voter"));
+            failPending(new IllegalStateException("the change is still in progress: it is waiting for a voter"));
         }
     }
 
     /** Fails the pending operator request, if any. */
-    void end(RuntimeException reason) {
+    void failPending(RuntimeException reason) {
         PendingChange change = pending;
         pending = null;
         if (change != null) {

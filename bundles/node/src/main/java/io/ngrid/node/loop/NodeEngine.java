@@ -15,7 +15,7 @@ import io.ngrid.node.client.Response;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.Lane;
-import io.ngrid.node.loop.snapshot.Verification;
+import io.ngrid.node.loop.snapshot.BackgroundFileTask;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapChange;
 import io.ngrid.spi.ClusterId;
@@ -84,12 +84,12 @@ public final class NodeEngine implements LoopClient.Inbox {
     private final ConfiguredPeers configuredPeers;
     private final InitialVoters initialVoters;
     private final RemovedPeers removedPeers;
-    private final Forming forming;
+    private final FormationDriver forming;
     private final StatusBoard board;
     private final Succession succession;
     private final UpgradeWatch upgrades;
     private final MemberChanges changes;
-    private final OwnIdentity identity;
+    private final HandshakeIdentity identity;
     private final Refill refill;
     private final Suspension suspension;
     private final LostQuorum lost;
@@ -97,7 +97,7 @@ public final class NodeEngine implements LoopClient.Inbox {
     private final CountDownLatch answered = new CountDownLatch(1);
 
     private @Nullable Storage storage;
-    private final ForeignBodies bodies;
+    private final PeerPayloadDecoder bodies;
     private volatile @Nullable Transport transport;
     private @Nullable ReplicatedGroup group;
     private @Nullable ProxyLink link;
@@ -125,8 +125,8 @@ public final class NodeEngine implements LoopClient.Inbox {
                 config,
                 new MembershipWarning(config, configuredPeers, connections),
                 seams.lanes().nanoTime());
-        this.identity = new OwnIdentity(seams.knownLevel());
-        this.bodies = new ForeignBodies(config.nodeId());
+        this.identity = new HandshakeIdentity(seams.knownLevel());
+        this.bodies = new PeerPayloadDecoder(config.nodeId());
         this.refill = new Refill(seams.lanes().nanoTime());
         this.suspension = new Suspension(config.nodeId());
         this.lost = new LostQuorum(
@@ -134,7 +134,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         this.succession =
                 new Succession(config.nodeId(), config.electionTimeout().toNanos());
         this.removedPeers = new RemovedPeers(here, config.electionTimeout().toNanos());
-        this.forming = new Forming(config, here, this::adopt);
+        this.forming = new FormationDriver(config, here, this::adopt);
         this.watch = new MapWatch(config.nodeId());
         this.callback = seams.lanes()
                 .start(
@@ -162,8 +162,8 @@ public final class NodeEngine implements LoopClient.Inbox {
                 upgrades,
                 changes,
                 lost,
-                new Verification(seams.lanes(), loop),
-                new Verification(seams.lanes(), loop, "backup", "a backup is being written"));
+                new BackgroundFileTask(seams.lanes(), loop),
+                new BackgroundFileTask(seams.lanes(), loop, "backup", "a backup is being written"));
     }
 
     // ---- start and stop
@@ -240,17 +240,17 @@ public final class NodeEngine implements LoopClient.Inbox {
         board.listening(started.port(), started::failedHandshakes);
         life.opened();
         if (life.isOpen()) {
-            forming.begin(seams, formedBy());
+            forming.start(seams, formedBy());
         }
     }
 
     private @Nullable LogEntry formedBy() {
-        return group == null ? null : group.formedBy();
+        return group == null ? null : group.formationEntry();
     }
 
     private void openMember(Storage opened, long now) {
         try {
-            MemberStart start = MemberStart.recover(opened, config);
+            GroupBootstrap start = GroupBootstrap.recover(opened, config);
             if (start.dropsProvisional()) {
                 LOG.warn(
                         "node={} drops its provisional one-node cluster {}, which held nothing, because it was given peers",
@@ -262,14 +262,14 @@ public final class NodeEngine implements LoopClient.Inbox {
                 join(start, now);
             }
         } catch (CorruptionException e) {
-            if (!life.isOpen() && !MemberStart.namesOthers(config)) { // no peer to refill from [D2]
+            if (!life.isOpen() && !GroupBootstrap.hasPeers(config)) { // no peer to refill from [D2]
                 throw new ConfigurationException(NodeLifecycle.reason(e, config), e);
             }
             degrade(e);
         }
     }
 
-    private void join(MemberStart start, long now) {
+    private void join(GroupBootstrap start, long now) {
         GroupLanes.Factory lanes = GroupLanes.on(loop, seams.lanes(), this::failed);
         Member self = here.self();
         identity.recovered(start.provisional());
@@ -278,10 +278,10 @@ public final class NodeEngine implements LoopClient.Inbox {
             joined = new ReplicatedGroup(
                     self,
                     start.group(),
-                    seams.election().create(start.election(self, config), seams.random(), now),
+                    seams.election().create(start.electionOptions(self, config), seams.random(), now),
                     seams.replication()
                             .create(
-                                    start.replication(self, config),
+                                    start.replicationOptions(self, config),
                                     start.group().log(),
                                     now),
                     start.state(),
@@ -290,7 +290,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                     new GroupHost(),
                     Objects.requireNonNull(link),
                     seams.random()::nextLong,
-                    start.time(config, seams.wallClock()),
+                    start.timeOptions(config, seams.wallClock()),
                     now);
         } catch (UnfinishedException e) {
             start.group().close();
@@ -304,7 +304,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         }
         // Before anything is applied, the level is that of the entry which formed the cluster.
         advance(start.state(), start.applied().level());
-        joined.begin();
+        joined.start();
         connections.members().forEach(member -> joined.connected(member, now));
     }
 
@@ -362,7 +362,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         if (unverified) {
             connections.members().forEach(connections::disconnected);
         }
-        join(MemberStart.fresh(formed, configuration), here.now());
+        join(GroupBootstrap.fresh(formed, configuration), here.now());
         if (unverified) {
             reconnect();
         }
@@ -421,12 +421,12 @@ public final class NodeEngine implements LoopClient.Inbox {
      * @return false if the node is closed
      */
     public boolean retire() {
-        return loop.execute(() -> succession.close(group, here.now()));
+        return loop.execute(() -> succession.beginShutdown(group, here.now()));
     }
 
     private void release() {
         suspension.end();
-        operations.end();
+        operations.close();
         Transport openTransport = transport;
         ReplicatedGroup openGroup = group;
         Storage openStorage = storage;
@@ -463,7 +463,7 @@ public final class NodeEngine implements LoopClient.Inbox {
             return Math.min(turns(now), suspension.tick(loop, now));
         } finally {
             if (link != null) {
-                link.endCalls();
+                link.completeCalls();
             }
         }
     }
@@ -471,7 +471,7 @@ public final class NodeEngine implements LoopClient.Inbox {
     private long turns(long now) {
         long next = turn(now);
         succession.tick(group, now);
-        if (!retired && succession.isOver(group)) {
+        if (!retired && succession.isReadyToClose(group)) {
             retired = true;
             if (link != null) {
                 link.proxy().retire(now);
@@ -497,7 +497,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         long next = forming.tick(now);
         NodeState state = nodeState();
         boolean inService = state != NodeState.DEGRADED && state != NodeState.REFUSED;
-        proxies.follow(leader(), group == null ? 0 : group.epoch(), reason(), inService, now);
+        proxies.updateLeader(leader(), group == null ? 0 : group.epoch(), reason(), inService, now);
         try {
             if (group != null) {
                 next = Math.min(next, group.tick(now));
@@ -518,7 +518,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         proxies.flush();
         removedPeers.tick(mine.removed(), leader(), now);
         next = Math.min(next, proxies.proxy().nextTickNanos());
-        if (proxies.waitsForRoom()) {
+        if (proxies.isBackpressured()) {
             next = Math.min(next, now + RETRY_NANOS);
         }
         if (proxies.hasLocalWork()) {
@@ -529,7 +529,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         if (board.isDue(now, nodeState(), group, applied, proxies.proxy().pendingCount())) {
             publish(now);
         }
-        return Math.min(next, board.latestNanos());
+        return Math.min(next, board.deadlineNanos());
     }
 
     /** This node was removed: it serves no calls, not even local reads, and ignores the cluster's messages [M5]. */
@@ -559,7 +559,7 @@ public final class NodeEngine implements LoopClient.Inbox {
     /** Closes the group until a step succeeds [D3]. */
     private void suspend(UnfinishedException cause, Runnable step) {
         suspension.begin(cause, step, here.now());
-        forming.end();
+        forming.stop();
         ReplicatedGroup interrupted = group;
         group = null;
         if (interrupted != null) {
@@ -580,7 +580,7 @@ public final class NodeEngine implements LoopClient.Inbox {
             forgetCluster(opened);
         }
         if (life.isOpen()) {
-            forming.begin(seams, formedBy());
+            forming.start(seams, formedBy());
         }
         // The new cores have missed the first messages of each connection.
         reconnect();
@@ -602,12 +602,12 @@ public final class NodeEngine implements LoopClient.Inbox {
                     config.nodeId(),
                     reason,
                     cause == null ? null : Printable.trace(cause));
-            forming.end();
+            forming.stop();
         } else {
             LOG.debug("another failure of a degraded or closed node: {}", reason, cause);
         }
         if (group != null) {
-            group.degraded(here.now());
+            group.degrade(here.now());
         }
     }
 
@@ -627,7 +627,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                 link == null ? null : link.proxy(),
                 applied);
         status = next;
-        if (old == null || StatusBoard.tellsListeners(old, next)) {
+        if (old == null || StatusBoard.isSignificantChange(old, next)) {
             callback.execute(listener::changed);
         }
     }
@@ -654,7 +654,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                 connections.connected(peer.member());
                 board.peers.connected(peer.member());
                 upgrades.connected(peer, here.now());
-                changes.seen(peer.member(), here.now());
+                changes.onConnectionChange(peer.member(), here.now());
                 life.connected();
                 forming.handle(new FormationEvent.Connected(peer));
                 if (group != null) {
@@ -669,7 +669,7 @@ public final class NodeEngine implements LoopClient.Inbox {
             loop.execute(() -> {
                 connections.disconnected(peer);
                 board.peers.disconnected(peer);
-                changes.seen(peer, here.now());
+                changes.onConnectionChange(peer, here.now());
                 if (link != null) {
                     link.disconnected(peer);
                 }
@@ -701,7 +701,7 @@ public final class NodeEngine implements LoopClient.Inbox {
 
     /** What is in the log must not reach a node that does not know it: handshakes refuse it from now on [U1]. */
     private void dropOlderVersions() {
-        if (upgrades.hasOlder(identity.get().level(), connections)) {
+        if (upgrades.hasPeerBelow(identity.get().level(), connections)) {
             reconnect();
         }
     }
@@ -711,35 +711,35 @@ public final class NodeEngine implements LoopClient.Inbox {
             return;
         }
         if (message instanceof Heartbeat beat) {
-            board.peers.heard(from, beat, now);
-            initialVoters.heard(from, beat);
+            board.peers.onHeartbeat(from, beat, now);
+            initialVoters.onHeartbeat(from, beat);
         }
         if (message instanceof FormationNotice notice) {
-            if (refill.isAllowedBy(notice, identity.get().storage())) {
+            if (refill.tryStart(notice, identity.get().storage())) {
                 beginAnew(from);
                 return;
             }
             LogEntry entry = notice.entry();
-            if (entry == null || bodies.read(from, entry.payload(), Configuration::decode, now) != null) {
+            if (entry == null || bodies.decode(from, entry.payload(), Configuration::decode, now) != null) {
                 forming.handle(new FormationEvent.Received(from, notice));
             }
         } else if (life.isDegraded() && !(message instanceof ClientResponse)) {
-            FormationNotice question = refill.question(from, message, now);
+            FormationNotice question = refill.probe(from, message, now);
             if (question != null && transport != null) {
                 transport.send(from.node(), question);
             }
             return; // neither votes nor acknowledges [D1]
         } else if (message instanceof ClientRequest request && link != null) {
-            List<Request> decoded = bodies.read(from, request.body(), ClientCodec::decodeRequests, now);
+            List<Request> decoded = bodies.decode(from, request.body(), ClientCodec::decodeRequests, now);
             if (decoded != null) {
                 for (Request each : decoded) {
-                    link.fromProxy(from, each);
+                    link.handleRequest(from, each);
                 }
             }
         } else if (message instanceof ClientResponse response && link != null) {
-            List<Response> decoded = bodies.read(from, response.body(), ClientCodec::decodeResponses, now);
+            List<Response> decoded = bodies.decode(from, response.body(), ClientCodec::decodeResponses, now);
             if (decoded != null) {
-                decoded.forEach(link::fromLeader);
+                decoded.forEach(link::handleResponse);
             }
         } else if (group != null) {
             group.received(from, message, now);
@@ -774,7 +774,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                 config.nodeId(),
                 leader);
         drop(Objects.requireNonNull(storage));
-        life.begunAnew();
+        life.reset();
     }
 
     private void drop(Storage opened) {
@@ -799,7 +799,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         }
         opened.dropCluster();
         forgetCluster(opened);
-        forming.begin(seams, null);
+        forming.start(seams, null);
         reconnect();
     }
 
@@ -836,13 +836,13 @@ public final class NodeEngine implements LoopClient.Inbox {
         @Override
         public void install(IncomingSnapshot snapshot) {
             ReplicatedGroup present = group;
-            if (present != null && present.wants(snapshot)) {
+            if (present != null && present.acceptSnapshot(snapshot)) {
                 NodeEngine.this.install(present, snapshot);
             }
         }
 
         @Override
-        public void handOverFailed(String reason) {
+        public void transferFailed(String reason) {
             succession.failed(reason);
         }
 
@@ -855,13 +855,13 @@ public final class NodeEngine implements LoopClient.Inbox {
         }
 
         @Override
-        public void outdated(String reason) {
-            refill.want();
+        public void rollbackDetected(String reason) {
+            refill.request();
             degrade(reason, null);
         }
 
         @Override
-        public void keeps(String reason) {
+        public void truncationVetoed(String reason) {
             degrade(reason, null);
         }
 
@@ -876,12 +876,12 @@ public final class NodeEngine implements LoopClient.Inbox {
         }
 
         @Override
-        public boolean await(Applier.AppliedCommand command) {
+        public boolean isAwaited(Applier.AppliedCommand command) {
             return link != null && link.proxy().awaits(command.entry().payload());
         }
 
         @Override
-        public void answerable(Applier.AppliedCommand command) {
+        public void complete(Applier.AppliedCommand command) {
             if (link != null) {
                 link.proxy().applied(command.entry().payload(), command.outcome(), here.now());
             }
@@ -971,7 +971,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         return operations;
     }
 
-    private final class Self implements NodeOperations.Self {
+    private final class Self implements NodeOperations.Host {
         @Override
         public NodeId id() {
             return config.nodeId();

@@ -93,7 +93,7 @@ final class NodeLifecycle {
     }
 
     /** Called when the node has discarded its cluster's data and starts from scratch. */
-    void begunAnew() {
+    void reset() {
         if (stage == NodeState.DEGRADED) {
             stage = NodeState.FORMING;
             stageReason = "";
@@ -102,7 +102,7 @@ final class NodeLifecycle {
     }
 
     /** The externally visible state. */
-    NodeState state(NodeId self, Forming formation, @Nullable ReplicatedGroup group) {
+    NodeState state(NodeId self, FormationDriver formation, @Nullable ReplicatedGroup group) {
         if (stage != NodeState.FORMING) {
             return stage;
         }
@@ -110,7 +110,7 @@ final class NodeLifecycle {
             return NodeState.REFUSED;
         }
         if (group == null) {
-            return refusedByCluster || !formation.excluded().isEmpty() ? NodeState.REFUSED : NodeState.FORMING;
+            return refusedByCluster || !formation.exclusionReason().isEmpty() ? NodeState.REFUSED : NodeState.FORMING;
         }
         if (!group.agreement().division().isEmpty()) {
             return NodeState.DEGRADED;
@@ -126,7 +126,7 @@ final class NodeLifecycle {
     static String reason(Throwable failure, NGridConfig config) {
         if (failure instanceof CorruptionException) {
             return failure.getMessage() + ". Keep a copy of " + config.dataDirectory() + ". "
-                    + (MemberStart.namesOthers(config)
+                    + (GroupBootstrap.hasPeers(config)
                             ? StorageReport.WAY_OUT_OF_SEVERAL
                             : StorageReport.WAY_OUT_OF_ONE);
         }
@@ -144,10 +144,10 @@ final class NodeLifecycle {
     }
 
     /** The reason for the current state; empty if the state needs no explanation. */
-    String reason(NodeId self, Forming formation, @Nullable ReplicatedGroup group) {
+    String reason(NodeId self, FormationDriver formation, @Nullable ReplicatedGroup group) {
         return switch (state(self, formation, group)) {
             case FORMING -> refusal.isEmpty() ? formation.reason() : formation.reason() + "; " + refusal;
-            case REFUSED -> removed || formation.excluded().isEmpty() ? refusal : formation.excluded();
+            case REFUSED -> removed || formation.exclusionReason().isEmpty() ? refusal : formation.exclusionReason();
             case ELECTING -> {
                 String missing = group == null ? "" : group.electionView().reason();
                 yield refusal.isEmpty() || missing.isEmpty() ? missing + refusal : missing + "; " + refusal;

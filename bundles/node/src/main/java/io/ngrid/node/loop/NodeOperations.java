@@ -4,7 +4,7 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.loop.lanes.Lane;
-import io.ngrid.node.loop.snapshot.Verification;
+import io.ngrid.node.loop.snapshot.BackgroundFileTask;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Storage;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeOperations {
     /** The node that the operations act on. Event loop only. */
-    interface Self {
+    interface Host {
         NodeId id();
 
         /** The storage, or null if it is not open. */
@@ -51,37 +51,37 @@ public final class NodeOperations {
     }
 
     /** Records that this node must be force-recovered at its next start [M7]. */
-    public interface Wish {
+    public interface RecoveryMarker {
         /**
          * Writes the marker durably. Runs on a background lane.
          *
          * @param last the end of this node's log
          * @param epoch the highest known epoch
          */
-        void note(LogPosition last, long epoch);
+        void write(LogPosition last, long epoch);
     }
 
-    private final Self self;
+    private final Host self;
     private final NodeContext node;
     private final Lane loop;
     private final Succession transfers;
     private final UpgradeWatch upgrades;
     private final MemberChanges changes;
     private final LostQuorum quorumLoss;
-    private final Verification verifyTask;
-    private final Verification backupTask;
+    private final BackgroundFileTask verifyTask;
+    private final BackgroundFileTask backupTask;
     private final List<StatusRequest> statusRequests = new ArrayList<>();
 
     NodeOperations(
-            Self self,
+            Host self,
             NodeContext node,
             Lane loop,
             Succession transfers,
             UpgradeWatch upgrades,
             MemberChanges changes,
             LostQuorum quorumLoss,
-            Verification verifyTask,
-            Verification backupTask) {
+            BackgroundFileTask verifyTask,
+            BackgroundFileTask backupTask) {
         this.self = self;
         this.node = node;
         this.loop = loop;
@@ -94,12 +94,12 @@ public final class NodeOperations {
     }
 
     /** Fails all pending operations because the node is closing. Event loop only. */
-    void end() {
-        verifyTask.end();
-        backupTask.end();
+    void close() {
+        verifyTask.close();
+        backupTask.close();
         NodeClosedException closed = new NodeClosedException("node " + self.id() + " is closed");
-        transfers.end(closed);
-        changes.end(closed);
+        transfers.failPending(closed);
+        changes.failPending(closed);
         statusRequests.forEach(request -> request.result.completeExceptionally(closed));
         statusRequests.clear();
     }
@@ -118,7 +118,10 @@ public final class NodeOperations {
                 .toList();
         statusRequests.removeAll(due);
         due.forEach(request -> request.result.complete(self.status()));
-        return statusRequests.stream().mapToLong(StatusRequest::deadlineNanos).min().orElse(Long.MAX_VALUE);
+        return statusRequests.stream()
+                .mapToLong(StatusRequest::deadlineNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Runs an operation on the event loop. An {@link IllegalStateException} that it throws fails the future. */
@@ -180,9 +183,9 @@ public final class NodeOperations {
             ReplicatedGroup group = node.group();
             Storage storage = self.storage();
             if (group != null) {
-                verifyTask.begin(group.store()::verify, result);
+                verifyTask.start(group.store()::verify, result);
             } else if (storage != null && self.isDegraded()) { // nothing is writing
-                verifyTask.begin(storage::verify, result);
+                verifyTask.start(storage::verify, result);
             } else {
                 throw new IllegalStateException("node " + self.id() + " has nothing to verify: it is " + self.state());
             }
@@ -212,7 +215,7 @@ public final class NodeOperations {
     public <T> CompletableFuture<T> copy(BiFunction<Group, Consumer<String>, T> reader) {
         return submit(result -> {
             Group store = member().store();
-            backupTask.begin(step -> reader.apply(store, step), result);
+            backupTask.start(step -> reader.apply(store, step), result);
         });
     }
 
@@ -233,7 +236,8 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> upgrade(boolean withoutAbsent) {
-        return onLeader((leading, result) -> result.complete(upgrades.raise(leading, node.connections(), withoutAbsent)));
+        return onLeader(
+                (leading, result) -> result.complete(upgrades.raise(leading, node.connections(), withoutAbsent)));
     }
 
     /**
@@ -261,8 +265,8 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> replicationQuorum(int value) {
-        return onLeader(
-                (leading, result) -> changes.replicationQuorum(value, leading, node.connections(), node.now(), result));
+        return onLeader((leading, result) ->
+                changes.setReplicationQuorum(value, leading, node.connections(), node.now(), result));
     }
 
     /**
@@ -272,24 +276,24 @@ public final class NodeOperations {
      * @param marker schedules the recovery; null for a dry run
      * @return the report, or instructions for the next step
      */
-    public CompletableFuture<String> forceRecover(@Nullable Wish marker) {
+    public CompletableFuture<String> forceRecover(@Nullable RecoveryMarker marker) {
         return submit(result -> {
             ReplicatedGroup group = node.group();
             if (group == null) {
                 throw new IllegalStateException("node " + self.id() + " has no log that it can read: it is "
                         + self.state() + ". " + self.reason());
             }
-            LostQuorum.Found analysis = quorumLoss.look(
-                    LostQuorum.Own.of(node.self(), group, !self.isDegraded()), node.connections(), node.now());
+            LostQuorum.Analysis analysis = quorumLoss.analyze(
+                    LostQuorum.LocalNode.of(node.self(), group, !self.isDegraded()), node.connections(), node.now());
             if (marker == null) {
                 result.complete(analysis.report());
             } else if (analysis.better() != null) {
                 throw new IllegalStateException(
                         analysis.better() + " has a longer or undamaged log: recover on that node");
             } else {
-                backupTask.begin(
+                backupTask.start(
                         step -> {
-                            marker.note(analysis.last(), analysis.epoch());
+                            marker.write(analysis.last(), analysis.epoch());
                             return self.id() + " becomes a new cluster at its next start: restart it within an hour";
                         },
                         result);

@@ -44,7 +44,7 @@ final class OldCopies {
         void send(NodeId to, Message message);
 
         /** This node's storage was rolled back: the node must stop responding and refill from its peers. */
-        void outdated(String reason);
+        void rollbackDetected(String reason);
     }
 
     private final Member self;
@@ -93,7 +93,7 @@ final class OldCopies {
      * The history to persist with a vote. It stays empty below the required feature level, because older versions could
      * not read it.
      */
-    StorageHistory with(Vote vote, Configuration configuration) {
+    StorageHistory historyFor(Vote vote, Configuration configuration) {
         if (configuration.level() >= FeatureLevel.MEMBERS || !own.promises().isEmpty()) {
             written = own.with(vote.epoch(), random.getAsLong(), store.log().flushedIndex());
         }
@@ -104,14 +104,14 @@ final class OldCopies {
      * Whether the stored vote predates the feature level that added histories. It must then be rewritten, or peers
      * could not detect a rollback until the next election.
      */
-    boolean isUnmarked(@Nullable Configuration committed) {
+    boolean lacksHistory(@Nullable Configuration committed) {
         return committed != null
                 && committed.level() >= FeatureLevel.MEMBERS
                 && own.promises().isEmpty();
     }
 
     /** Called when the vote is durable. Peers receive the new history before any message that depends on the vote. */
-    void promised() {
+    void votePersisted() {
         own = written;
         acknowledged = 0;
         announce();
@@ -152,13 +152,13 @@ final class OldCopies {
     }
 
     /** Whether messages from the member must be ignored. */
-    boolean refuses(Member from) {
+    boolean rejects(Member from) {
         return rejected.contains(from);
     }
 
     void received(Member from, StorageHistories message, Lane checkpoint) {
         boolean wasRolledBack = rolledBack;
-        boolean wasRejected = refuses(from);
+        boolean wasRejected = rejects(from);
         for (Known heard : message.known()) {
             if (heard.member().equals(self)) {
                 checkOwn(heard.history(), from.node());
@@ -168,7 +168,7 @@ final class OldCopies {
                 mergeReported(heard.member(), heard.history());
             }
         }
-        if (!wasRolledBack && (rolledBack || (!wasRejected && refuses(from)))) {
+        if (!wasRolledBack && (rolledBack || (!wasRejected && rejects(from)))) {
             save(checkpoint); // otherwise a crash before the periodic save would let the copy vote again
         }
     }
@@ -179,7 +179,8 @@ final class OldCopies {
         }
         rolledBack = true;
         known.put(self, heard); // persisted, so that it survives a restart
-        host.outdated("the data directory is an older copy: " + from + " knows that this node had reached epoch "
+        host.rollbackDetected("the data directory is an older copy: " + from
+                + " knows that this node had reached epoch "
                 + heard.epoch() + (heard.acknowledged() == 0 ? "" : " and acknowledged entry " + heard.acknowledged())
                 + ", but the local log ends at entry " + currentHistory().end() + " in epoch " + own.epoch()
                 + ". The node has stopped responding, and refills from its peers once they have a leader");
@@ -196,7 +197,7 @@ final class OldCopies {
     }
 
     /** Updates a follower's history from its ack, without waiting for its next announcement. */
-    void heard(Member from, ReplicationAck ack) {
+    void onAck(Member from, ReplicationAck ack) {
         StorageHistory before = known.get(from);
         if (isDurable && ack.accepted() && before != null && ack.epoch() == before.epoch()) {
             known.put(from, before.later(ack.index(), ack.index()));
@@ -236,10 +237,11 @@ final class OldCopies {
      * The reason, if any, why the log must not be truncated from an index, whatever the leader requests. A storage
      * acknowledged those entries before it was rolled back, so this may be the last log that has them.
      */
-    String protects(long fromIndex) {
+    String truncationVeto(long fromIndex) {
         for (Member member : rejected) {
             for (StorageHistory lost : List.of(
-                    known.getOrDefault(member, StorageHistory.NONE), forked.getOrDefault(member, StorageHistory.NONE))) {
+                    known.getOrDefault(member, StorageHistory.NONE),
+                    forked.getOrDefault(member, StorageHistory.NONE))) {
                 if (lost.acknowledged() >= fromIndex && hasEntryOf(lost.epoch(), fromIndex)) {
                     return "the cluster continues without entries " + fromIndex + " to "
                             + Math.min(lost.acknowledged(), store.log().last().index()) + " of this node's log, which "
@@ -255,8 +257,8 @@ final class OldCopies {
      * The same check for the entries that a snapshot would replace. The snapshot covers everything before its last
      * entry, including all earlier entries of that entry's epoch, because an epoch has only one leader.
      */
-    String protects(IncomingSnapshot snapshot, long commitIndex) {
-        return protects(lastEntryOf(snapshot.epoch(), commitIndex + 1, snapshot.index()) + 1);
+    String truncationVeto(IncomingSnapshot snapshot, long commitIndex) {
+        return truncationVeto(lastEntryOf(snapshot.epoch(), commitIndex + 1, snapshot.index()) + 1);
     }
 
     private boolean hasEntryOf(long epoch, long fromIndex) {
@@ -276,7 +278,7 @@ final class OldCopies {
     // ---- lifecycle
 
     /** Called once, before any message is handled: a previous run may already have learned of a rollback. */
-    void begin() {
+    void start() {
         StorageHistory reported = known.remove(self);
         if (reported != null) {
             checkOwn(reported, self.node());
@@ -327,7 +329,7 @@ final class OldCopies {
     }
 
     /** Saves the latest histories. Called after the group's lanes have stopped and before its files are closed. */
-    void end() {
+    void close() {
         List<Known> latest = histories();
         if (saveFailed || !latest.equals(saved)) {
             write(latest);

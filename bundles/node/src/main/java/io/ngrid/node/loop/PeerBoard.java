@@ -26,39 +26,39 @@ final class PeerBoard {
     private final Map<NodeId, Member> members = new HashMap<>();
 
     /** The last heartbeat of each connected node. */
-    private final Map<NodeId, Heartbeat> beats = new HashMap<>();
+    private final Map<NodeId, Heartbeat> lastHeartbeats = new HashMap<>();
 
     private final Map<NodeId, Long> heartbeatNanos = new HashMap<>();
 
     void connected(Member peer) {
         members.put(peer.node(), peer);
-        beats.remove(peer.node());
+        lastHeartbeats.remove(peer.node());
     }
 
     void disconnected(Member peer) {
         if (peer.equals(members.get(peer.node()))) {
-            beats.remove(peer.node());
+            lastHeartbeats.remove(peer.node());
         }
     }
 
-    void heard(Member from, Heartbeat beat, long now) {
+    void onHeartbeat(Member from, Heartbeat beat, long now) {
         if (from.equals(members.get(from.node()))) {
-            beats.put(from.node(), beat);
+            lastHeartbeats.put(from.node(), beat);
             heartbeatNanos.put(from.node(), now);
         }
     }
 
     /** The node's last heartbeat on its current connection, or null. */
     @Nullable
-    Heartbeat beat(@Nullable NodeId node) {
-        return node == null ? null : beats.get(node);
+    Heartbeat lastHeartbeat(@Nullable NodeId node) {
+        return node == null ? null : lastHeartbeats.get(node);
     }
 
     /** The disk health of each connected peer whose last heartbeat is more recent than the timeout. */
     Map<Member, DiskHealth> disks(long now, long timeoutNanos) {
         Map<Member, DiskHealth> disks = new HashMap<>();
         heartbeatNanos.forEach((node, receivedNanos) -> {
-            Heartbeat beat = beats.get(node);
+            Heartbeat beat = lastHeartbeats.get(node);
             if (beat != null && now - receivedNanos < timeoutNanos) {
                 disks.put(members.get(node), disk(beat));
             }
@@ -66,8 +66,8 @@ final class PeerBoard {
         return disks;
     }
 
-    Collection<Heartbeat> beats() {
-        return beats.values();
+    Collection<Heartbeat> lastHeartbeats() {
+        return lastHeartbeats.values();
     }
 
     List<NodeStatus.PeerView> views(
@@ -95,7 +95,7 @@ final class PeerBoard {
                     voter != null,
                     role(id, member, configuration),
                     member == null ? "" : member.storage().toString(),
-                    disk(beats.get(id)),
+                    disk(lastHeartbeats.get(id)),
                     match,
                     leaderLog == null ? -1 : Math.max(0, leaderLog.last().index() - match),
                     leaderLog == null ? -1 : leaderLog.bytesBehind(Math.max(match, leaderLog.firstIndex() - 1)),

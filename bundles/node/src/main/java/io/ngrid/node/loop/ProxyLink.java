@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     private final NodeContext node;
-    private final Completions completions;
+    private final CompletionQueue completions;
     private final ClientProxy proxy;
     private final WriteBatches batches;
     private final Deque<Runnable> local = new ArrayDeque<>();
@@ -42,7 +42,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
 
     ProxyLink(NodeContext node, Lane callback, long start) {
         this.node = node;
-        this.completions = new Completions(callback);
+        this.completions = new CompletionQueue(callback);
         this.batches = new WriteBatches(() -> hasLevel(FeatureLevel.BATCHES), this::sendNow);
         this.proxy = new ClientProxy(node.newUuid(), start, this, node.now());
     }
@@ -52,7 +52,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     }
 
     /** Notifies the proxy when the leader, or the connection to the leader, has changed. */
-    void follow(@Nullable NodeId newLeader, long newEpoch, String noLeaderReason, boolean inService, long now) {
+    void updateLeader(@Nullable NodeId newLeader, long newEpoch, String noLeaderReason, boolean inService, long now) {
         NodeId reachable = newLeader;
         long newGeneration = 0;
         String reason = noLeaderReason;
@@ -99,7 +99,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
             return;
         }
         if (leader.equals(node.self().node())) {
-            local.add(() -> fromProxy(node.self(), request));
+            local.add(() -> handleRequest(node.self(), request));
         } else {
             boolean batchable = request instanceof Request.Read && hasLevel(FeatureLevel.JOINED_READS);
             requests.send(() -> ClientCodec.encode(request), batchable, () -> {});
@@ -126,7 +126,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     }
 
     /** Completes the calls that finished in this turn. */
-    void endCalls() {
+    void completeCalls() {
         completions.endTurn();
     }
 
@@ -136,7 +136,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     }
 
     /** Handles a request that a proxy sent to this node as the leader. */
-    void fromProxy(Member from, Request request) {
+    void handleRequest(Member from, Request request) {
         ReplicatedGroup group = node.group();
         if (group != null) {
             group.request(from, request, node.now());
@@ -144,7 +144,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     }
 
     /** Delivers the leader's response to the local proxy. */
-    void fromLeader(Response response) {
+    void handleResponse(Response response) {
         proxy.received(response, node.now());
     }
 
@@ -152,7 +152,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     @Override
     public void respond(Member to, Response response, Runnable accepted) {
         if (to.equals(node.self())) {
-            local.add(() -> fromLeader(response));
+            local.add(() -> handleResponse(response));
             accepted.run();
         } else if (reaches(to)) {
             boolean batchable = response instanceof Response.Answered && hasLevel(FeatureLevel.JOINED_READS);
@@ -203,7 +203,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     }
 
     /** Whether any message is waiting for buffer space. */
-    boolean waitsForRoom() {
+    boolean isBackpressured() {
         for (Outbox outbox : responses.values()) {
             if (!outbox.isEmpty()) {
                 return true;

@@ -26,7 +26,7 @@ final class QueueRates {
     private final Map<String, ArrayDeque<Sample>> samples = new HashMap<>();
 
     /** Records a queue's cumulative counters and returns its current rates. */
-    Rate look(String queue, long offered, long taken, long nowNanos) {
+    Rate update(String queue, long offered, long taken, long nowNanos) {
         ArrayDeque<Sample> history = samples.computeIfAbsent(queue, name -> new ArrayDeque<>());
         Sample now = new Sample(nowNanos, offered, taken);
         Sample last = history.peekLast();

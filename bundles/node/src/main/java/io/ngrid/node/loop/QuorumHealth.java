@@ -34,17 +34,17 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
     }
 
     /** Voters that are reachable and not degraded. */
-    int heard() {
-        return heard(configuration.present());
+    int available() {
+        return available(configuration.present());
     }
 
     /** Whether those voters can elect a leader and acknowledge writes, in both sets of a joint configuration. */
-    boolean isEnough() {
-        return configuration.voterSets().stream().allMatch(voters -> heard(voters) >= needed(voters));
+    boolean hasQuorum() {
+        return configuration.voterSets().stream().allMatch(voters -> available(voters) >= needed(voters));
     }
 
     /** A voter with a full or slow disk may be unable to acknowledge, so it adds no fault tolerance. */
-    int mayFail() {
+    int faultTolerance() {
         int margin = Integer.MAX_VALUE;
         for (VoterSet voters : configuration.voterSets()) {
             margin = Math.min(margin, count(voters, Set.of(Condition.HEALTHY)) - needed(voters));
@@ -73,22 +73,22 @@ record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) 
                 .filter(voter -> condition(voter) == Condition.NEW_DISK)
                 .map(voter -> "ngrid:node-promote " + voter.node())
                 .collect(Collectors.joining("; "));
-        return commands.isEmpty() || !isEnough() ? "" : ". If the old disk is lost, run at the leader: " + commands;
+        return commands.isEmpty() || !hasQuorum() ? "" : ". If the old disk is lost, run at the leader: " + commands;
     }
 
     private String consequence() {
         for (VoterSet voters : configuration.voterSets()) {
             Quorums quorums = voters.quorums();
-            int heard = heard(voters);
+            int heard = available(voters);
             if (heard < quorums.replication()) {
                 return "writes need " + quorums.replication() + " of " + quorums.voters() + " voters, " + heard
                         + (heard == 1 ? " is" : " are") + " available";
             }
         }
-        return mayFail() > 0 ? mayFail() + " more may fail" : "no other voter may fail";
+        return faultTolerance() > 0 ? faultTolerance() + " more may fail" : "no other voter may fail";
     }
 
-    private int heard(VoterSet voters) {
+    private int available(VoterSet voters) {
         return count(voters, Set.of(Condition.HEALTHY, Condition.WEAK_DISK));
     }
 

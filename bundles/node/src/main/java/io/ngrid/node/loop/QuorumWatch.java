@@ -34,7 +34,7 @@ final class QuorumWatch {
     }
 
     void update(QuorumHealth health, long now) {
-        if (health.isEnough()) {
+        if (health.hasQuorum()) {
             if (lost) {
                 String note = health.describe();
                 LOG.info("state=quorum_back node={}{}", self, note.isEmpty() ? "" : " reason=\"" + note + "\"");

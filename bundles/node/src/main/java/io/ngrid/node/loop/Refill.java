@@ -32,7 +32,7 @@ final class Refill {
     }
 
     /** Requests a refill because the storage was rolled back [M8]. */
-    void want() {
+    void request() {
         requested |= !used;
     }
 
@@ -41,7 +41,7 @@ final class Refill {
      * learners.
      */
     @Nullable
-    FormationNotice question(Member from, Message message, long now) {
+    FormationNotice probe(Member from, Message message, long now) {
         boolean isLeader = message instanceof Heartbeat heartbeat && from.node().equals(heartbeat.leader());
         if (!requested || !isLeader || now - probedNanos < PROBE_INTERVAL_NANOS) {
             return null;
@@ -51,7 +51,7 @@ final class Refill {
     }
 
     /** Whether the notice is the response that permits the refill. If so, the caller must start it. */
-    boolean isAllowedBy(FormationNotice notice, StorageId own) {
+    boolean tryStart(FormationNotice notice, StorageId own) {
         boolean isAllowed = requested && notice.to().equals(own) && notice.level() >= FeatureLevel.MEMBERS;
         if (isAllowed) {
             requested = false;

@@ -4,15 +4,15 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.Request;
 import io.ngrid.node.loop.apply.Applier;
-import io.ngrid.node.loop.apply.Applying;
-import io.ngrid.node.loop.apply.Checkpointing;
-import io.ngrid.node.loop.apply.SpaceWatch;
+import io.ngrid.node.loop.apply.ApplyScheduler;
+import io.ngrid.node.loop.apply.Checkpointer;
+import io.ngrid.node.loop.apply.DiskSpaceMonitor;
 import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.leader.ElementReader;
 import io.ngrid.node.loop.leader.Leadership;
 import io.ngrid.node.loop.leader.NotLeading;
-import io.ngrid.node.loop.snapshot.SnapshotReceiving;
+import io.ngrid.node.loop.snapshot.SnapshotReceiver;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MapChange;
 import io.ngrid.spi.Configuration;
@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicatedGroup {
     /** What the group asks of its node. */
-    interface Host extends OldCopies.Host, FollowerAnswers.Callers {
+    interface Host extends OldCopies.Host, FollowerAnswers.LocalCalls {
         /** Voters, W or the feature level changed. */
         void configured(Configuration configuration);
 
@@ -74,13 +74,13 @@ final class ReplicatedGroup {
         void changed(GridState state, List<MapChange> changes);
 
         /** A hand-over that was asked for came to nothing, for this reason [E6]. */
-        void handOverFailed(String reason);
+        void transferFailed(String reason);
 
         /** This node's state is not the one that a majority of voters has [R6]. */
         void diverged(String reason);
 
         /** This node's log has entries that must not be cut, and the others go on without them [M8]. */
-        void keeps(String reason);
+        void truncationVetoed(String reason);
 
         /** A snapshot is whole and on disk: it is to be installed, with this group closed [C1]. */
         void install(IncomingSnapshot snapshot);
@@ -94,15 +94,15 @@ final class ReplicatedGroup {
     final Replication replication;
     private final ChangeLog log;
     final Group store;
-    private final Applying applying;
+    private final ApplyScheduler applying;
     final GroupLanes lanes;
     private final ElementReader bodies;
-    private final Checkpointing checkpointing;
-    private final SpaceWatch space;
+    private final Checkpointer checkpointing;
+    private final DiskSpaceMonitor space;
     final Host host;
     final Leadership.Out callers;
     private final StateAgreement agreement;
-    private final SnapshotReceiving receiving;
+    private final SnapshotReceiver receiving;
     private final VoteWriting promise;
     private final DiskPace pace;
     private final OldCopies copies;
@@ -128,7 +128,7 @@ final class ReplicatedGroup {
     private long commitIndex;
     private long now;
     private boolean closed;
-    private boolean degraded;
+    private boolean degrade;
     private boolean resigned;
 
     ReplicatedGroup(
@@ -156,14 +156,14 @@ final class ReplicatedGroup {
         this.now = now;
         this.commitIndex = state.appliedIndex();
         this.epoch = election.view().epoch();
-        this.checkpointing = new Checkpointing(store, this::compact);
-        this.space = new SpaceWatch(store);
+        this.checkpointing = new Checkpointer(store, this::compact);
+        this.space = new DiskSpaceMonitor(store);
         this.lanes = lanesFactory.start(
                 log, at -> Math.min(checkpointing.publishIfDurable(at), space.tick(at)), this::flushed);
-        this.applying = new Applying(state, log, store.bodies(), lanes, host::changed, this::applied);
+        this.applying = new ApplyScheduler(state, log, store.bodies(), lanes, host::changed, this::applied);
         this.checkpointing.bind(applying.applier(), lanes);
         this.bodies = new ElementReader(store.bodies(), lanes.reader(), lanes.apply(), lanes.loop());
-        this.receiving = new SnapshotReceiving(store.checkpoints(), lanes, new Receiver());
+        this.receiving = new SnapshotReceiver(store.checkpoints(), lanes, new Receiver());
         this.pace = new DiskPace(self.node(), config.electionTimeout().toNanos());
         this.promise =
                 new VoteWriting(store.votes(), lanes, config.electionTimeout().toNanos(), this::promised);
@@ -189,7 +189,7 @@ final class ReplicatedGroup {
 
     void connected(Member peer, long at) {
         now = at;
-        if (!degraded) {
+        if (!degrade) {
             copies.connected(peer);
         }
         time.connected(peer, now);
@@ -212,8 +212,8 @@ final class ReplicatedGroup {
     void received(Member from, Message message, long at) {
         if (promise.isOverdue(at)) {
             learnLeader(from, message);
-        } else if (promise.isUnderWay()) {
-            promise.hold(() -> received(from, message, now));
+        } else if (promise.isWriting()) {
+            promise.whenDurable(() -> received(from, message, now));
         } else {
             receive(from, message, at);
         }
@@ -232,7 +232,7 @@ final class ReplicatedGroup {
         if (message instanceof StorageHistories histories) {
             copies.received(from, histories, lanes.checkpoint());
             return;
-        } else if (copies.refuses(from)) {
+        } else if (copies.rejects(from)) {
             return;
         }
         heard(from);
@@ -242,7 +242,7 @@ final class ReplicatedGroup {
             }
             replicate(new ReplicationEvent.Requested(from, request));
         } else if (message instanceof ReplicationAck ack) {
-            copies.heard(from, ack);
+            copies.onAck(from, ack);
             if (ack.epoch() > epoch()) {
                 elect(new ElectionEvent.EpochSeen(ack.epoch()));
             }
@@ -276,18 +276,18 @@ final class ReplicatedGroup {
                 && from.node().equals(leader());
         if (isLeader) {
             replicate(new ReplicationEvent.CommitHeard(from, beat.epoch(), beat.commitIndex(), beat.releaseIndex()));
-            agreement.named(beat.state().index());
+            agreement.leaderIndex(beat.state().index());
         }
         if (role != null) {
-            role.heard(from, beat);
+            role.onHeartbeat(from, beat);
         }
-        agreement.heard(from, beat.state(), now);
+        agreement.onPeerHash(from, beat.state(), now);
         compareStates();
     }
 
     /** Compares this node's state with the others', and draws the consequences [R6]. */
     private void compareStates() {
-        agreement.showNext(role != null, now);
+        agreement.advance(role != null, now);
         if (agreement.verdict() == StateAgreement.Verdict.DIFFERS) {
             host.diverged(agreement.reason());
             return;
@@ -321,7 +321,7 @@ final class ReplicatedGroup {
     }
 
     /** An operator wants another leader [E6]: the given one, or the best. */
-    void handOver(@Nullable NodeId to, long at) {
+    void transferLeadership(@Nullable NodeId to, long at) {
         now = at;
         elect(new ElectionEvent.HandOverAsked(to));
     }
@@ -335,17 +335,17 @@ final class ReplicatedGroup {
     /** The promise is durable. */
     private void promised() {
         now = lanes.nanoTime();
-        copies.promised();
+        copies.votePersisted();
     }
 
     /** It is this node's now. */
-    void begin() {
-        copies.begin();
+    void start() {
+        copies.start();
     }
 
     /** End of a turn of the event loop. */
     void endTurn(long at) {
-        if (promise.isUnderWay()) {
+        if (promise.isWriting()) {
             return;
         }
         now = at;
@@ -361,11 +361,11 @@ final class ReplicatedGroup {
         if (log.isStalled()) {
             pace.stalled(now);
         }
-        boolean hangs = pace.hangs(now);
-        if (!degraded) { // it has stopped writing by itself
-            pace.judge(hangs || promise.isOverdue(now));
+        boolean hangs = pace.isHung(now);
+        if (!degrade) { // it has stopped writing by itself
+            pace.report(hangs || promise.isOverdue(now));
         }
-        if (promise.isUnderWay()) {
+        if (promise.isWriting()) {
             return showSign();
         }
         if (election.nextTickNanos() - now <= 0) {
@@ -391,10 +391,10 @@ final class ReplicatedGroup {
             elect(disk);
         }
         copies.tick(state().configuration(), lanes.checkpoint(), now);
-        if (!degraded && copies.isUnmarked(state().configuration())) {
+        if (!degrade && copies.lacksHistory(state().configuration())) {
             write(store.votes().read());
         }
-        if (!degraded) {
+        if (!degrade) {
             time.tick(now);
         }
         checkpointing.tick(applying.state(), releaseIndex, !full.isEmpty(), now);
@@ -419,8 +419,8 @@ final class ReplicatedGroup {
 
     /** While a promise is being written, for long: others need not wait for this node, but shall not take it for lost. */
     private long showSign() {
-        Heartbeat sign = VoteWriting.sign(shown, log.last());
-        if (signDueNanos - now <= 0 && promise.isLong(now) && sign != null) {
+        Heartbeat sign = VoteWriting.keepAlive(shown, log.last());
+        if (signDueNanos - now <= 0 && promise.isSlow(now) && sign != null) {
             signDueNanos = now + config.heartbeat().toNanos();
             replication.view().configuration().allVoters().stream()
                     .filter(voter -> !voter.equals(self))
@@ -430,15 +430,15 @@ final class ReplicatedGroup {
     }
 
     private long replicationTickNanos() {
-        return degraded ? Long.MAX_VALUE : replication.nextTickNanos();
+        return degrade ? Long.MAX_VALUE : replication.nextTickNanos();
     }
 
     // ---- the cores and their effects
 
     /** Does something now, or when the promise that is being written is durable. */
     private void inTurn(Runnable step) {
-        if (promise.isUnderWay()) {
-            promise.hold(step);
+        if (promise.isWriting()) {
+            promise.whenDurable(step);
         } else {
             step.run();
         }
@@ -465,7 +465,7 @@ final class ReplicatedGroup {
 
     private void persist(Vote vote) {
         write(vote);
-        if (promise.isUnderWay()) {
+        if (promise.isWriting()) {
             endLeadership(); // another epoch begins
         }
     }
@@ -474,11 +474,11 @@ final class ReplicatedGroup {
         Configuration configuration = replication.view().configuration();
         boolean isNamed = configuration.level() >= FeatureLevel.MEMBERS; // older versions cannot read the storage
         Vote durable = isNamed ? vote : new Vote(vote.epoch(), vote.votedFor());
-        StorageHistory history = copies.with(vote, configuration);
+        StorageHistory history = copies.historyFor(vote, configuration);
         if (configuration.allVoters().equals(List.of(self))) {
             store.votes().write(durable, history); // nobody else could lead meanwhile
             store.votes().writeCopy();
-            copies.promised();
+            copies.votePersisted();
         } else {
             promise.write(durable, history, now);
         }
@@ -509,7 +509,7 @@ final class ReplicatedGroup {
             replicate(new ReplicationEvent.HandOver(null));
             role.requests.resume();
         } else if (effect instanceof ElectionEffect.HandOverFailed failed) {
-            host.handOverFailed(failed.reason());
+            host.transferFailed(failed.reason());
         } else if (effect instanceof ElectionEffect.Echoed echoed) {
             replicate(new ReplicationEvent.Echoed(echoed.from(), echoed.round()));
         } else if (effect instanceof ElectionEffect.WritesAllowed writes && role != null) {
@@ -547,7 +547,7 @@ final class ReplicatedGroup {
     }
 
     private void replicateNow(ReplicationEvent event) {
-        if (degraded) { // what failed may have left the core ahead of its log
+        if (degrade) { // what failed may have left the core ahead of its log
             return;
         }
         for (ReplicationEffect effect : replication.handle(event, now)) {
@@ -561,9 +561,9 @@ final class ReplicatedGroup {
                 pace.staged(append.ticket(), now);
                 lanes.writer().wake();
             } else if (effect instanceof ReplicationEffect.Truncate truncate) {
-                String reason = copies.protects(truncate.fromIndex());
+                String reason = copies.truncationVeto(truncate.fromIndex());
                 if (!reason.isEmpty()) {
-                    host.keeps(reason);
+                    host.truncationVetoed(reason);
                     return;
                 }
                 log.truncate(truncate.ticket(), truncate.fromIndex());
@@ -602,14 +602,14 @@ final class ReplicatedGroup {
     }
 
     /** Whether this node leads, and may change the configuration: none of an earlier change is under way. */
-    boolean mayConfigure() {
+    boolean canReconfigure() {
         return role != null
                 && role.requests.isReady()
                 && !role.requests.isHolding()
                 && replication.view().configuration().equals(state().configuration());
     }
 
-    void configure(Configuration next) {
+    void proposeConfiguration(Configuration next) {
         replicate(new ReplicationEvent.Proposed(
                 List.of(new ReplicationEvent.Proposal(EntryKind.CONFIGURATION, next.encode()))));
     }
@@ -622,18 +622,18 @@ final class ReplicatedGroup {
             toldRelease = releaseIndex;
             perform(election.handle(new ElectionEvent.LogChanged(toldLast, toldCommit, toldRelease), now));
         }
-        if (!agreement.shown().equals(toldState)) {
-            toldState = agreement.shown();
+        if (!agreement.advertised().equals(toldState)) {
+            toldState = agreement.advertised();
             perform(election.handle(new ElectionEvent.StateHashed(toldState), now));
         }
     }
 
     // ---- snapshots
 
-    private final class Receiver implements SnapshotReceiving.Host {
+    private final class Receiver implements SnapshotReceiver.Host {
         @Override
         public void send(Member to, SnapshotAck ack) {
-            if (!closed && !degraded) {
+            if (!closed && !degrade) {
                 host.send(to.node(), ack);
             }
         }
@@ -644,22 +644,22 @@ final class ReplicatedGroup {
         }
 
         @Override
-        public void whole(IncomingSnapshot snapshot) {
-            checkpointing.end(() -> host.install(snapshot));
+        public void completed(IncomingSnapshot snapshot) {
+            checkpointing.pause(() -> host.install(snapshot));
         }
     }
 
     /** Whether a snapshot is still what this node lacks; if not, it is dropped. */
-    boolean wants(IncomingSnapshot snapshot) {
-        boolean wanted = !closed && !degraded && role == null && snapshot.index() > commitIndex;
-        String reason = wanted ? copies.protects(snapshot, commitIndex) : "";
+    boolean acceptSnapshot(IncomingSnapshot snapshot) {
+        boolean wanted = !closed && !degrade && role == null && snapshot.index() > commitIndex;
+        String reason = wanted ? copies.truncationVeto(snapshot, commitIndex) : "";
         if (!reason.isEmpty()) {
-            host.keeps(reason);
+            host.truncationVetoed(reason);
             wanted = false;
         }
         if (!wanted && !closed) {
             receiving.discard();
-            checkpointing.goOn();
+            checkpointing.resume();
         }
         return wanted;
     }
@@ -681,7 +681,7 @@ final class ReplicatedGroup {
             return;
         }
         checkpointing.flushed();
-        if (degraded) { // whichever file has failed: nothing is acknowledged any more [D1]
+        if (degrade) { // whichever file has failed: nothing is acknowledged any more [D1]
             return;
         }
         now = at;
@@ -711,12 +711,12 @@ final class ReplicatedGroup {
 
     /** Nobody is answered out of a state that may be wrong [R6]. */
     private boolean answersAsFollower() {
-        return role == null && !degraded && agreement.division().isEmpty();
+        return role == null && !degrade && agreement.division().isEmpty();
     }
 
     /** Has a checkpoint written that holds everything up to an index, for a backup. */
     void checkpoint(long index, CompletableFuture<Void> reached) {
-        checkpointing.want(index, reached);
+        checkpointing.request(index, reached);
     }
 
     private void compact(long checkpointIndex) {
@@ -728,17 +728,17 @@ final class ReplicatedGroup {
             log.compact(index, log.segmentBytes());
             lanes.writer().wake();
         }
-        applying.feed();
+        applying.schedule();
     }
 
     /** Something failed: never vote, acknowledge or lead again [D1]. Called again, it does what it could not do before. */
-    void degraded(long at) {
+    void degrade(long at) {
         if (resigned) {
             return;
         }
         now = at;
-        degraded = true;
-        promise.end();
+        degrade = true;
+        promise.cancel();
         try {
             perform(election.handle(new ElectionEvent.Degraded(log.last()), now));
         } finally {
@@ -755,9 +755,9 @@ final class ReplicatedGroup {
         endLeadership();
         end();
         try {
-            if (!degraded) {
+            if (!degrade) {
                 time.close(lanes.nanoTime());
-                copies.end();
+                copies.close();
             }
         } finally {
             store.close();
@@ -773,8 +773,8 @@ final class ReplicatedGroup {
     /** What the lanes hand over from now on finds nobody. */
     private void end() {
         closed = true;
-        promise.end();
-        applying.end();
+        promise.cancel();
+        applying.stop();
         lanes.stop();
     }
 
@@ -812,7 +812,7 @@ final class ReplicatedGroup {
     }
 
     /** The entry that formed the cluster; if the log no longer has it, the state knows it. */
-    LogEntry formedBy() {
+    LogEntry formationEntry() {
         Configuration formation = applying.state().formation();
         return formation == null
                 ? log.entries(1, 1).get(0)
@@ -843,12 +843,13 @@ final class ReplicatedGroup {
         if (!shortage().isEmpty()) {
             return DiskHealth.FULL_OR_SLOW; // as its heartbeats show it
         }
-        return pace.note().isEmpty() ? DiskHealth.FINE : DiskHealth.SLOW;
+        return pace.problem().isEmpty() ? DiskHealth.FINE : DiskHealth.SLOW;
     }
 
     /** What the storage is at beside its usual work; empty if nothing. */
     String storageNote() {
-        String transfers = receiving.note().isEmpty() && role != null ? role.snapshots.note() : receiving.note();
+        String transfers =
+                receiving.describe().isEmpty() && role != null ? role.snapshots.describe() : receiving.describe();
         List<NodeId> awaited = awaited();
         String shortage = shortage();
         if (!space.full().isEmpty()) {
@@ -857,8 +858,8 @@ final class ReplicatedGroup {
         if (!shortage.isEmpty()) {
             return "shortage: " + shortage;
         }
-        if (!pace.note().isEmpty()) {
-            return pace.note();
+        if (!pace.problem().isEmpty()) {
+            return pace.problem();
         }
         return awaited.isEmpty() ? transfers : "writes wait for " + awaited + ", too far behind; " + transfers;
     }

@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatusBoard {
     private static final long BUSY_INTERVAL_NANOS = 150_000_000L;
-    private static final long IDLE_INTERVAL_NANOS = 800_000_000L; // below the maximum, so that a heartbeat tick triggers it
+    private static final long IDLE_INTERVAL_NANOS =
+            800_000_000L; // below the maximum, so that a heartbeat tick triggers it
     private static final long MAX_INTERVAL_NANOS = 1_000_000_000L;
 
     /**
@@ -86,7 +87,7 @@ final class StatusBoard {
     }
 
     /** The latest time at which the next status is due. */
-    long latestNanos() {
+    long deadlineNanos() {
         return builtNanos + Math.max(MAX_INTERVAL_NANOS, minIntervalNanos);
     }
 
@@ -107,7 +108,7 @@ final class StatusBoard {
     }
 
     /** Whether the difference between two statuses must be reported to listeners. */
-    static boolean tellsListeners(NodeStatus before, NodeStatus after) {
+    static boolean isSignificantChange(NodeStatus before, NodeStatus after) {
         return before.state() != after.state()
                 || before.epoch() != after.epoch()
                 || !Objects.equals(before.leader(), after.leader())
@@ -160,8 +161,9 @@ final class StatusBoard {
         ChangeLog log = group == null ? null : group.log();
         Leadership leadership = group == null ? null : group.leadership();
         ChangeLog.FlushFigures figures = log == null ? new ChangeLog.FlushFigures(0, 0, 0, 0, 0) : log.figures();
-        Heartbeat leaderHeartbeat = peers.beat(lastLeader);
-        long leaderLastIndex = leaderHeartbeat == null ? 0 : leaderHeartbeat.last().index();
+        Heartbeat leaderHeartbeat = peers.lastHeartbeat(lastLeader);
+        long leaderLastIndex =
+                leaderHeartbeat == null ? 0 : leaderHeartbeat.last().index();
         Member self = new Member(config.nodeId(), identity.storage());
         QuorumHealth health = group == null ? null : health(self, nodeState, group, now);
         boolean inService = nodeState != NodeState.DEGRADED && nodeState != NodeState.REFUSED;
@@ -247,10 +249,10 @@ final class StatusBoard {
                 quorums.replication(),
                 quorums.election(),
                 quorums.commit(),
-                health.heard(),
+                health.available(),
                 writesAllowed,
-                health.isEnough(),
-                health.mayFail(),
+                health.hasQuorum(),
+                health.faultTolerance(),
                 warning);
     }
 
@@ -273,7 +275,7 @@ final class StatusBoard {
         if (group == null) {
             return "";
         }
-        String catchUp = group.catchingUp.look(
+        String catchUp = group.catchingUp.describe(
                 leaderLastIndex == 0 ? null : group.leader(), group.log().last().index(), leaderLastIndex, now);
         String note = group.storageNote();
         return note.isEmpty() ? catchUp : note;
@@ -286,7 +288,7 @@ final class StatusBoard {
             QueueSettings settings = queue.settings();
             NodeStatus.DeliveryView deliveries = deliveries(state, queue);
             QueueRates.Rate rate =
-                    rates.look(settings.name(), queue.offered(), queue.polled() + deliveries.acked(), now);
+                    rates.update(settings.name(), queue.offered(), queue.polled() + deliveries.acked(), now);
             views.add(new NodeStatus.QueueView(
                     settings.name(),
                     settings.codec(),

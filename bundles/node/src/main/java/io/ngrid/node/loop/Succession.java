@@ -40,7 +40,7 @@ final class Succession {
             result.complete(new Transferred(to, 0));
         } else {
             transfer = new Transfer(to, group.epoch(), now, result);
-            group.handOver(to, now);
+            group.transferLeadership(to, now);
         }
     }
 
@@ -49,7 +49,7 @@ final class Succession {
     }
 
     /** Called when this node begins to shut down. */
-    void close(@Nullable ReplicatedGroup group, long now) {
+    void beginShutdown(@Nullable ReplicatedGroup group, long now) {
         closing = true;
         if (group != null) {
             awaitingSuccessor = group.leadership() != null;
@@ -60,11 +60,11 @@ final class Succession {
     /** Called when no voter took over. */
     void failed(String reason) {
         awaitingSuccessor = false;
-        end(new IllegalStateException(reason));
+        failPending(new IllegalStateException(reason));
     }
 
     /** Whether this node is shutting down and has no leadership left to transfer. */
-    boolean isOver(@Nullable ReplicatedGroup group) {
+    boolean isReadyToClose(@Nullable ReplicatedGroup group) {
         boolean succeeded = group == null || group.leadership() == null && group.leader() != null;
         return closing && (!awaitingSuccessor || succeeded);
     }
@@ -79,15 +79,15 @@ final class Succession {
         if (leader != null && group.epoch() > pending.epoch()) {
             complete(pending, leader, now);
         } else if (now - pending.startNanos() >= timeoutNanos) {
-            end(new IllegalStateException("no leader has been elected yet"));
+            failPending(new IllegalStateException("no leader has been elected yet"));
         }
     }
 
     private void complete(Transfer pending, NodeId leader, long now) {
         if (leader.equals(self)) {
-            end(new IllegalStateException(self + " leads again: its successor was not elected"));
+            failPending(new IllegalStateException(self + " leads again: its successor was not elected"));
         } else if (pending.to() != null && !pending.to().equals(leader)) {
-            end(new IllegalStateException(leader + " leads now, not " + pending.to()));
+            failPending(new IllegalStateException(leader + " leads now, not " + pending.to()));
         } else {
             transfer = null;
             pending.result().complete(new Transferred(leader, (now - pending.startNanos()) / 1_000_000));
@@ -95,7 +95,7 @@ final class Succession {
     }
 
     /** Fails the pending operator request, if any. */
-    void end(RuntimeException reason) {
+    void failPending(RuntimeException reason) {
         Transfer pending = transfer;
         transfer = null;
         if (pending != null) {

@@ -55,14 +55,14 @@ final class UpgradeWatch {
         if (!isDue(configuration.level(), now)) {
             return;
         }
-        olderNodes = obstacle(configuration, connections);
-        if (!group.mayConfigure() || configuration.isJoint()) {
+        olderNodes = blockers(configuration, connections);
+        if (!group.canReconfigure() || configuration.isJoint()) {
             return;
         }
-        int common = common(configuration);
+        int common = commonLevel(configuration);
         if (common > configuration.level() && isSettled(configuration, connections, now)) {
             LOG.info("state=raising_level node={} from={} to={}", self, configuration.level(), common);
-            group.configure(configuration.atLevel(common));
+            group.proposeConfiguration(configuration.atLevel(common));
         }
     }
 
@@ -90,16 +90,17 @@ final class UpgradeWatch {
     String raise(ReplicatedGroup group, Connections connections, boolean withoutAbsent) {
         Configuration configuration = group.replicationView().configuration();
         if (configuration.level() >= knownLevel) {
-            return "the cluster is at feature level " + configuration.level() + ", the highest that this version supports";
+            return "the cluster is at feature level " + configuration.level()
+                    + ", the highest that this version supports";
         }
         Configuration considered = withoutAbsent ? connectedOnly(configuration, connections) : configuration;
-        String obstacle = obstacle(considered, connections);
-        if (!obstacle.isEmpty() || !group.mayConfigure()) {
+        String obstacle = blockers(considered, connections);
+        if (!obstacle.isEmpty() || !group.canReconfigure()) {
             throw new IllegalStateException("the cluster stays at feature level " + configuration.level() + ": "
                     + (obstacle.isEmpty() ? "the leader is not accepting writes, try again" : obstacle));
         }
-        int common = common(considered);
-        group.configure(configuration.atLevel(common));
+        int common = commonLevel(considered);
+        group.proposeConfiguration(configuration.atLevel(common));
         return "the cluster goes from feature level " + configuration.level() + " to " + common;
     }
 
@@ -112,12 +113,13 @@ final class UpgradeWatch {
     }
 
     /** Whether any connected node does not support the level. */
-    boolean hasOlder(int level, Connections connections) {
-        return advertised.values().stream().anyMatch(other -> other.level < level && connections.isConnected(other.member));
+    boolean hasPeerBelow(int level, Connections connections) {
+        return advertised.values().stream()
+                .anyMatch(other -> other.level < level && connections.isConnected(other.member));
     }
 
     /** The highest level that all voters support. */
-    int common(Configuration configuration) {
+    int commonLevel(Configuration configuration) {
         int common = knownLevel;
         for (Member voter : configuration.voters()) {
             common = Math.min(common, supportedLevel(voter));
@@ -147,7 +149,7 @@ final class UpgradeWatch {
      * Describes the voters that keep the cluster below the highest level that this node supports; empty if there are
      * none.
      */
-    String obstacle(Configuration configuration, Connections connections) {
+    String blockers(Configuration configuration, Connections connections) {
         Map<NodeId, String> byNode = new TreeMap<>();
         for (Member voter : configuration.voters()) {
             if (!voter.node().equals(self) && !connections.isConnected(voter)) {

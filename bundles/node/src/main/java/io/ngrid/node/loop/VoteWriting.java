@@ -47,7 +47,7 @@ final class VoteWriting {
         });
     }
 
-    boolean isUnderWay() {
+    boolean isWriting() {
         return writing;
     }
 
@@ -57,17 +57,17 @@ final class VoteWriting {
     }
 
     /** Whether peers would soon consider this node dead if it stayed silent. */
-    boolean isLong(long nowNanos) {
+    boolean isSlow(long nowNanos) {
         return writing && nowNanos - startNanos >= timeoutNanos / 2;
     }
 
     /** Runs a step now, or as soon as the vote in flight is durable. Steps run in submission order. */
-    void hold(Runnable step) {
+    void whenDurable(Runnable step) {
         deferred.add(step);
     }
 
     /** Discards the deferred steps. */
-    void end() {
+    void cancel() {
         writing = false;
         deferred.clear();
     }
@@ -92,7 +92,7 @@ final class VoteWriting {
      * @param last the previous heartbeat
      * @param end the end of the log, which may have been truncated since
      */
-    static @Nullable Heartbeat sign(@Nullable Heartbeat last, LogPosition end) {
+    static @Nullable Heartbeat keepAlive(@Nullable Heartbeat last, LogPosition end) {
         return last == null
                 ? null
                 : new Heartbeat(

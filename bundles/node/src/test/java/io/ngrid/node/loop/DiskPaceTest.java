@@ -16,20 +16,20 @@ class DiskPaceTest {
         monitor.staged(++ticket, now);
         now += millis * MILLI;
         monitor.flushed(ticket, now);
-        monitor.judge(monitor.hangs(now));
+        monitor.report(monitor.isHung(now));
     }
 
     @Test
     void aDiskIsSlowAfterEightSlowWritesInARow() {
         for (int i = 0; i < 7; i++) {
             write(200);
-            assertThat(monitor.note()).isEmpty();
+            assertThat(monitor.problem()).isEmpty();
         }
         write(200);
-        assertThat(monitor.note()).isEqualTo("disk slow: writes to the log take 200 ms or longer");
+        assertThat(monitor.problem()).isEqualTo("disk slow: writes to the log take 200 ms or longer");
         write(199);
         assertThat(monitor.isSlow()).isFalse();
-        assertThat(monitor.note()).isEmpty();
+        assertThat(monitor.problem()).isEmpty();
     }
 
     @Test
@@ -46,20 +46,20 @@ class DiskPaceTest {
         monitor.staged(++ticket, now);
         now += 10_000 * MILLI;
         monitor.stalled(now);
-        assertThat(monitor.hangs(now + 100 * MILLI)).isFalse();
-        assertThat(monitor.hangs(now + 2_000 * MILLI)).isTrue();
+        assertThat(monitor.isHung(now + 100 * MILLI)).isFalse();
+        assertThat(monitor.isHung(now + 2_000 * MILLI)).isTrue();
     }
 
     @Test
     void reportsHungDiskUntilWriteCompletes() {
         monitor.staged(1, now);
         monitor.staged(2, now + 1_500 * MILLI); // only the first write is timed
-        assertThat(monitor.hangs(now + 1_999 * MILLI)).isFalse();
-        assertThat(monitor.hangs(now + 2_000 * MILLI)).isTrue();
+        assertThat(monitor.isHung(now + 1_999 * MILLI)).isFalse();
+        assertThat(monitor.isHung(now + 2_000 * MILLI)).isTrue();
 
-        monitor.judge(true);
-        assertThat(monitor.note()).isEqualTo("disk hangs: a write has taken longer than 1000 ms and has not ended");
+        monitor.report(true);
+        assertThat(monitor.problem()).isEqualTo("disk hangs: a write has taken longer than 1000 ms and has not ended");
         monitor.flushed(1, now + 3_000 * MILLI);
-        assertThat(monitor.hangs(now + 9_000 * MILLI)).isFalse();
+        assertThat(monitor.isHung(now + 9_000 * MILLI)).isFalse();
     }
 }

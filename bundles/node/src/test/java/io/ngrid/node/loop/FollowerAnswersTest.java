@@ -12,18 +12,18 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When a follower completes its local calls [R5]. */
-class FollowerAnswersTest implements FollowerAnswers.Callers {
+class FollowerAnswersTest implements FollowerAnswers.LocalCalls {
     private final FollowerAnswers responder = new FollowerAnswers(this);
     private final List<Long> answered = new ArrayList<>();
     private long answeredByLeader;
 
     @Override
-    public boolean await(AppliedCommand command) {
+    public boolean isAwaited(AppliedCommand command) {
         return command.index() > answeredByLeader;
     }
 
     @Override
-    public void answerable(AppliedCommand command) {
+    public void complete(AppliedCommand command) {
         answered.add(command.index());
     }
 

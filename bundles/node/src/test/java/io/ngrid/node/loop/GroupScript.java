@@ -57,7 +57,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
     final List<Message> sent = new ArrayList<>();
     final List<Throwable> failures = new ArrayList<>();
     /** Heartbeats whose last log position did not match the log. */
-    final List<Heartbeat> untrue = new ArrayList<>();
+    final List<Heartbeat> staleHeartbeats = new ArrayList<>();
 
     final Storage storage;
     Consumer<IncomingSnapshot> onInstall = snapshot -> {
@@ -75,7 +75,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
         self = new Member(config.nodeId(), storage.identity().storage());
         Configuration voters = new Configuration(new ClusterId(new UUID(1, 1)), List.of(one, self, three), 0);
         LogEntry formation = new LogEntry(1, 1, 0, EntryKind.CONFIGURATION, voters.encode());
-        MemberStart start = MemberStart.fresh(storage.form(formation, voters.cluster()), voters);
+        GroupBootstrap start = GroupBootstrap.fresh(storage.form(formation, voters.cluster()), voters);
         log = start.group().log();
         Lanes manualLanes = new ManualLanes();
         ManualLane loop = (ManualLane) manualLanes.start("loop", at -> Long.MAX_VALUE, this::failed);
@@ -83,15 +83,15 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
         group = new ReplicatedGroup(
                 self,
                 start.group(),
-                new CoreElectionFactory().create(start.election(self, config), new Random(1), now),
-                new CoreReplicationFactory().create(start.replication(self, config), log, now),
+                new CoreElectionFactory().create(start.electionOptions(self, config), new Random(1), now),
+                new CoreReplicationFactory().create(start.replicationOptions(self, config), log, now),
                 GridState.EMPTY,
                 GroupLanes.on(loop, manualLanes, this::failed),
                 config,
                 this,
                 this,
                 () -> 1,
-                start.time(config, () -> Instant.EPOCH.plusNanos(now)),
+                start.timeOptions(config, () -> Instant.EPOCH.plusNanos(now)),
                 now);
         group.connected(one, now);
         group.connected(three, now);
@@ -99,7 +99,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
 
     private void failed(Throwable e) {
         failures.add(e);
-        group.degraded(now); // as the engine does
+        group.degrade(now); // as the engine does
     }
 
     // ---- the leader, node-3
@@ -174,7 +174,7 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
     public void send(NodeId to, Message message) {
         sent.add(message);
         if (message instanceof Heartbeat beat && !beat.last().equals(log.last())) {
-            untrue.add(beat);
+            staleHeartbeats.add(beat);
         }
     }
 
@@ -190,12 +190,12 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
     public void configured(Configuration configuration) {}
 
     @Override
-    public boolean await(Applier.AppliedCommand command) {
+    public boolean isAwaited(Applier.AppliedCommand command) {
         return false;
     }
 
     @Override
-    public void answerable(Applier.AppliedCommand command) {}
+    public void complete(Applier.AppliedCommand command) {}
 
     @Override
     public void applied(GridState state) {}
@@ -212,16 +212,16 @@ final class GroupScript implements ReplicatedGroup.Host, Leadership.Out {
     public void configuring(Configuration configuration) {}
 
     @Override
-    public void handOverFailed(String reason) {}
+    public void transferFailed(String reason) {}
 
     @Override
     public void diverged(String reason) {}
 
     @Override
-    public void outdated(String reason) {}
+    public void rollbackDetected(String reason) {}
 
     @Override
-    public void keeps(String reason) {}
+    public void truncationVetoed(String reason) {}
 
     @Override
     public void divided(String reason) {}

@@ -35,7 +35,7 @@ class LostQuorumTest {
         connections.connected(from);
         NodeId leaderId = leader == null ? null : new NodeId(leader);
         peers.connected(from);
-        peers.heard(
+        peers.onHeartbeat(
                 from,
                 new Heartbeat(
                         9,
@@ -56,15 +56,16 @@ class LostQuorumTest {
                 0);
     }
 
-    private LostQuorum.Found analyze(boolean isHealthy, long now) {
+    private LostQuorum.Analysis analyze(boolean isHealthy, long now) {
         LogPosition last = new LogPosition(4, 20);
-        return analyzer.look(new LostQuorum.Own(voters.get(0), configuration, last, 5, null, isHealthy), connections, now);
+        return analyzer.analyze(
+                new LostQuorum.LocalNode(voters.get(0), configuration, last, 5, null, isHealthy), connections, now);
     }
 
     @Test
     void comparesLogsByEpochBeforeIndex() {
         heartbeat(2, new LogPosition(5, 12), null, true);
-        LostQuorum.Found analysis = analyze(true, LATER);
+        LostQuorum.Analysis analysis = analyze(true, LATER);
         assertThat(analysis.better()).isEqualTo(new NodeId("node-2"));
         assertThat(analysis.epoch()).isEqualTo(9);
         assertThat(analysis.last()).isEqualTo(new LogPosition(4, 20));
@@ -83,12 +84,14 @@ class LostQuorumTest {
     void damagedNodeNeitherCountsTowardQuorumNorIsRecommended() {
         heartbeat(2, new LogPosition(4, 20), null, true);
         heartbeat(3, new LogPosition(4, 25), null, false);
-        LostQuorum.Found analysis = analyze(true, LATER);
+        LostQuorum.Analysis analysis = analyze(true, LATER);
         assertThat(analysis.better()).isNull();
         assertThat(analysis.report())
                 .contains("node-3: its log ends at entry 4:25, but it is damaged", "recover on this node")
                 .endsWith("after entry 4:20 and stored only on node-3, node-4, node-5.");
-        assertThat(analyze(false, LATER).better()).as("equal log, and undamaged").isEqualTo(new NodeId("node-2"));
+        assertThat(analyze(false, LATER).better())
+                .as("equal log, and undamaged")
+                .isEqualTo(new NodeId("node-2"));
 
         heartbeat(3, new LogPosition(4, 25), null, true);
         assertThatThrownBy(() -> analyze(true, LATER)).hasMessageContaining("enough voters are reachable");
@@ -102,7 +105,8 @@ class LostQuorumTest {
     @Test
     void rejectsWhenAnyPeerFollowsLeader() {
         heartbeat(2, new LogPosition(4, 20), "node-5", true);
-        assertThatThrownBy(() -> analyze(false, LATER)).hasMessage("the cluster has a leader, node-5: recovery is not needed");
+        assertThatThrownBy(() -> analyze(false, LATER))
+                .hasMessage("the cluster has a leader, node-5: recovery is not needed");
     }
 
     @Test

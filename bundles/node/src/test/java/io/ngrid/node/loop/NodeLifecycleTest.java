@@ -16,14 +16,17 @@ class NodeLifecycleTest {
         assertThat(NodeLifecycle.reason(
                         failure, NGridConfig.builder().durability(Durability.OS).build()))
                 .contains(
-                        "a power failure made other nodes lose writes", "(durability = os)", "another entry at 136", "Keep a copy of");
+                        "a power failure made other nodes lose writes",
+                        "(durability = os)",
+                        "another entry at 136",
+                        "Keep a copy of");
         assertThat(NodeLifecycle.reason(failure, NGridConfig.builder().build())).startsWith("internal error");
     }
 
     @Test
     void clusterRefusalSurvivesLaterConnections() {
         NGridConfig config = NGridConfig.builder().nodeId("node-1").build();
-        Forming formation = new Forming(config, null, entry -> {});
+        FormationDriver formation = new FormationDriver(config, null, entry -> {});
         NodeLifecycle lifecycle = new NodeLifecycle();
         lifecycle.opened();
         lifecycle.refused("the disk was replaced", true);

@@ -40,7 +40,7 @@ class PeerBoardTest {
     }
 
     private DiskHealth diskAfter(boolean forfeits, boolean fit, boolean full) {
-        tracker.heard(
+        tracker.onHeartbeat(
                 TWO,
                 new Heartbeat(
                         1,
@@ -68,7 +68,9 @@ class PeerBoardTest {
         assertThat(two(BOTH).disk()).isEqualTo(DiskHealth.UNKNOWN);
         assertThat(diskAfter(false, true, false)).isEqualTo(DiskHealth.FINE);
         assertThat(diskAfter(false, true, true)).isEqualTo(DiskHealth.FULL_OR_SLOW);
-        assertThat(diskAfter(true, true, true)).as("the peer forfeits the election").isEqualTo(DiskHealth.UNKNOWN);
+        assertThat(diskAfter(true, true, true))
+                .as("the peer forfeits the election")
+                .isEqualTo(DiskHealth.UNKNOWN);
         assertThat(diskAfter(false, false, false)).isEqualTo(DiskHealth.DAMAGED);
         tracker.disconnected(TWO);
         assertThat(two(BOTH).disk()).isEqualTo(DiskHealth.UNKNOWN);
@@ -88,7 +90,9 @@ class PeerBoardTest {
     void silenceIsNeverNegativeOnceFrameWasReceived() {
         assertThat(silentMillis(0)).as("nothing received yet").isEqualTo(-1);
         assertThat(silentMillis(3_000_000)).isEqualTo(7);
-        assertThat(silentMillis(12_000_000)).as("received after the clock was read").isZero();
+        assertThat(silentMillis(12_000_000))
+                .as("received after the clock was read")
+                .isZero();
     }
 
     /** The current time is 10 ms. */

@@ -56,34 +56,34 @@ class ProxyLinkTest {
 
     @Test
     void sendsBufferedRequestsOnceAndInOrder() {
-        link.follow(PEER.node(), 1, "", true, 0);
+        link.updateLeader(PEER.node(), 1, "", true, 0);
         transport.sent.clear();
         request(1);
         transport.writable = false;
         request(2);
         request(3);
-        link.follow(PEER.node(), 1, "", true, 0);
+        link.updateLeader(PEER.node(), 1, "", true, 0);
         link.drain();
-        assertThat(link.waitsForRoom()).isTrue();
+        assertThat(link.isBackpressured()).isTrue();
 
         transport.writable = true;
-        link.follow(PEER.node(), 1, "", true, 0);
+        link.updateLeader(PEER.node(), 1, "", true, 0);
         request(4);
         link.drain();
         assertThat(transport.sent).extracting(ProxyLinkTest::number).containsExactly(1L, 2L, 3L, 4L);
-        assertThat(link.waitsForRoom()).isFalse();
+        assertThat(link.isBackpressured()).isFalse();
     }
 
     @Test
     void discardsBufferedRequestsOnLeaderChange() {
-        link.follow(PEER.node(), 1, "", true, 0);
+        link.updateLeader(PEER.node(), 1, "", true, 0);
         transport.writable = false;
         request(1);
-        link.follow(null, 1, "no leader", true, 0);
+        link.updateLeader(null, 1, "no leader", true, 0);
         transport.writable = true;
         transport.sent.clear();
 
-        link.follow(PEER.node(), 2, "", true, 0);
+        link.updateLeader(PEER.node(), 2, "", true, 0);
         link.drain();
 
         assertThat(transport.sent)
@@ -101,13 +101,13 @@ class ProxyLinkTest {
         respond(3);
         link.drain();
         assertThat(accepted).containsExactly(1);
-        assertThat(link.waitsForRoom()).isTrue();
+        assertThat(link.isBackpressured()).isTrue();
 
         transport.writable = true;
         link.drain();
         assertThat(accepted).containsExactly(1, 2, 3);
         assertThat(transport.sent).extracting(ProxyLinkTest::number).containsExactly(1L, 2L, 3L);
-        assertThat(link.waitsForRoom()).isFalse();
+        assertThat(link.isBackpressured()).isFalse();
     }
 
     @Test
@@ -135,7 +135,7 @@ class ProxyLinkTest {
         respond(1);
         node.connections.disconnected(PEER);
         link.disconnected(PEER);
-        assertThat(link.waitsForRoom()).isFalse();
+        assertThat(link.isBackpressured()).isFalse();
         assertThat(link.reaches(PEER)).isFalse();
         assertThat(accepted).isEmpty();
     }

@@ -13,21 +13,21 @@ class QueueRatesTest {
 
     @Test
     void averagesOverLastTenSeconds() {
-        assertThat(rates.look("q", 100, 10, 0)).isEqualTo(Rate.NONE);
-        assertThat(rates.look("q", 101, 10, SECOND / 2)).isEqualTo(new Rate(2, 0));
-        assertThat(rates.look("q", 110, 14, 2 * SECOND)).isEqualTo(new Rate(5, 2));
+        assertThat(rates.update("q", 100, 10, 0)).isEqualTo(Rate.NONE);
+        assertThat(rates.update("q", 101, 10, SECOND / 2)).isEqualTo(new Rate(2, 0));
+        assertThat(rates.update("q", 110, 14, 2 * SECOND)).isEqualTo(new Rate(5, 2));
         for (int second = 3; second <= 13; second++) {
-            rates.look("q", 110, 14, second * SECOND);
+            rates.update("q", 110, 14, second * SECOND);
         }
-        assertThat(rates.look("q", 110, 14, 14 * SECOND)).isEqualTo(Rate.NONE);
+        assertThat(rates.update("q", 110, 14, 14 * SECOND)).isEqualTo(Rate.NONE);
     }
 
     @Test
     void resetsWhenQueueIsRecreated() {
-        rates.look("q", 100, 10, 0);
-        assertThat(rates.look("q", 3, 0, SECOND)).isEqualTo(Rate.NONE);
-        assertThat(rates.look("q", 5, 1, 2 * SECOND)).isEqualTo(new Rate(2, 1));
+        rates.update("q", 100, 10, 0);
+        assertThat(rates.update("q", 3, 0, SECOND)).isEqualTo(Rate.NONE);
+        assertThat(rates.update("q", 5, 1, 2 * SECOND)).isEqualTo(new Rate(2, 1));
         rates.retain(Set.of());
-        assertThat(rates.look("q", 500, 1, 3 * SECOND)).isEqualTo(Rate.NONE);
+        assertThat(rates.update("q", 500, 1, 3 * SECOND)).isEqualTo(Rate.NONE);
     }
 }

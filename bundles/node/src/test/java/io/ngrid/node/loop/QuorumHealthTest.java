@@ -35,10 +35,10 @@ class QuorumHealthTest {
     @Test
     void aJointConfigurationNeedsAQuorumOfBothSets() {
         Configuration joint = configuration(5, 0).changedTo(configuration(3, 0).present(), null);
-        assertThat(health(joint, 2).isEnough()).isFalse();
-        assertThat(health(joint, 2, 3).isEnough()).isTrue();
-        assertThat(health(joint, 2, 3).mayFail()).isZero();
-        assertThat(health(joint, 2, 3, 4).mayFail()).isEqualTo(1);
+        assertThat(health(joint, 2).hasQuorum()).isFalse();
+        assertThat(health(joint, 2, 3).hasQuorum()).isTrue();
+        assertThat(health(joint, 2, 3).faultTolerance()).isZero();
+        assertThat(health(joint, 2, 3, 4).faultTolerance()).isEqualTo(1);
     }
 
     @Test
@@ -46,12 +46,14 @@ class QuorumHealthTest {
         assertThat(describe(3, 0, 2, 3)).isEmpty();
         assertThat(describe(3, 0, 2)).isEqualTo("node-3 is unreachable: no other voter may fail");
         assertThat(describe(5, 0, 2, 3, 4)).isEqualTo("node-5 is unreachable: 1 more may fail");
-        assertThat(describe(3, 0)).isEqualTo("node-2, node-3 are unreachable: writes need 2 of 3 voters, 1 is available");
+        assertThat(describe(3, 0))
+                .isEqualTo("node-2, node-3 are unreachable: writes need 2 of 3 voters, 1 is available");
     }
 
     @Test
     void oneUnreachableVoterBlocksWritesWhenAllAreRequired() {
-        assertThat(describe(5, 5, 2, 3, 4)).isEqualTo("node-5 is unreachable: writes need 5 of 5 voters, 4 are available");
+        assertThat(describe(5, 5, 2, 3, 4))
+                .isEqualTo("node-5 is unreachable: writes need 5 of 5 voters, 4 are available");
     }
 
     @Test

@@ -46,7 +46,7 @@ class ReplicatedGroupTest {
     @Test
     void degradedNodeStopsAcknowledgingEvenWithHealthyLog() {
         node.request(2, FORMATION, 0, entry(2, 2));
-        node.group.degraded(node.now);
+        node.group.degrade(node.now);
         node.run("log");
         assertThat(node.acks()).isEmpty();
     }
@@ -55,7 +55,7 @@ class ReplicatedGroupTest {
     @Test
     void degradedNodeDoesNotReportHungDisk() {
         node.request(2, FORMATION, 0, entry(2, 2));
-        node.group.degraded(node.now);
+        node.group.degrade(node.now);
         node.now += 60_000_000_000L;
         node.group.tick(node.now);
         assertThat(node.group.storageNote()).isEmpty();
@@ -68,7 +68,7 @@ class ReplicatedGroupTest {
         try {
             node.request(2, FORMATION, 0, entry(2, 2));
         } catch (RuntimeException e) {
-            node.group.degraded(node.now);
+            node.group.degrade(node.now);
         }
         node.run("log");
         assertThat(node.acks()).isEmpty();
@@ -87,14 +87,14 @@ class ReplicatedGroupTest {
         }
         LogFetch fetch = node.sent(LogFetch.class).get(0);
         node.sent.clear();
-        node.untrue.clear();
+        node.staleHeartbeats.clear();
         node.now += 150_000_000;
         node.group.received(
                 node.three,
                 new LogEntries(fetch.number(), 3, new LogPosition(3, 3), FORMATION, List.of(entry(3, 2), entry(3, 3))),
                 node.now);
         assertThat(node.sent(Heartbeat.class)).isNotEmpty();
-        assertThat(node.untrue).isEmpty();
+        assertThat(node.staleHeartbeats).isEmpty();
     }
 
     /**
@@ -111,12 +111,12 @@ class ReplicatedGroupTest {
         node.run("log");
         node.disk.failRead(path -> path.startsWith("group-0/log/"), 1);
         node.sent.clear();
-        node.untrue.clear();
+        node.staleHeartbeats.clear();
         assertThatThrownBy(() -> node.request(2, new LogPosition(2, 13), 2, entry(2, 14)))
                 .isInstanceOf(StorageException.class);
-        node.group.degraded(node.now); // as the engine does
+        node.group.degrade(node.now); // as the engine does
         assertThat(node.sent(Heartbeat.class)).isNotEmpty();
-        assertThat(node.untrue).isEmpty();
+        assertThat(node.staleHeartbeats).isEmpty();
     }
 
     /** [D1] The leader sees a higher epoch and fails to persist it. It must send no more requests in the old epoch. */
@@ -127,7 +127,7 @@ class ReplicatedGroupTest {
         try {
             node.group.received(node.one, new ReplicationAck(9, node.one.storage(), false, 1, 1), node.now);
         } catch (StorageException e) {
-            node.group.degraded(node.now); // as the engine does
+            node.group.degrade(node.now); // as the engine does
         }
         node.sent.clear();
         node.group.disconnected(node.three, node.now);

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that the tests catch mutants that accept a stale snapshot, which would roll the state back. */
 class SnapshotMutantsTest {
     private static final String LOOP = "node/src/main/java/io/ngrid/node/loop/";
-    private static final String TEST =
-            SnapshotReceivingTest.class.getName() + "#ignoresSnapshotAtOrBelowCommitIndex";
+    private static final String TEST = SnapshotReceivingTest.class.getName() + "#ignoresSnapshotAtOrBelowCommitIndex";
 
     @TempDir
     Path directory;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.ngrid.api.Durability;
 import io.ngrid.api.NodeId;
-import io.ngrid.node.loop.snapshot.SnapshotSending;
+import io.ngrid.node.loop.snapshot.SnapshotSender;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -65,7 +65,7 @@ public class SnapshotReceivingTest {
         byte[] b = checkpoint(50, 1000);
         List<Long> installed = new ArrayList<>();
         node.onInstall = snapshot -> {
-            if (node.group.wants(snapshot)) {
+            if (node.group.acceptSnapshot(snapshot)) {
                 node.group.install(snapshot);
                 installed.add(snapshot.index());
             }
@@ -100,7 +100,7 @@ public class SnapshotReceivingTest {
     @Test
     void publishesLocalCheckpointWhenSnapshotIsNoLongerNeeded() {
         List<Boolean> wanted = new ArrayList<>();
-        node.onInstall = snapshot -> wanted.add(node.group.wants(snapshot));
+        node.onInstall = snapshot -> wanted.add(node.group.acceptSnapshot(snapshot));
         node.request(2, FORMATION, 3, entry(2, 2), entry(2, 3));
         node.run("apply");
         for (int i = 0; i < 70; i++) { // a local checkpoint becomes due
@@ -124,7 +124,7 @@ public class SnapshotReceivingTest {
         byte[] stale = checkpoint(3, 100);
         SnapshotChunk all = new SnapshotChunk(2, new LogPosition(2, 3), stale.length, 0, stale);
         List<Boolean> wanted = new ArrayList<>();
-        node.onInstall = snapshot -> wanted.add(node.group.wants(snapshot));
+        node.onInstall = snapshot -> wanted.add(node.group.acceptSnapshot(snapshot));
         node.request(2, FORMATION, 1, entry(2, 2), entry(2, 3));
         node.run("log");
         node.group.received(node.three, all, node.now);
@@ -142,11 +142,11 @@ public class SnapshotReceivingTest {
     /** The checkpoint lane is busy, and the leader keeps resending. */
     @Test
     void boundsChunksBufferedBeforeResumePositionIsKnown() {
-        byte[] a = checkpoint(40, 3 * SnapshotSending.PIECE_BYTES);
+        byte[] a = checkpoint(40, 3 * SnapshotSender.CHUNK_BYTES);
         node.request(2, FORMATION, 1);
         for (int i = 0; i < 20; i++) {
-            for (int at = 0; at < a.length; at += SnapshotSending.PIECE_BYTES) {
-                byte[] chunk = Arrays.copyOfRange(a, at, Math.min(a.length, at + SnapshotSending.PIECE_BYTES));
+            for (int at = 0; at < a.length; at += SnapshotSender.CHUNK_BYTES) {
+                byte[] chunk = Arrays.copyOfRange(a, at, Math.min(a.length, at + SnapshotSender.CHUNK_BYTES));
                 node.group.received(
                         node.three, new SnapshotChunk(2, new LogPosition(2, 40), a.length, at, chunk), node.now);
             }

@@ -86,8 +86,8 @@ class StatusBoardTest {
     void notifiesListenersWhenMapClassListGrows() {
         NodeStatus before = status("h", withClasses(List.of(List.of("a"))));
         NodeStatus after = status("h", withClasses(List.of(List.of("a"), List.of("a", "b"))));
-        assertThat(StatusBoard.tellsListeners(before, after)).isTrue();
-        assertThat(StatusBoard.tellsListeners(after, after)).isFalse();
+        assertThat(StatusBoard.isSignificantChange(before, after)).isTrue();
+        assertThat(StatusBoard.isSignificantChange(after, after)).isFalse();
     }
 
     @Test
@@ -97,10 +97,13 @@ class StatusBoardTest {
                 .toList());
         StatusBoard builder = builder("h");
         build(builder, "h", GridState.EMPTY);
-        assertThat(builder.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1)).isTrue();
+        assertThat(builder.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1))
+                .isTrue();
         assertThat(build(builder, "h", many).maps()).hasSize(3_000);
-        assertThat(builder.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1)).isFalse();
-        assertThat(builder.isDue(400_000_000L, NodeState.FOLLOWER, null, many, 1)).isTrue();
+        assertThat(builder.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1))
+                .isFalse();
+        assertThat(builder.isDue(400_000_000L, NodeState.FOLLOWER, null, many, 1))
+                .isTrue();
         assertThat(builder.isDue(2, NodeState.DEGRADED, null, many, 1)).isTrue();
     }
 

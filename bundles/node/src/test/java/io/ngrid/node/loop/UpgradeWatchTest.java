@@ -34,12 +34,12 @@ class UpgradeWatchTest {
     void settlesOnLevelThatAllVotersSupport() {
         connect(one, 0, 0);
         connect(two, 1, 0);
-        assertThat(upgrades.common(voters)).isZero();
-        assertThat(upgrades.obstacle(voters, connections)).isEqualTo("node-1 supports level 0: upgrade it");
+        assertThat(upgrades.commonLevel(voters)).isZero();
+        assertThat(upgrades.blockers(voters, connections)).isEqualTo("node-1 supports level 0: upgrade it");
 
         connect(one, 1, 5_000);
-        assertThat(upgrades.common(voters)).isEqualTo(1);
-        assertThat(upgrades.obstacle(voters, connections)).isEmpty();
+        assertThat(upgrades.commonLevel(voters)).isEqualTo(1);
+        assertThat(upgrades.blockers(voters, connections)).isEmpty();
         assertThat(upgrades.isSettled(voters, connections, 5_000 + SETTLE - 1)).isFalse();
         assertThat(upgrades.isSettled(voters, connections, 5_000 + SETTLE)).isTrue();
     }
@@ -50,7 +50,7 @@ class UpgradeWatchTest {
         connect(two, 1, 0);
         connections.disconnected(one);
         assertThat(upgrades.isSettled(voters, connections, 9_000)).isFalse();
-        assertThat(upgrades.obstacle(voters, connections)).isEqualTo("node-1 is unreachable");
+        assertThat(upgrades.blockers(voters, connections)).isEqualTo("node-1 is unreachable");
 
         connect(one, 1, 9_000);
         assertThat(upgrades.isSettled(voters, connections, 9_000)).isTrue();
@@ -61,7 +61,7 @@ class UpgradeWatchTest {
         connect(one, 1, 0);
         connect(two, 1, 0);
         connect(one, 0, 9_000);
-        assertThat(upgrades.common(voters)).isZero();
+        assertThat(upgrades.commonLevel(voters)).isZero();
         connect(one, 1, 9_500);
         assertThat(upgrades.isSettled(voters, connections, 9_600)).isFalse();
     }
@@ -71,16 +71,16 @@ class UpgradeWatchTest {
         connect(one, 1, 0);
         connect(two, 1, 0);
         connect(new Member(one.node(), new StorageId(new UUID(0, 99))), 1, 0);
-        assertThat(upgrades.common(voters)).isZero();
+        assertThat(upgrades.commonLevel(voters)).isZero();
     }
 
     @Test
     void reportsOlderPeerOnlyWhileConnected() {
         connect(one, 0, 0);
-        assertThat(upgrades.hasOlder(0, connections)).isFalse();
-        assertThat(upgrades.hasOlder(1, connections)).isTrue();
+        assertThat(upgrades.hasPeerBelow(0, connections)).isFalse();
+        assertThat(upgrades.hasPeerBelow(1, connections)).isTrue();
         connections.disconnected(one);
-        assertThat(upgrades.hasOlder(1, connections)).isFalse();
+        assertThat(upgrades.hasPeerBelow(1, connections)).isFalse();
     }
 
     @Test

@@ -33,17 +33,17 @@ public final class StateAgreement {
     }
 
     /** Number of recent hashes kept; must be a power of two. */
-    static final int REMEMBERED = 1 << 14;
+    static final int HISTORY_SIZE = 1 << 14;
 
     private final Member self;
     private final long timeoutNanos;
-    private final long[] hashes = new long[REMEMBERED];
+    private final long[] hashes = new long[HISTORY_SIZE];
     private final Map<Member, StateHash> peerHashes = new HashMap<>();
     private Configuration configuration;
     private long oldest;
     private long newest;
-    private StateHash shown;
-    private long named;
+    private StateHash advertised;
+    private long leaderIndex;
     private long advertisedSinceNanos;
     private Verdict verdict = Verdict.AGREES;
     private String reason = "";
@@ -51,14 +51,13 @@ public final class StateAgreement {
     private boolean disputed;
     private long disputedSinceNanos;
 
-    public StateAgreement(
-            Member self, Configuration configuration, StateHash start, long timeoutNanos, long nowNanos) {
+    public StateAgreement(Member self, Configuration configuration, StateHash start, long timeoutNanos, long nowNanos) {
         this.self = self;
         this.configuration = configuration;
         this.timeoutNanos = timeoutNanos;
         this.oldest = start.index();
         this.newest = start.index();
-        this.shown = start;
+        this.advertised = start;
         this.advertisedSinceNanos = nowNanos;
         remember(start.index(), start.hash());
     }
@@ -76,11 +75,11 @@ public final class StateAgreement {
             remember(index - batchHashes.length + 1 + i, batchHashes[i]);
         }
         newest = index;
-        oldest = Math.max(oldest, newest - REMEMBERED + 1);
+        oldest = Math.max(oldest, newest - HISTORY_SIZE + 1);
     }
 
     /** Records the hash in a peer's heartbeat. */
-    public void heard(Member from, StateHash hash, long nowNanos) {
+    public void onPeerHash(Member from, StateHash hash, long nowNanos) {
         if (!hash.equals(peerHashes.put(from, hash)) || disputed) { // a dispute can time out
             evaluate(nowNanos);
         }
@@ -91,27 +90,27 @@ public final class StateAgreement {
     }
 
     /** Records the index that the leader selected for comparison. */
-    public void named(long index) {
-        named = index;
+    public void leaderIndex(long index) {
+        leaderIndex = index;
     }
 
     /** Advertises the hash at the next index, if it is due. */
-    public void showNext(boolean leads, long nowNanos) {
+    public void advance(boolean leads, long nowNanos) {
         if (leads) {
             lead(nowNanos);
         } else {
-            follow(named, nowNanos);
+            follow(leaderIndex, nowNanos);
         }
     }
 
     void follow(long index, long nowNanos) {
-        if (index != shown.index() && index >= oldest && index <= newest) {
+        if (index != advertised.index() && index >= oldest && index <= newest) {
             advertise(index, nowNanos);
         }
     }
 
     void lead(long nowNanos) {
-        if (newest > shown.index() && (pendingVoters() == 0 || nowNanos - advertisedSinceNanos >= timeoutNanos)) {
+        if (newest > advertised.index() && (pendingVoters() == 0 || nowNanos - advertisedSinceNanos >= timeoutNanos)) {
             advertisedSinceNanos = nowNanos;
             advertise(newest, nowNanos);
         }
@@ -120,8 +119,8 @@ public final class StateAgreement {
     // ---- results
 
     /** The hash to include in heartbeats. */
-    public StateHash shown() {
-        return shown;
+    public StateHash advertised() {
+        return advertised;
     }
 
     public Verdict verdict() {
@@ -143,13 +142,12 @@ public final class StateAgreement {
         return agreedIndex;
     }
 
-
     private void remember(long index, long hash) {
-        hashes[(int) (index & REMEMBERED - 1)] = hash;
+        hashes[(int) (index & HISTORY_SIZE - 1)] = hash;
     }
 
     private void advertise(long index, long nowNanos) {
-        shown = new StateHash(index, hashes[(int) (index & REMEMBERED - 1)]);
+        advertised = new StateHash(index, hashes[(int) (index & HISTORY_SIZE - 1)]);
         evaluate(nowNanos);
     }
 
@@ -158,7 +156,7 @@ public final class StateAgreement {
         int count = 0;
         for (Member voter : configuration.voters()) {
             StateHash other = peerHashes.get(voter);
-            if (other != null && other.index() != shown.index()) {
+            if (other != null && other.index() != advertised.index()) {
                 count++;
             }
         }
@@ -168,18 +166,18 @@ public final class StateAgreement {
     private void evaluate(long nowNanos) {
         TreeMap<Long, TreeSet<NodeId>> voters = new TreeMap<>();
         for (Member voter : configuration.voters()) {
-            StateHash at = voter.equals(self) ? shown : peerHashes.get(voter);
-            if (at != null && at.index() > 0 && at.index() == shown.index()) {
+            StateHash at = voter.equals(self) ? advertised : peerHashes.get(voter);
+            if (at != null && at.index() > 0 && at.index() == advertised.index()) {
                 voters.computeIfAbsent(at.hash(), hash -> new TreeSet<>()).add(voter.node());
             }
         }
         int majority = configuration.voters().size() / 2 + 1;
         int largest = voters.values().stream().mapToInt(TreeSet::size).max().orElse(0);
-        TreeSet<NodeId> mine = voters.getOrDefault(shown.hash(), new TreeSet<>());
+        TreeSet<NodeId> mine = voters.getOrDefault(advertised.hash(), new TreeSet<>());
         if (mine.size() >= majority) {
             verdict = Verdict.AGREES;
             reason = "";
-            agreedIndex = Math.max(agreedIndex, shown.index());
+            agreedIndex = Math.max(agreedIndex, advertised.index());
             disputed = false;
         } else if (largest >= majority) {
             verdict = Verdict.DIFFERS;
@@ -198,11 +196,11 @@ public final class StateAgreement {
     }
 
     private String text(Map<Long, TreeSet<NodeId>> voters) {
-        StringBuilder text = new StringBuilder("at index " + shown.index());
+        StringBuilder text = new StringBuilder("at index " + advertised.index());
         String separator = " ";
         for (Map.Entry<Long, TreeSet<NodeId>> group : voters.entrySet()) {
             text.append(separator)
-                    .append(new StateHash(shown.index(), group.getKey()).text())
+                    .append(new StateHash(advertised.index(), group.getKey()).text())
                     .append(" on ")
                     .append(group.getValue());
             separator = ", ";

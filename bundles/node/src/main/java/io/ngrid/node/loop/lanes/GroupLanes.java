@@ -28,12 +28,12 @@ public record GroupLanes(Lane loop, Lane writer, Lane apply, Lane checkpoint, La
          * @param checkpoint run by the checkpoint lane after its tasks, and whenever it is woken
          * @param flushed notified on the event loop after each flush
          */
-        GroupLanes start(ChangeLog log, Lane.Tick checkpoint, Flushed flushed);
+        GroupLanes start(ChangeLog log, Lane.Tick checkpoint, FlushListener flushed);
     }
 
     /** Notified when log writes become durable. */
     @FunctionalInterface
-    public interface Flushed {
+    public interface FlushListener {
         /** The log is durable up to the given ticket. */
         void flushed(long ticket, long nowNanos);
     }

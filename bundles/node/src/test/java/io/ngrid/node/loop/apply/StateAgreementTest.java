@@ -32,7 +32,7 @@ class StateAgreementTest {
     }
 
     private static void advertise(StateAgreement agreement, int node, long index, long hash) {
-        agreement.heard(LeaderScript.member(node), new StateHash(index, hash), 0);
+        agreement.onPeerHash(LeaderScript.member(node), new StateHash(index, hash), 0);
     }
 
     private static StateHash at(long index, long hash) {
@@ -107,15 +107,15 @@ class StateAgreementTest {
     void waitsOneElectionTimeoutForReachableVoterToSettleDispute() {
         StateAgreement agreement = of(3);
         advertise(agreement, 3, 9, 7);
-        agreement.heard(LeaderScript.member(2), at(10, 1), 100);
+        agreement.onPeerHash(LeaderScript.member(2), at(10, 1), 100);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
         agreement.applied(11, new long[] {11});
         agreement.lead(TIMEOUT);
-        agreement.heard(LeaderScript.member(2), at(11, 2), TIMEOUT + 99);
+        agreement.onPeerHash(LeaderScript.member(2), at(11, 2), TIMEOUT + 99);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
-        agreement.heard(LeaderScript.member(2), at(11, 2), TIMEOUT + 100);
+        agreement.onPeerHash(LeaderScript.member(2), at(11, 2), TIMEOUT + 100);
         assertThat(agreement.verdict()).isEqualTo(DIVIDED);
-        agreement.heard(LeaderScript.member(3), at(11, 2), TIMEOUT + 101);
+        agreement.onPeerHash(LeaderScript.member(3), at(11, 2), TIMEOUT + 101);
         assertThat(agreement.verdict()).isEqualTo(DIFFERS);
     }
 
@@ -135,7 +135,7 @@ class StateAgreementTest {
         agreement.disconnected(LeaderScript.member(2));
         agreement.applied(11, new long[] {11});
         agreement.lead(TIMEOUT);
-        assertThat(agreement.shown()).isEqualTo(at(11, 11));
+        assertThat(agreement.advertised()).isEqualTo(at(11, 11));
         assertThat(agreement.verdict()).isEqualTo(DIVIDED);
     }
 
@@ -144,7 +144,7 @@ class StateAgreementTest {
         StateAgreement agreement = of(3);
         advertise(agreement, 8, 10, 1);
         advertise(agreement, 9, 10, 1);
-        agreement.heard(
+        agreement.onPeerHash(
                 new Member(LeaderScript.member(2).node(), LeaderScript.member(9).storage()), at(10, 1), 0);
         assertThat(agreement.verdict()).isEqualTo(AGREES);
         assertThat(agreement.agreedIndex()).isZero();
@@ -175,12 +175,12 @@ class StateAgreementTest {
         advertise(leader, 3, 7, 7);
         leader.applied(12, new long[] {11, 12});
         leader.lead(1);
-        assertThat(leader.shown()).isEqualTo(at(10, LOCAL_HASH));
+        assertThat(leader.advertised()).isEqualTo(at(10, LOCAL_HASH));
         advertise(leader, 3, 10, LOCAL_HASH);
         leader.lead(2);
-        assertThat(leader.shown()).isEqualTo(at(12, 12));
+        assertThat(leader.advertised()).isEqualTo(at(12, 12));
         leader.lead(TIMEOUT * 5);
-        assertThat(leader.shown()).as("nothing new").isEqualTo(at(12, 12));
+        assertThat(leader.advertised()).as("nothing new").isEqualTo(at(12, 12));
     }
 
     @Test
@@ -189,48 +189,48 @@ class StateAgreementTest {
         advertise(leader, 2, 7, 7);
         leader.applied(11, new long[] {11});
         leader.lead(TIMEOUT - 1);
-        assertThat(leader.shown()).isEqualTo(at(10, LOCAL_HASH));
+        assertThat(leader.advertised()).isEqualTo(at(10, LOCAL_HASH));
         leader.lead(TIMEOUT);
-        assertThat(leader.shown()).isEqualTo(at(11, 11));
+        assertThat(leader.advertised()).isEqualTo(at(11, 11));
         leader.applied(12, new long[] {12});
         leader.lead(2 * TIMEOUT - 1);
-        assertThat(leader.shown()).isEqualTo(at(11, 11));
+        assertThat(leader.advertised()).isEqualTo(at(11, 11));
     }
 
     @Test
     void followerAdvertisesLeadersIndexOnceApplied() {
         StateAgreement follower = of(3);
         follower.follow(12, 0);
-        assertThat(follower.shown()).isEqualTo(at(10, LOCAL_HASH));
+        assertThat(follower.advertised()).isEqualTo(at(10, LOCAL_HASH));
         follower.applied(13, new long[] {11, 12, 13});
         follower.follow(12, 0);
-        assertThat(follower.shown()).isEqualTo(at(12, 12));
+        assertThat(follower.advertised()).isEqualTo(at(12, 12));
         follower.follow(11, 0);
-        assertThat(follower.shown()).as("another leader may be behind").isEqualTo(at(11, 11));
+        assertThat(follower.advertised()).as("another leader may be behind").isEqualTo(at(11, 11));
         follower.follow(9, 0);
-        assertThat(follower.shown()).as("from before the checkpoint").isEqualTo(at(11, 11));
+        assertThat(follower.advertised()).as("from before the checkpoint").isEqualTo(at(11, 11));
     }
 
     @Test
     void keepsBoundedHashHistory() {
         StateAgreement follower = of(3);
-        int capacity = StateAgreement.REMEMBERED;
+        int capacity = StateAgreement.HISTORY_SIZE;
         long[] hashes = new long[capacity];
         for (int i = 0; i < capacity; i++) {
             hashes[i] = 11 + i;
         }
         follower.applied(10 + capacity, hashes);
         follower.follow(10, 0);
-        assertThat(follower.shown()).isEqualTo(at(10, LOCAL_HASH));
+        assertThat(follower.advertised()).isEqualTo(at(10, LOCAL_HASH));
         follower.follow(11, 0);
-        assertThat(follower.shown()).as("the oldest retained hash").isEqualTo(at(11, 11));
+        assertThat(follower.advertised()).as("the oldest retained hash").isEqualTo(at(11, 11));
         follower.applied(11 + capacity, new long[] {11 + capacity});
         follower.follow(12, 0);
-        assertThat(follower.shown()).isEqualTo(at(12, 12));
+        assertThat(follower.advertised()).isEqualTo(at(12, 12));
         follower.follow(11, 0);
-        assertThat(follower.shown()).as("evicted").isEqualTo(at(12, 12));
+        assertThat(follower.advertised()).as("evicted").isEqualTo(at(12, 12));
         follower.follow(11 + capacity, 0);
-        assertThat(follower.shown()).isEqualTo(at(11 + capacity, 11 + capacity));
+        assertThat(follower.advertised()).isEqualTo(at(11 + capacity, 11 + capacity));
     }
 
     @Test

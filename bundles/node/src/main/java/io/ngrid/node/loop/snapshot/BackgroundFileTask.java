@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a task that reads the node's files, such as a verification or a backup, on a temporary lane. Only one runs at a
  * time. Event loop only.
  */
-public final class Verification {
+public final class BackgroundFileTask {
     private final Lanes lanes;
     private final Lane loop;
     private final String role;
@@ -21,7 +21,7 @@ public final class Verification {
     private @Nullable Lane lane;
     private volatile boolean closed;
 
-    public Verification(Lanes lanes, Lane loop) {
+    public BackgroundFileTask(Lanes lanes, Lane loop) {
         this(lanes, loop, "verify", "the files are being verified");
     }
 
@@ -31,7 +31,7 @@ public final class Verification {
      * @param role the name of the lane
      * @param activity describes a running task, for the message that rejects a second one
      */
-    public Verification(Lanes lanes, Lane loop, String role, String activity) {
+    public BackgroundFileTask(Lanes lanes, Lane loop, String role, String activity) {
         this.lanes = lanes;
         this.loop = loop;
         this.role = role;
@@ -45,7 +45,7 @@ public final class Verification {
      *     is closed
      * @param result completed with the task's result
      */
-    public <T> void begin(Function<Consumer<String>, T> task, CompletableFuture<T> result) {
+    public <T> void start(Function<Consumer<String>, T> task, CompletableFuture<T> result) {
         if (lane != null) {
             result.completeExceptionally(new IllegalStateException(activity + " already: try later"));
             return;
@@ -74,7 +74,7 @@ public final class Verification {
     }
 
     /** Aborts the task and blocks until it has stopped reading. Must be called before the storage is closed. */
-    public void end() {
+    public void close() {
         closed = true;
         stopLane();
     }

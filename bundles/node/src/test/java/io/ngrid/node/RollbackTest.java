@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A data directory is rolled back to an older copy, or cloned [M8]. */
-class OldCopiesTest {
+class RollbackTest {
     private static final Duration TIMEOUT = Timeouts.HANG;
 
     @TempDir

@@ -1,7 +1,7 @@
 package io.ngrid.node.loop.lanes;
 
 /** The pauses behind attempts that fail: a second, then twice as long each time, half a minute at most. */
-public final class RetryPause {
+public final class RetryTimer {
     private static final long FIRST_NANOS = 1_000_000_000L;
     private static final long LONGEST_NANOS = 30_000_000_000L;
 
@@ -18,7 +18,7 @@ public final class RetryPause {
     }
 
     /** Whether it may be tried again. */
-    public boolean isOver(long nowNanos) {
+    public boolean isDue(long nowNanos) {
         return pauseNanos == 0 || nowNanos - untilNanos >= 0;
     }
 

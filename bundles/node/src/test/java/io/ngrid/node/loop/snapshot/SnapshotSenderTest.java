@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** When a follower reports a corrupt snapshot, the sender verifies its own copy, which may take long [D2]. */
-class SnapshotSendingTest {
+class SnapshotSenderTest {
     private static final Duration TIMEOUT = Timeouts.HANG;
     private static final Member FOLLOWER = new Member(new NodeId("node-1"), new StorageId(new UUID(1, 1)));
 
@@ -33,7 +33,7 @@ class SnapshotSendingTest {
     private final CountDownLatch verifying = new CountDownLatch(1);
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final GroupLanes lanes = lanes();
-    private final SnapshotSending sender = new SnapshotSending(
+    private final SnapshotSender sender = new SnapshotSender(
             2, checkpoints(), lanes, TIMEOUT.toNanos(), new RateLimiter(0, System.nanoTime()), new RecordingHost());
 
     /** A snapshot whose verification never finishes. */
@@ -78,7 +78,7 @@ class SnapshotSendingTest {
         }
     }
 
-    private final class RecordingHost implements SnapshotSending.Host {
+    private final class RecordingHost implements SnapshotSender.Host {
         @Override
         public void send(NodeId to, SnapshotChunk chunk) {
             sent.countDown();
@@ -88,7 +88,7 @@ class SnapshotSendingTest {
         public void pinned(Member to, long index) {}
 
         @Override
-        public void moved(Member to, long bytes) {}
+        public void progressed(Member to, long bytes) {}
     }
 
     private static GroupLanes lanes() {
@@ -108,7 +108,9 @@ class SnapshotSendingTest {
 
     private Checkpoints checkpoints() {
         return (Checkpoints) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Checkpoints.class}, (self, method, args) -> new EndlessSnapshot());
+                getClass().getClassLoader(),
+                new Class<?>[] {Checkpoints.class},
+                (self, method, args) -> new EndlessSnapshot());
     }
 
     private void reportCorruption() throws InterruptedException {
@@ -125,7 +127,7 @@ class SnapshotSendingTest {
         CompletableFuture<Void> next = new CompletableFuture<>();
         lanes.checkpoint().execute(() -> next.complete(null));
         assertThat(next).succeedsWithin(TIMEOUT);
-        lanes.loop().execute(sender::end);
+        lanes.loop().execute(sender::stop);
         assertThat(closed).succeedsWithin(TIMEOUT);
         lanes.stop();
         lanes.loop().stop();
@@ -142,7 +144,7 @@ class SnapshotSendingTest {
         assertThat(isKept).succeedsWithin(TIMEOUT).isEqualTo(true);
         lanes.loop().execute(() -> sender.needed(FOLLOWER, 9, System.nanoTime()));
         assertThat(closed).succeedsWithin(TIMEOUT);
-        lanes.loop().execute(sender::end);
+        lanes.loop().execute(sender::stop);
         lanes.stop();
         lanes.loop().stop();
     }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Drives the formation core [M1]. Event loop only. */
-final class Forming {
-    private static final Logger LOG = LoggerFactory.getLogger(Forming.class);
+final class FormationDriver {
+    private static final Logger LOG = LoggerFactory.getLogger(FormationDriver.class);
     private static final long RETRY_NANOS = 500_000_000L;
 
     private final NGridConfig config;
@@ -27,7 +27,7 @@ final class Forming {
     private long nextTickNanos = Long.MAX_VALUE;
     private int admits;
 
-    Forming(NGridConfig config, NodeContext node, Consumer<LogEntry> adopt) {
+    FormationDriver(NGridConfig config, NodeContext node, Consumer<LogEntry> adopt) {
         this.config = config;
         this.peers = config.peers();
         this.node = node;
@@ -35,8 +35,9 @@ final class Forming {
     }
 
     /** Starts formation, or restarts it after a provisional cluster was dropped. */
-    void begin(NodeDependencies dependencies, @Nullable LogEntry formedBy) {
-        formation = dependencies.replication()
+    void start(NodeDependencies dependencies, @Nullable LogEntry formedBy) {
+        formation = dependencies
+                .replication()
                 .createFormation(
                         new FormationOptions(
                                 node.self(),
@@ -56,7 +57,7 @@ final class Forming {
      * [M1].
      */
     void awaitClusterAt(String address) {
-        if (!MemberStart.namesOthers(config)) {
+        if (!GroupBootstrap.hasPeers(config)) {
             peers = List.of(PeerAddress.parse(address));
         }
     }
@@ -84,7 +85,7 @@ final class Forming {
         return nextTickNanos;
     }
 
-    void end() {
+    void stop() {
         formation = null;
         nextTickNanos = Long.MAX_VALUE;
     }
@@ -95,7 +96,7 @@ final class Forming {
     }
 
     /** The reason why the cluster formed without this node, if it did. */
-    String excluded() {
+    String exclusionReason() {
         return formation != null && formation.isExcluded() ? formation.reason() : "";
     }
 

@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
  * depends on the snapshot until it is complete; it is then installed. Runs on the event loop, and writes files on the
  * checkpoint lane.
  */
-public final class SnapshotReceiving {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiving.class);
+public final class SnapshotReceiver {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
     /** The number of chunks that can be in flight. */
-    private static final int MAX_BUFFERED_CHUNKS = SnapshotSending.WINDOW_BYTES / SnapshotSending.PIECE_BYTES;
+    private static final int MAX_BUFFERED_CHUNKS = SnapshotSender.WINDOW_BYTES / SnapshotSender.CHUNK_BYTES;
 
     /** Callbacks to the group. */
     public interface Host {
@@ -35,7 +35,7 @@ public final class SnapshotReceiving {
         long commitIndex();
 
         /** The snapshot is complete, verified and durable. */
-        void whole(IncomingSnapshot snapshot);
+        void completed(IncomingSnapshot snapshot);
     }
 
     /** An incoming transfer. */
@@ -52,9 +52,9 @@ public final class SnapshotReceiving {
         long length;
 
         @Nullable
-        Headway estimate;
+        ProgressEstimate estimate;
 
-        boolean whole;
+        boolean complete;
 
         /** Chunks received before the resume position is known; null afterwards. */
         @Nullable
@@ -85,7 +85,7 @@ public final class SnapshotReceiving {
     private long failedIndex;
     private boolean stopped; // checkpoint lane only
 
-    public SnapshotReceiving(Checkpoints checkpoints, GroupLanes lanes, Host host) {
+    public SnapshotReceiver(Checkpoints checkpoints, GroupLanes lanes, Host host) {
         this.checkpoints = checkpoints;
         this.lanes = lanes;
         this.host = host;
@@ -97,7 +97,7 @@ public final class SnapshotReceiving {
             return; // stale
         }
         Transfer active = transfer;
-        if (active != null && active.whole) {
+        if (active != null && active.complete) {
             return; // about to be installed or discarded
         }
         if (active == null || !active.matches(from, chunk)) {
@@ -146,7 +146,10 @@ public final class SnapshotReceiving {
         lanes.checkpoint()
                 .execute(() -> attempt(started, () -> {
                     IncomingSnapshot files = checkpoints.receive(
-                            started.snapshot.index(), started.snapshot.epoch(), started.checkpointLength, from.storage());
+                            started.snapshot.index(),
+                            started.snapshot.epoch(),
+                            started.checkpointLength,
+                            from.storage());
                     started.files = files;
                     long position = files.position();
                     long length = files.length();
@@ -167,7 +170,7 @@ public final class SnapshotReceiving {
         current.buffered = null;
         current.submitted = position;
         current.written = position;
-        current.estimate = new Headway(position, lanes.nanoTime());
+        current.estimate = new ProgressEstimate(position, lanes.nanoTime());
         buffered.forEach(chunk -> accept(current, chunk));
     }
 
@@ -207,8 +210,8 @@ public final class SnapshotReceiving {
         current.written = position;
         acknowledge(current, Outcome.WANTED);
         if (whole) {
-            current.whole = true;
-            host.whole(files);
+            current.complete = true;
+            host.completed(files);
         }
     }
 
@@ -231,7 +234,7 @@ public final class SnapshotReceiving {
      * Describes the current transfer, and the last failure until the node has caught up past it; empty if there is
      * neither.
      */
-    public String note() {
+    public String describe() {
         Transfer active = transfer;
         String receiving = active == null
                 ? ""
@@ -244,12 +247,12 @@ public final class SnapshotReceiving {
     }
 
     private String progress(Transfer active) {
-        Headway estimate = active.estimate;
+        ProgressEstimate estimate = active.estimate;
         if (estimate == null || active.length == 0) {
             return (active.written >> 20) + " MiB so far";
         }
         return (active.written >> 20) + " of " + (active.length >> 20) + " MiB"
-                + estimate.left(active.written, active.length, lanes.nanoTime());
+                + estimate.remaining(active.written, active.length, lanes.nanoTime());
     }
 
     /** Discards the current snapshot, which is no longer needed. */

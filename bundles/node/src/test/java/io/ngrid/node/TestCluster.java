@@ -23,17 +23,17 @@ import java.util.Objects;
 import java.util.Random;
 
 /** A cluster of nodes in this JVM, with real sockets, threads and disks. */
-final class Nodes implements AutoCloseable {
+final class TestCluster implements AutoCloseable {
     private final List<NGridConfig> configs = new ArrayList<>();
     private final List<NGridNode> nodes = new ArrayList<>();
-    private final Map<NodeId, RottenMemory> faults = new HashMap<>();
+    private final Map<NodeId, FaultyStorageFactory> faults = new HashMap<>();
     private final Map<NodeId, SkippingLanes> lanes = new HashMap<>();
 
-    Nodes(Path directory, int count) {
+    TestCluster(Path directory, int count) {
         this(directory, count, Timeouts.ELECTION, Timeouts.HANG);
     }
 
-    Nodes(Path directory, int count, Duration electionTimeout, Duration operationTimeout) {
+    TestCluster(Path directory, int count, Duration electionTimeout, Duration operationTimeout) {
         int[] ports = Ports.free(count);
         String[] peers =
                 Arrays.stream(ports).mapToObj(port -> "127.0.0.1:" + port).toArray(String[]::new);
@@ -49,9 +49,9 @@ final class Nodes implements AutoCloseable {
         }
     }
 
-    Nodes start() {
+    TestCluster start() {
         for (NGridConfig config : configs) {
-            RottenMemory memory = new RottenMemory();
+            FaultyStorageFactory memory = new FaultyStorageFactory();
             faults.put(config.nodeId(), memory);
             SkippingLanes nodeLanes = new SkippingLanes(config.nodeId());
             lanes.put(config.nodeId(), nodeLanes);
@@ -85,7 +85,7 @@ final class Nodes implements AutoCloseable {
     }
 
     /** The node's fault injector; no faults are active initially. */
-    RottenMemory memory(NGridNode node) {
+    FaultyStorageFactory faults(NGridNode node) {
         return Objects.requireNonNull(faults.get(node.id()));
     }
 

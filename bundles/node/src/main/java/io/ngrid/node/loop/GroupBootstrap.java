@@ -43,14 +43,14 @@ import org.slf4j.LoggerFactory;
  * @param dropsProvisional whether the node must instead drop its empty single-node cluster to join its peers [M1]; if
  *     so, the group's storage is already closed
  */
-record MemberStart(
+record GroupBootstrap(
         Group group,
         GridState state,
         Configuration applied,
         List<LogEntry> configurations,
         boolean provisional,
         boolean dropsProvisional) {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberStart.class);
+    private static final Logger LOG = LoggerFactory.getLogger(GroupBootstrap.class);
     private static final int SCAN_BYTES = 1 << 20;
     private static final Duration DEFAULT_DOWNTIME_MAX = Duration.ofDays(30);
 
@@ -61,11 +61,11 @@ record MemberStart(
     private static final int STALLED_VOTER_TIMEOUTS = 5;
 
     /** The starting state of a cluster that has just formed. */
-    static MemberStart fresh(Group group, Configuration configuration) {
-        return new MemberStart(group, GridState.EMPTY, configuration, List.of(), true, false);
+    static GroupBootstrap fresh(Group group, Configuration configuration) {
+        return new GroupBootstrap(group, GridState.EMPTY, configuration, List.of(), true, false);
     }
 
-    static MemberStart recover(Storage storage, NGridConfig config) {
+    static GroupBootstrap recover(Storage storage, NGridConfig config) {
         Group group = storage.openGroup();
         boolean opened = false;
         try {
@@ -79,7 +79,7 @@ record MemberStart(
                     && replay(group.log(), state, GridState::isProvisional).isProvisional();
             boolean drops = dropsProvisional(storage, group.log(), state, latest, config);
             opened = !drops;
-            return new MemberStart(group, state, applied, configurations, provisional, drops);
+            return new GroupBootstrap(group, state, applied, configurations, provisional, drops);
         } finally {
             if (!opened) {
                 group.close();
@@ -118,7 +118,8 @@ record MemberStart(
     private static Configuration applied(GridState state, List<LogEntry> configurations) {
         Configuration applied = state.configuration();
         if (applied == null && configurations.isEmpty()) {
-            throw new CorruptionException("log", 0, "the node belongs to a cluster, but its log has no formation entry");
+            throw new CorruptionException(
+                    "log", 0, "the node belongs to a cluster, but its log has no formation entry");
         }
         return applied != null
                 ? applied
@@ -137,7 +138,7 @@ record MemberStart(
         boolean renamed = !storage.identity().node().equals(config.nodeId());
         Member self = new Member(storage.identity().node(), storage.identity().storage());
         boolean isAlone = configuration.allVoters().equals(List.of(self));
-        boolean givenPeers = isAlone && namesOthers(config);
+        boolean givenPeers = isAlone && hasPeers(config);
         if (!renamed && !givenPeers) {
             return false;
         }
@@ -170,8 +171,8 @@ record MemberStart(
     }
 
     /** Whether {@code peers} lists any address other than this node's. */
-    static boolean namesOthers(NGridConfig config) {
-        return !ConfiguredPeers.otherThanOwn(config).isEmpty();
+    static boolean hasPeers(NGridConfig config) {
+        return !ConfiguredPeers.remoteAddresses(config).isEmpty();
     }
 
     /** Applies the log while the condition holds. In a single-node cluster the whole log is committed. */
@@ -196,7 +197,7 @@ record MemberStart(
                 + state.maps().size() + " maps";
     }
 
-    ElectionOptions election(Member self, NGridConfig config) {
+    ElectionOptions electionOptions(Member self, NGridConfig config) {
         return new ElectionOptions(
                 self,
                 group.votes().read(),
@@ -205,10 +206,10 @@ record MemberStart(
                 config.heartbeat().toNanos(),
                 config.electionTimeout().toNanos(),
                 config.handback() == Handback.AUTO ? config.handbackDelay().toNanos() : ElectionOptions.NEVER,
-                namesOthers(config));
+                hasPeers(config));
     }
 
-    ReplicationOptions replication(Member self, NGridConfig config) {
+    ReplicationOptions replicationOptions(Member self, NGridConfig config) {
         ChangeLog log = group.log();
         long last = log.last().index();
         long time = last == 0 || last < log.firstIndex()
@@ -230,7 +231,7 @@ record MemberStart(
     }
 
     /** An upgrade must not make stored data expire, so an upgraded cluster counts no downtime by default [T4]. */
-    Timekeeper.Options time(NGridConfig config, InstantSource wallClock) {
+    Timekeeper.Options timeOptions(NGridConfig config, InstantSource wallClock) {
         Configuration formation = state.formation() == null ? applied : state.formation();
         Duration byDefault = formation.level() < FeatureLevel.DOWNTIME ? Duration.ZERO : DEFAULT_DOWNTIME_MAX;
         Duration configured = NodeOptions.DOWNTIME_MAX.in(config);

@@ -13,20 +13,20 @@ import org.slf4j.LoggerFactory;
  * Decodes the payloads of peer messages. A malformed payload is dropped, because it is no reason to stop serving other
  * requests. Drops are logged at most once a minute, because a peer that sends one usually sends many. Event loop only.
  */
-final class ForeignBodies {
-    private static final Logger LOG = LoggerFactory.getLogger(ForeignBodies.class);
+final class PeerPayloadDecoder {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerPayloadDecoder.class);
     private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final NodeId self;
     private long loggedNanos;
     private long dropped;
 
-    ForeignBodies(NodeId self) {
+    PeerPayloadDecoder(NodeId self) {
         this.self = self;
     }
 
     /** Returns null if the codec rejects the payload with an {@link IllegalArgumentException}. */
-    <T> @Nullable T read(Member from, byte[] body, Function<byte[], T> codec, long now) {
+    <T> @Nullable T decode(Member from, byte[] body, Function<byte[], T> codec, long now) {
         try {
             return codec.apply(body);
         } catch (IllegalArgumentException e) {

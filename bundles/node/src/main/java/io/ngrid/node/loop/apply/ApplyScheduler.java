@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
  * Schedules committed entries for application, within memory limits. Small batches are applied inline, all others on
  * the apply lane. Event loop only.
  */
-public final class Applying {
+public final class ApplyScheduler {
     private static final int BATCH_BYTES = 1 << 20;
 
     /** Applying a batch up to this size is faster than waking the apply lane. */
@@ -59,7 +59,7 @@ public final class Applying {
      *
      * @param maps notified of each batch's map changes, on the thread that applied it
      */
-    public Applying(
+    public ApplyScheduler(
             GridState start,
             ChangeLog log,
             Bodies bodies,
@@ -89,11 +89,11 @@ public final class Applying {
 
     public void committed(long index) {
         commitIndex = index;
-        feed();
+        schedule();
     }
 
     /** Submits further batches as far as the memory limits allow. */
-    public void feed() {
+    public void schedule() {
         while (submittedIndex < commitIndex
                 && inFlightBytes < MAX_IN_FLIGHT_BYTES
                 && bodies.memoryBytes() < MAX_BODIES_IN_MEMORY) {
@@ -107,7 +107,9 @@ public final class Applying {
             long bytes = batch.stream().mapToLong(LogEntry::size).sum();
             inFlightBytes += bytes;
             submitted++;
-            if (completed >= lastOnLane && bytes <= MAX_INLINE_BYTES && batch.stream().allMatch(Applying::isBrief)) {
+            if (completed >= lastOnLane
+                    && bytes <= MAX_INLINE_BYTES
+                    && batch.stream().allMatch(ApplyScheduler::isBrief)) {
                 applier.apply(batch);
             } else {
                 lastOnLane = submitted;
@@ -135,11 +137,11 @@ public final class Applying {
         inFlightBytes -= bytes;
         completed++;
         listener.applied(state, outcomes, hashes);
-        feed();
+        schedule();
     }
 
     /** Ignores the results of batches still in flight. */
-    public void end() {
+    public void stop() {
         stopped = true;
     }
 }

@@ -1,7 +1,7 @@
 package io.ngrid.node.loop.apply;
 
 import io.ngrid.node.loop.lanes.GroupLanes;
-import io.ngrid.node.loop.lanes.RetryPause;
+import io.ngrid.node.loop.lanes.RetryTimer;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.StateCodec;
 import io.ngrid.spi.storage.Group;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * the checkpoint lane, and published there once the local log is durable up to its index. A checkpoint ahead of the log
  * would be treated as corruption at the next start.
  */
-public final class Checkpointing {
+public final class Checkpointer {
     /**
      * Maximum time from the first change after a checkpoint to the next checkpoint. One is due earlier if the log after
      * the checkpoint, or the bodies in memory, reach the size of a log segment, or if the bodies use half of their
@@ -32,7 +32,7 @@ public final class Checkpointing {
     /** The maximum while the disk is full: consumed elements free disk space only after a checkpoint [D3]. */
     private static final long FULL_AGE_NANOS = 2_000_000_000L;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Checkpointing.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
     private static final long PUBLISH_RETRY_NANOS = 1_000_000_000L;
 
     private final Group store;
@@ -41,7 +41,7 @@ public final class Checkpointing {
     private @Nullable GroupLanes lanes;
 
     // Event loop only.
-    private final RetryPause backoff = new RetryPause();
+    private final RetryTimer backoff = new RetryTimer();
     private boolean running;
     private long dirtySinceNanos;
     private boolean dirty;
@@ -58,7 +58,7 @@ public final class Checkpointing {
     private volatile long lastBytes;
     private volatile String shortage = "";
 
-    public Checkpointing(Group store, LongConsumer published) {
+    public Checkpointer(Group store, LongConsumer published) {
         this.store = store;
         this.published = published;
     }
@@ -71,18 +71,19 @@ public final class Checkpointing {
      *
      * @param reached completed when the checkpoint is published; cancel it to withdraw the request
      */
-    public void want(long index, CompletableFuture<Void> reached) {
+    public void request(long index, CompletableFuture<Void> reached) {
         requests.add(new Request(index, reached));
     }
 
     /** Completes satisfied requests, and returns whether any remaining request is for an applied index. */
     private boolean isRequested(long index, long appliedIndex) {
-        requests.removeIf(pending -> pending.reached.isDone() || pending.index <= index && pending.reached.complete(null));
+        requests.removeIf(
+                pending -> pending.reached.isDone() || pending.index <= index && pending.reached.complete(null));
         return requests.stream().anyMatch(pending -> pending.index <= appliedIndex);
     }
 
     /**
-     * The shortage that failed the last attempt, unless it was disk space, which {@link SpaceWatch} reports. Any
+     * The shortage that failed the last attempt, unless it was disk space, which {@link DiskSpaceMonitor} reports. Any
      * thread.
      */
     public String shortage() {
@@ -107,7 +108,7 @@ public final class Checkpointing {
             dirtySinceNanos = nowNanos;
         }
         boolean due = isRequested(index, state.appliedIndex()) || isDue(index, spaceNeeded, nowNanos);
-        if (!running && dirty && !paused && backoff.isOver(nowNanos) && due) {
+        if (!running && dirty && !paused && backoff.isDue(nowNanos) && due) {
             start();
         }
         long releasable = Math.min(index, releaseIndex);
@@ -125,18 +126,20 @@ public final class Checkpointing {
      * written or published. A written checkpoint no longer waits for the log's flush, because the flush may be waiting
      * for disk space that only installing a snapshot would free [D3]. Event loop only.
      */
-    public void end(Runnable whenIdle) {
+    public void pause(Runnable whenIdle) {
         paused = true;
         GroupLanes groupLanes = Objects.requireNonNull(lanes);
         Runnable barrier = () -> {
             publishingPaused = true;
             groupLanes.loop().execute(whenIdle);
         };
-        groupLanes.apply().execute(() -> groupLanes.checkpoint().execute(barrier)); // queues after any checkpoint in progress
+        groupLanes
+                .apply()
+                .execute(() -> groupLanes.checkpoint().execute(barrier)); // queues after any checkpoint in progress
     }
 
     /** Undoes {@link #pause}, after its callback has run. Event loop only. */
-    public void goOn() {
+    public void resume() {
         paused = false;
         Objects.requireNonNull(lanes).checkpoint().execute(() -> publishingPaused = false);
     }
@@ -144,7 +147,7 @@ public final class Checkpointing {
     private boolean isDue(long index, boolean spaceNeeded, long nowNanos) {
         long threshold = store.log().segmentBytes();
         return nowNanos - dirtySinceNanos >= (spaceNeeded ? FULL_AGE_NANOS : MAX_AGE_NANOS)
-                || store.bodies().memoryBytes() >= Math.min(threshold, Applying.MAX_BODIES_IN_MEMORY / 2)
+                || store.bodies().memoryBytes() >= Math.min(threshold, ApplyScheduler.MAX_BODIES_IN_MEMORY / 2)
                 || store.log().bytesBehind(index) >= Math.max(threshold, lastBytes);
     }
 
@@ -219,9 +222,7 @@ public final class Checkpointing {
             dirty = true;
             backoff.failed(Objects.requireNonNull(lanes).nanoTime());
             LOG.warn(
-                    "event=checkpoint_failed reason=\"{}\"; retrying in {} s",
-                    failure.getMessage(),
-                    backoff.seconds());
+                    "event=checkpoint_failed reason=\"{}\"; retrying in {} s", failure.getMessage(), backoff.seconds());
         }
     }
 }

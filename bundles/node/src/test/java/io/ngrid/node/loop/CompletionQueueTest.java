@@ -10,9 +10,9 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class CompletionsTest {
+class CompletionQueueTest {
     private final Deque<Runnable> submitted = new ArrayDeque<>();
-    private final Completions completions = new Completions(new ManualLane());
+    private final CompletionQueue completions = new CompletionQueue(new ManualLane());
     private final List<Integer> completed = new ArrayList<>();
 
     private void wake(int from, int to) {

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * lane as one batch. If a turn only has to wake a few blocked threads, the event loop wakes them directly, since the
  * callback lane would do nothing more. Event loop only.
  */
-final class Completions {
+final class CompletionQueue {
     private static final int MAX_INLINE_WAKES = 16;
 
     private final Lane callback;
@@ -22,7 +22,7 @@ final class Completions {
     private List<Runnable> pending = new ArrayList<>();
     private boolean onlyWakes = true;
 
-    Completions(Lane callback) {
+    CompletionQueue(Lane callback) {
         this.callback = callback;
     }
 

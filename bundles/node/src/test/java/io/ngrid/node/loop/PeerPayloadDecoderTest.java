@@ -11,17 +11,17 @@ import io.ngrid.spi.StorageId;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-class ForeignBodiesTest {
+class PeerPayloadDecoderTest {
     private static final Member OTHER = new Member(new NodeId("node-2"), new StorageId(new UUID(1, 2)));
 
     @Test
     void dropsMalformedPayloadsAndContinues() {
-        ForeignBodies decoder = new ForeignBodies(new NodeId("node-1"));
+        PeerPayloadDecoder decoder = new PeerPayloadDecoder(new NodeId("node-1"));
         Request.Open open = new Request.Open(new UUID(3, 4), 1);
-        assertThat(decoder.read(OTHER, new byte[3], ClientCodec::decodeRequest, 0))
+        assertThat(decoder.decode(OTHER, new byte[3], ClientCodec::decodeRequest, 0))
                 .isNull();
-        assertThat(decoder.read(OTHER, new byte[3], Configuration::decode, 0)).isNull();
-        assertThat(decoder.read(OTHER, ClientCodec.encode(open), ClientCodec::decodeRequest, 0))
+        assertThat(decoder.decode(OTHER, new byte[3], Configuration::decode, 0)).isNull();
+        assertThat(decoder.decode(OTHER, ClientCodec.encode(open), ClientCodec::decodeRequest, 0))
                 .isEqualTo(open);
         assertThat(decoder.dropped()).isEqualTo(2);
     }

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
  * Monitors free disk space [D3]. Reports a full disk early enough to reject writes that need space, and keeps a reserve
  * once there is data to protect. Runs on the checkpoint lane; the getters may be called from any thread.
  */
-public final class SpaceWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(SpaceWatch.class);
+public final class DiskSpaceMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
     private static final long CHECK_INTERVAL_NANOS = 1_000_000_000L;
     private static final long RESERVE_STEP_NANOS = 20_000_000L;
 
@@ -23,7 +23,7 @@ public final class SpaceWatch {
     private boolean started;
     private long nextNanos;
 
-    public SpaceWatch(Group store) {
+    public DiskSpaceMonitor(Group store) {
         this.store = store;
     }
 
@@ -50,7 +50,8 @@ public final class SpaceWatch {
             Space space = store.space();
             reportShortage("");
             evaluate(space);
-            long reserveThreshold = space.isCritical() ? space.enoughBytes() + space.reserveLacks() : 4 * space.lowBytes();
+            long reserveThreshold =
+                    space.isCritical() ? space.enoughBytes() + space.reserveLacks() : 4 * space.lowBytes();
             if (space.leftBytes() >= reserveThreshold && store.checkpoints().index() > 0 && buildReserve()) {
                 nextNanos = now + RESERVE_STEP_NANOS;
             }

@@ -1,7 +1,7 @@
 package io.ngrid.node.loop.snapshot;
 
 /** Estimates the remaining time of a long operation from its average rate so far. */
-public final class Headway {
+public final class ProgressEstimate {
     private static final long SECOND = 1_000_000_000L;
 
     private final long initial;
@@ -12,19 +12,19 @@ public final class Headway {
      *
      * @param done the amount already done, which does not count toward the rate
      */
-    public Headway(long done, long nowNanos) {
+    public ProgressEstimate(long done, long nowNanos) {
         this.initial = done;
         this.startNanos = nowNanos;
     }
 
     /** Whether the operation has run long enough to be worth reporting. */
-    public boolean isLong(long nowNanos) {
+    public boolean isReportable(long nowNanos) {
         return nowNanos - startNanos >= SECOND;
     }
 
     /** The remaining time, as a suffix for a progress message; empty while the rate is unknown. */
-    public String left(long done, long total, long nowNanos) {
-        if (!isLong(nowNanos) || done <= initial || done >= total) {
+    public String remaining(long done, long total, long nowNanos) {
+        if (!isReportable(nowNanos) || done <= initial || done >= total) {
             return "";
         }
         double rate = (double) (done - initial) / (nowNanos - startNanos);

@@ -3,7 +3,7 @@ package io.ngrid.node.loop.snapshot;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.RateLimiter;
-import io.ngrid.node.loop.lanes.RetryPause;
+import io.ngrid.node.loop.lanes.RetryTimer;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.SnapshotAck;
@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
  * epoch. During a transfer the checkpoint's files are pinned, and the log after it is retained. Runs on the event loop;
  * files are pinned on the checkpoint lane and read on the reader lane.
  */
-public final class SnapshotSending {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotSending.class);
+public final class SnapshotSender {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
 
-    public static final int PIECE_BYTES = 256 << 10;
+    public static final int CHUNK_BYTES = 256 << 10;
 
     /** Maximum number of bytes sent but not yet written by the follower. */
-    static final int WINDOW_BYTES = 16 * PIECE_BYTES;
+    static final int WINDOW_BYTES = 16 * CHUNK_BYTES;
 
     /** How long the files stay pinned for a follower that makes no progress. */
     static final long IDLE_TIMEOUT_NANOS = 60_000_000_000L;
@@ -44,12 +44,12 @@ public final class SnapshotSending {
         void pinned(Member to, long index);
 
         /** The follower has written more bytes. */
-        void moved(Member to, long bytes);
+        void progressed(Member to, long bytes);
     }
 
     private static final class Transfer {
         final Member to;
-        final RetryPause backoff = new RetryPause();
+        final RetryTimer backoff = new RetryTimer();
 
         @Nullable
         Snapshot snapshot;
@@ -63,12 +63,12 @@ public final class SnapshotSending {
         long progressNanos;
         boolean paused;
         /** Reset whenever the follower's position jumps. */
-        Headway estimate;
+        ProgressEstimate estimate;
 
         Transfer(Member to, long now) {
             this.to = to;
             this.progressNanos = now;
-            this.estimate = new Headway(0, now);
+            this.estimate = new ProgressEstimate(0, now);
         }
     }
 
@@ -79,19 +79,24 @@ public final class SnapshotSending {
     private final RateLimiter rateLimiter;
     private final Host host;
     private final Map<NodeId, Transfer> transfers = new TreeMap<>();
-    private final Verification verifyTask;
+    private final BackgroundFileTask verifyTask;
     private long verifiedIndex;
     private boolean closed;
 
-    public SnapshotSending(
-            long epoch, Checkpoints checkpoints, GroupLanes lanes, long retryNanos, RateLimiter rateLimiter, Host host) {
+    public SnapshotSender(
+            long epoch,
+            Checkpoints checkpoints,
+            GroupLanes lanes,
+            long retryNanos,
+            RateLimiter rateLimiter,
+            Host host) {
         this.epoch = epoch;
         this.checkpoints = checkpoints;
         this.lanes = lanes;
         this.retryNanos = retryNanos;
         this.rateLimiter = rateLimiter;
         this.host = host;
-        this.verifyTask = new Verification(lanes.lanes(), lanes.loop());
+        this.verifyTask = new BackgroundFileTask(lanes.lanes(), lanes.loop());
     }
 
     /**
@@ -109,7 +114,7 @@ public final class SnapshotSending {
                 existing.acked = 0; // the follower failed to install it
             }
             existing.sent = existing.acked;
-            existing.estimate = new Headway(existing.acked, now);
+            existing.estimate = new ProgressEstimate(existing.acked, now);
             sendNext(existing, now);
             return;
         }
@@ -155,7 +160,7 @@ public final class SnapshotSending {
         transfer.progressNanos = lanes.nanoTime();
         transfer.sent = 0;
         transfer.acked = 0;
-        transfer.estimate = new Headway(0, transfer.progressNanos);
+        transfer.estimate = new ProgressEstimate(0, transfer.progressNanos);
         LOG.info("state=sending_snapshot to={} index={} bytes={}", transfer.to, snapshot.index(), snapshot.length());
         host.pinned(transfer.to, snapshot.index());
         sendNext(transfer, lanes.nanoTime());
@@ -188,13 +193,13 @@ public final class SnapshotSending {
             transfer.sentNanos = now;
         }
         if (ack.position() > transfer.acked) {
-            host.moved(from, ack.position() - transfer.acked);
+            host.progressed(from, ack.position() - transfer.acked);
         }
         boolean within = ack.position() >= transfer.acked && ack.position() <= transfer.sent;
         transfer.acked = ack.position();
         if (!within) { // the follower restarted, or is further ahead than assumed
             transfer.sent = ack.position();
-            transfer.estimate = new Headway(ack.position(), now);
+            transfer.estimate = new ProgressEstimate(ack.position(), now);
         }
         sendNext(transfer, now);
     }
@@ -212,7 +217,7 @@ public final class SnapshotSending {
                 snapshot.close();
             }
         });
-        verifyTask.begin(
+        verifyTask.start(
                 reading -> {
                     snapshot.verify(reading);
                     return snapshot;
@@ -240,11 +245,7 @@ public final class SnapshotSending {
         release(transfer);
         transfer.paused = true;
         transfer.backoff.failed(now);
-        LOG.warn(
-                "state=snapshot_failed to={}: {}; retrying in {} s",
-                transfer.to,
-                reason,
-                transfer.backoff.seconds());
+        LOG.warn("state=snapshot_failed to={}: {}; retrying in {} s", transfer.to, reason, transfer.backoff.seconds());
     }
 
     public void disconnected(Member peer, long now) {
@@ -270,7 +271,7 @@ public final class SnapshotSending {
         }
         for (Transfer transfer : transfers.values().toArray(new Transfer[0])) {
             if (transfer.paused) {
-                if (transfer.backoff.isOver(now)) {
+                if (transfer.backoff.isDue(now)) {
                     transfer.paused = false;
                     transfer.progressNanos = now;
                     pin(transfer);
@@ -308,7 +309,9 @@ public final class SnapshotSending {
 
     private void expire(Transfer transfer, long now) {
         LOG.warn(
-                "state=snapshot_given_up to={}: no progress for {} s", transfer.to, IDLE_TIMEOUT_NANOS / 1_000_000_000L);
+                "state=snapshot_given_up to={}: no progress for {} s",
+                transfer.to,
+                IDLE_TIMEOUT_NANOS / 1_000_000_000L);
         if (transfer.connected) { // it may still need a snapshot
             pause(transfer, now);
         } else {
@@ -317,9 +320,9 @@ public final class SnapshotSending {
     }
 
     /** Cancels all transfers, because this node has stepped down. */
-    public void end() {
+    public void stop() {
         closed = true;
-        verifyTask.end();
+        verifyTask.close();
         for (Transfer transfer : transfers.values()) {
             close(transfer);
         }
@@ -327,7 +330,7 @@ public final class SnapshotSending {
     }
 
     /** Describes the current transfers; empty if there are none. */
-    public String note() {
+    public String describe() {
         StringBuilder note = new StringBuilder();
         for (Transfer transfer : transfers.values()) {
             Snapshot snapshot = transfer.snapshot;
@@ -342,7 +345,7 @@ public final class SnapshotSending {
                         .append(" of ")
                         .append(snapshot.length() >> 20)
                         .append(" MiB")
-                        .append(transfer.estimate.left(transfer.acked, snapshot.length(), lanes.nanoTime()));
+                        .append(transfer.estimate.remaining(transfer.acked, snapshot.length(), lanes.nanoTime()));
             }
         }
         return note.toString();
@@ -388,7 +391,7 @@ public final class SnapshotSending {
         long position = transfer.sent;
         lanes.reader().execute(() -> {
             try {
-                byte[] bytes = snapshot.read(position, PIECE_BYTES);
+                byte[] bytes = snapshot.read(position, CHUNK_BYTES);
                 lanes.loop().execute(() -> read(transfer, snapshot, position, bytes));
             } catch (UnfinishedException e) {
                 lanes.loop().execute(() -> {

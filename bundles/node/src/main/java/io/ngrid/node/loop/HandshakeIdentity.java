@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * The identity that this node presents in handshakes, derived from its storage, log and state. Written by the event
  * loop, readable from any thread.
  */
-final class OwnIdentity {
+final class HandshakeIdentity {
     private final int knownLevel;
     private volatile @Nullable LocalIdentity latest;
 
     /** Decided from the whole log, because the applied state lacks acknowledged data until the log is replayed. */
     private boolean provisional;
 
-    OwnIdentity(int knownLevel) {
+    HandshakeIdentity(int knownLevel) {
         this.knownLevel = knownLevel;
     }
 
@@ -60,9 +60,8 @@ final class OwnIdentity {
         LocalIdentity before = get();
         Configuration configuration = state.configuration();
         // outgoing voters may still be needed [M3]
-        List<Member> removed = configuration == null || configuration.isJoint()
-                ? before.removed()
-                : configuration.removed();
+        List<Member> removed =
+                configuration == null || configuration.isJoint() ? before.removed() : configuration.removed();
         provisional &= state.isProvisional();
         if (provisional != before.provisional() || !removed.equals(before.removed())) {
             latest = new LocalIdentity(

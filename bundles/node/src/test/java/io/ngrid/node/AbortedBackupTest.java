@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A slow backup is aborted promptly when its caller is interrupted or the node closes, and leaves no files. */
-class EndedBackupTest {
+class AbortedBackupTest {
     @TempDir
     private Path directory;
 

@@ -25,13 +25,13 @@ import java.util.random.RandomGenerator;
  * that contains the word {@code rot} when it is read from the log. The other two flags make storing an element body, or
  * appending to the log, throw an {@link OutOfMemoryError}.
  */
-final class RottenMemory implements StorageFactory {
+final class FaultyStorageFactory implements StorageFactory {
     private static final byte[] MARKER = "rot".getBytes(StandardCharsets.US_ASCII);
 
     private final StorageFactory real = new NqueueStorageFactory();
-    volatile boolean rots;
-    volatile boolean usedUp;
-    volatile boolean logUsedUp;
+    volatile boolean flipsBits;
+    volatile boolean bodiesOutOfMemory;
+    volatile boolean logOutOfMemory;
 
     @Override
     public Disk disk(Path directory) throws IOException {
@@ -50,8 +50,10 @@ final class RottenMemory implements StorageFactory {
 
     private <T> T wrap(Class<T> type, Object target) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
-            if (usedUp && target instanceof Bodies && method.getName().equals("put")
-                    || logUsedUp
+            if (bodiesOutOfMemory
+                            && target instanceof Bodies
+                            && method.getName().equals("put")
+                    || logOutOfMemory
                             && target instanceof ChangeLog
                             && method.getName().equals("append")) {
                 throw new OutOfMemoryError("planned");
@@ -78,7 +80,7 @@ final class RottenMemory implements StorageFactory {
         List<LogEntry> corrupted = new ArrayList<>();
         for (Object each : entries) {
             LogEntry entry = (LogEntry) each;
-            int at = rots ? find(entry.payload()) : -1;
+            int at = flipsBits ? find(entry.payload()) : -1;
             byte[] payload = entry.payload();
             if (at >= 0) {
                 payload = payload.clone();

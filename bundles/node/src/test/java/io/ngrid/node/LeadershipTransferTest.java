@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Leadership transfer [E6] on real sockets and disks, under continuous load from the other nodes. */
-class HandBackTest {
-    private static final Logger LOG = LoggerFactory.getLogger(HandBackTest.class);
+class LeadershipTransferTest {
+    private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransferTest.class);
     private static final int ROUNDS = 4;
 
     @TempDir
