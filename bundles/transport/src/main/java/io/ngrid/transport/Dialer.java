@@ -3,6 +3,7 @@ package io.ngrid.transport;
 import io.netty.util.concurrent.Future;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.PeerAddress;
+import io.ngrid.spi.Backoff;
 import io.ngrid.spi.Member;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class Dialer {
+    private static final long INITIAL_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private enum State {
         IDLE,
         WAITING,
@@ -27,7 +30,7 @@ final class Dialer {
     private final String host;
     private final int port;
     private final @Nullable PeerAddress configured;
-    private final Backoff backoff = new Backoff();
+    private final Backoff backoff = new Backoff(INITIAL_BACKOFF_NANOS, INITIAL_BACKOFF_NANOS << 20);
 
     private State state = State.IDLE;
     private @Nullable Future<?> timer;
@@ -168,7 +171,8 @@ final class Dialer {
     /** Starts to wait for the next attempt, if one is wanted. */
     void poke() {
         if (state == State.IDLE && dialers.wants(this)) {
-            poke(backoff.next(dialers.random(), dialers.capNanos(this)));
+            long bound = Math.min(dialers.capNanos(this), backoff.nextNanos());
+            poke(1 + dialers.random().nextLong(bound)); // full jitter
         }
     }
 
