@@ -3,7 +3,7 @@ package io.ngrid.spi;
 import java.util.UUID;
 
 /**
- * Random name of a cluster, made once, when it forms [M1]. Nodes of different clusters never talk.
+ * The random ID of a cluster, generated once when it forms [M1]. Nodes of different clusters reject each other.
  *
  * @param value the UUID
  */

@@ -17,28 +17,28 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The voters of a cluster, its replication quorum and its feature level, as an entry of the log states them [E7], [U1]. While a
- * change of the voters or of W is under way, it is *joint*: it has the voters before and after, and each quorum is needed in
- * both [M3].
+ * The voters, replication quorum and feature level of a cluster, as recorded in a log entry [E7], [U1]. While the
+ * voters or W are being changed, the configuration is <i>joint</i>: it holds the old and the new voters, and every
+ * quorum must be reached in both sets [M3].
  *
  * @param cluster the cluster
- * @param present the voters and W; while joint, those that are to be
- * @param former the voters and W before the change that is under way, or null
- * @param removed nodes that an operator has removed, the latest last: they are told, and take no part [M5]
- * @param level the {@link FeatureLevel}, which every voter knows
+ * @param present the voters and W; the new ones while joint
+ * @param former the old voters and W while joint, otherwise null
+ * @param removed the nodes removed by an operator, oldest first; they are notified and no longer participate [M5]
+ * @param level the {@link FeatureLevel}, which every voter supports
  */
 public record Configuration(
         ClusterId cluster, VoterSet present, @Nullable VoterSet former, List<Member> removed, int level) {
-    /** Version 1 has no level; version 2 ends with it; version 3 goes on with former voters and removed nodes. */
+    /** Version 1 has no level; version 2 appends it; version 3 appends the former voters and removed nodes. */
     private static final int WITHOUT_LEVEL = 1;
 
     private static final int WITH_LEVEL = 2;
     private static final int WITH_CHANGES = 3;
 
-    /** So many removed nodes are remembered. */
+    /** Maximum number of removed nodes to remember. */
     static final int MOST_REMOVED = 100;
 
-    /** Forgets the nodes that were removed first, if there are too many. */
+    /** Drops the oldest removed nodes if there are too many. */
     public Configuration {
         removed = List.copyOf(removed.subList(Math.max(0, removed.size() - MOST_REMOVED), removed.size()));
     }
@@ -55,7 +55,7 @@ public record Configuration(
     }
 
     /**
-     * A configuration without a change under way.
+     * A configuration that is not joint.
      *
      * @param cluster the cluster
      * @param voters the voters
@@ -67,68 +67,68 @@ public record Configuration(
     }
 
     /**
-     * The same at another feature level.
+     * Returns a copy with another feature level.
      *
-     * @param raised the level
+     * @param newLevel the level
      * @return the configuration
      */
-    public Configuration atLevel(int raised) {
-        return new Configuration(cluster, present, former, removed, raised);
+    public Configuration atLevel(int newLevel) {
+        return new Configuration(cluster, present, former, removed, newLevel);
     }
 
     /**
-     * Begins a change.
+     * Starts a change.
      *
-     * @param next the voters and W that are to be
-     * @param nowRemoved a node that an operator removes, or null
-     * @return the joint configuration; a settled one if voters and W stay the same
+     * @param next the new voters and W
+     * @param removedNode the node being removed, or null
+     * @return the joint configuration, or a non-joint one if the voters and W do not change
      */
-    public Configuration changedTo(VoterSet next, @Nullable Member nowRemoved) {
+    public Configuration changedTo(VoterSet next, @Nullable Member removedNode) {
         if (isJoint()) {
-            throw new IllegalStateException("a change is under way already: " + this);
+            throw new IllegalStateException("a membership change is already in progress: " + this);
         }
-        List<Member> gone = new ArrayList<>(removed);
-        if (nowRemoved != null) {
-            gone.add(nowRemoved);
+        List<Member> stillRemoved = new ArrayList<>(removed);
+        if (removedNode != null) {
+            stillRemoved.add(removedNode);
         }
-        gone.removeAll(next.members());
-        return new Configuration(cluster, next, next.equals(present) ? null : present, gone, level);
+        stillRemoved.removeAll(next.members());
+        return new Configuration(cluster, next, next.equals(present) ? null : present, stillRemoved, level);
     }
 
     /**
-     * Ends a change.
+     * Completes a change.
      *
-     * @return the configuration with the new voters alone
+     * @return the configuration with only the new voters
      */
     public Configuration settled() {
         return new Configuration(cluster, present, null, removed, level);
     }
 
     /**
-     * Takes a change back.
+     * Reverts a change.
      *
-     * @return the configuration with the former voters alone
+     * @return the configuration with only the former voters
      */
     public Configuration takenBack() {
         VoterSet before = Objects.requireNonNull(former);
-        List<Member> gone = new ArrayList<>(removed);
-        gone.removeAll(before.members());
-        return new Configuration(cluster, before, null, gone, level);
+        List<Member> stillRemoved = new ArrayList<>(removed);
+        stillRemoved.removeAll(before.members());
+        return new Configuration(cluster, before, null, stillRemoved, level);
     }
 
     /**
-     * Whether a change is under way.
+     * Whether a change is in progress.
      *
-     * @return true if so
+     * @return true if joint
      */
     public boolean isJoint() {
         return former != null;
     }
 
     /**
-     * The voters; while joint, those that are to be.
+     * The voters; the new ones while joint.
      *
-     * @return the voters, in the order of their node IDs
+     * @return the voters, sorted by node ID
      */
     public List<Member> voters() {
         return present.members();
@@ -144,7 +144,7 @@ public record Configuration(
     }
 
     /**
-     * The quorums of the voters; while joint, of those that are to be.
+     * The quorums of the voters; of the new ones while joint.
      *
      * @return N, W, E and C
      */
@@ -153,9 +153,9 @@ public record Configuration(
     }
 
     /**
-     * The voters, and while joint also the former ones.
+     * The voters, including the former ones while joint.
      *
-     * @return each once, in the order of their node IDs
+     * @return the distinct voters, sorted by node ID
      */
     public List<Member> allVoters() {
         VoterSet before = former;
@@ -170,19 +170,19 @@ public record Configuration(
     }
 
     /**
-     * The sets of voters of which each has to have a quorum.
+     * The voter sets that must each reach a quorum.
      *
-     * @return one, or two while joint, the present one first
+     * @return one set, or two while joint, the new one first
      */
     public List<VoterSet> voterSets() {
         return former == null ? List.of(present) : List.of(present, former);
     }
 
     /**
-     * Whether voters are enough to elect a leader.
+     * Whether the given voters can elect a leader.
      *
-     * @param votes whether a voter is one of them
-     * @return true if they are E, in both sets while joint
+     * @param votes selects the voters
+     * @return true if there are at least E, in both sets while joint
      */
     public boolean canElect(Predicate<Member> votes) {
         return present.count(votes) >= present.quorums().election()
@@ -190,29 +190,29 @@ public record Configuration(
     }
 
     /**
-     * Whether voters are enough to commit an entry, and to confirm a read.
+     * Whether the given voters can commit an entry or confirm a read.
      *
-     * @param has whether a voter is one of them
-     * @return true if they are C, in both sets while joint
+     * @param selected selects the voters
+     * @return true if there are at least C, in both sets while joint
      */
-    public boolean canCommit(Predicate<Member> has) {
-        return present.count(has) >= present.quorums().commit()
-                && (former == null || former.count(has) >= former.quorums().commit());
+    public boolean canCommit(Predicate<Member> selected) {
+        return present.count(selected) >= present.quorums().commit()
+                && (former == null || former.count(selected) >= former.quorums().commit());
     }
 
     /**
-     * Whether voters are enough to answer a write.
+     * Whether the given voters suffice to acknowledge a write.
      *
-     * @param has whether a voter is one of them
-     * @return true if they are W, in both sets while joint
+     * @param selected selects the voters
+     * @return true if there are at least W, in both sets while joint
      */
-    public boolean canAnswer(Predicate<Member> has) {
-        return present.count(has) >= present.quorums().replication()
-                && (former == null || former.count(has) >= former.quorums().replication());
+    public boolean canAnswer(Predicate<Member> selected) {
+        return present.count(selected) >= present.quorums().replication()
+                && (former == null || former.count(selected) >= former.quorums().replication());
     }
 
     /**
-     * Whether a member, with that very storage, is a voter, also of the former ones while joint.
+     * Whether a member is a voter, or a former voter while joint. The storage ID must match too.
      *
      * @param member the member
      * @return true if it is
@@ -223,7 +223,7 @@ public record Configuration(
     }
 
     /**
-     * The removed nodes, without one whose removal is in progress and can still be reverted.
+     * The removed nodes, except one whose removal is in progress and can still be reverted.
      *
      * @return the nodes
      */
@@ -242,7 +242,7 @@ public record Configuration(
     }
 
     /**
-     * The voter of a node ID.
+     * Finds the voter with a node ID.
      *
      * @param node the node ID
      * @return the voter, or null
@@ -257,11 +257,11 @@ public record Configuration(
     }
 
     /**
-     * The payload of a {@link EntryKind#CONFIGURATION} entry.
+     * Encodes the payload of a {@link EntryKind#CONFIGURATION} entry, in the lowest version that can represent it.
      *
-     * @return its bytes: u8 version, cluster ID, u16 W, u16 number of voters, for each node ID and storage ID; from version 2
-     *     on u16 feature level; from version 3 on a flag, and if it is set u16 W and the list of the former voters, and the list of
-     *     removed nodes. The lowest version that can hold it is written.
+     * @return u8 version, cluster ID, u16 W, u16 number of voters, and each voter's node ID and storage ID; since
+     *     version 2, u16 feature level; since version 3, a flag, then u16 W and the former voters if it is set, then
+     *     the removed nodes
      */
     public byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -289,17 +289,17 @@ public record Configuration(
     }
 
     /**
-     * Reads what {@link #encode} wrote.
+     * Decodes the output of {@link #encode}.
      *
      * @param payload the bytes
      * @return the configuration
-     * @throws IllegalArgumentException if they are of another layout
+     * @throws IllegalArgumentException if the payload is malformed
      */
     public static Configuration decode(byte[] payload) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(payload))) {
             int version = in.readUnsignedByte();
             if (version < WITHOUT_LEVEL || version > WITH_CHANGES) {
-                throw new IllegalArgumentException("configuration entry has version " + version + ", known are "
+                throw new IllegalArgumentException("configuration entry has version " + version + ", expected "
                         + WITHOUT_LEVEL + " to " + WITH_CHANGES);
             }
             ClusterId cluster = new ClusterId(readUuid(in));
@@ -310,9 +310,9 @@ public record Configuration(
             List<Member> removed = version >= WITH_CHANGES ? readMembers(in) : List.of();
             return new Configuration(cluster, present, former, removed, level);
         } catch (IOException e) {
-            throw new IllegalArgumentException("configuration entry is cut short", e);
-        } catch (ConfigurationException e) { // not a user's mistake here
-            throw new IllegalArgumentException("configuration entry makes no sense: " + e.getMessage(), e);
+            throw new IllegalArgumentException("configuration entry is truncated", e);
+        } catch (ConfigurationException e) { // not a user error here
+            throw new IllegalArgumentException("invalid configuration entry: " + e.getMessage(), e);
         }
     }
 

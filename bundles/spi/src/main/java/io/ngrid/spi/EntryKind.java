@@ -1,14 +1,14 @@
 package io.ngrid.spi;
 
-/** What an entry of the log is. The code is stored and sent; never reuse one. */
+/** The type of a log entry. Codes appear on disk and on the wire; never reuse one. */
 public enum EntryKind {
     /** First entry of every leader [R2]; its payload is empty or an {@link EpochStart}. */
     NO_OP(1),
-    /** A {@link Configuration}; the first of a log forms the cluster [M1]. */
+    /** A {@link Configuration}. The first one in a log forms the cluster [M1]. */
     CONFIGURATION(2),
-    /** A command of the state machines: an operation, the opening or the end of a session. */
+    /** A state machine command: an operation, or the opening or closing of a session. */
     COMMAND(3),
-    /** Log time only [R6]; no payload. */
+    /** Only advances log time [R6]; has no payload. */
     TICK(4);
 
     private final int code;
@@ -27,11 +27,11 @@ public enum EntryKind {
     }
 
     /**
-     * The kind of a code.
+     * Looks up a kind by its code.
      *
      * @param code the stored code
      * @return the kind
-     * @throws IllegalArgumentException if there is none
+     * @throws IllegalArgumentException if the code is unknown
      */
     public static EntryKind of(int code) {
         for (EntryKind kind : values()) {

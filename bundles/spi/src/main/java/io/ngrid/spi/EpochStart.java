@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payload of a leader's first entry, from {@link FeatureLevel#DOWNTIME} on.
+ * The payload of a leader's first entry, since {@link FeatureLevel#DOWNTIME}.
  *
  * @param timeline the epoch since which log time has run without a pause [T4]
  * @param bridgedNanos the downtime that this entry adds to log time [T3]

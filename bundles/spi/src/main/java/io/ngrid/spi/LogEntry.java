@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry of the replicated log.
  *
- * @param index its index, from 1, without gaps
- * @param epoch the epoch of the leader that made it
- * @param time log time in nanoseconds [R6]: never falls along the log
- * @param kind what it is
- * @param payload its content; belongs to the log, nobody changes it
+ * @param index the index; starts at 1 and has no gaps
+ * @param epoch the epoch of the leader that created the entry
+ * @param time log time in nanoseconds [R6]; never decreases along the log
+ * @param kind the entry type
+ * @param payload the content; owned by the log and must not be modified
  */
 public record LogEntry(long index, long epoch, long time, EntryKind kind, byte[] payload) {
-    /** Bytes that an entry costs beside its payload, on the wire and on disk, rounded up; for bounds in bytes. */
+    /** Per-entry overhead on the wire and on disk, rounded up. Used for size limits. */
     public static final int OVERHEAD = 64;
 
     /**
@@ -26,12 +26,12 @@ public record LogEntry(long index, long epoch, long time, EntryKind kind, byte[]
     }
 
     /**
-     * Looks whether entries of another node follow each other without gaps, and neither epochs nor times fall.
+     * Checks that entries received from a peer are contiguous, and that their epochs and times never decrease.
      *
-     * @param epoch the epoch in which they are sent
+     * @param epoch the epoch in which they were sent
      * @param previous the position before the first one
      * @param entries the entries
-     * @return what is wrong, or null
+     * @return a description of the violation, or null
      */
     public static @Nullable String fault(long epoch, LogPosition previous, List<LogEntry> entries) {
         LogPosition before = previous;
@@ -46,13 +46,13 @@ public record LogEntry(long index, long epoch, long time, EntryKind kind, byte[]
             before = entry.position();
             time = entry.time();
         }
-        return before.epoch() > epoch ? "what is sent in epoch " + epoch + " has position " + before : null;
+        return before.epoch() > epoch ? "a message of epoch " + epoch + " has position " + before : null;
     }
 
     /**
-     * What the entry counts against bounds in bytes.
+     * The size that counts toward byte limits.
      *
-     * @return its size
+     * @return the size in bytes
      */
     public int size() {
         return payload.length + OVERHEAD;

@@ -3,19 +3,19 @@ package io.ngrid.spi;
 import java.util.List;
 
 /**
- * Reads the log as its owner left it, entries included that are not yet on disk. Called by the event loop; short reads
- * from disk are possible (an entry that left the tail cache).
+ * Reads the log, including entries that are not yet on disk. Called by the event loop. An entry that has left the tail
+ * cache causes a short disk read.
  */
 public interface LogReader {
     /**
-     * Index of the first entry still there; {@code lastIndex() + 1} of an empty log.
+     * The index of the first retained entry, or {@code last().index() + 1} if the log is empty.
      *
-     * @return the index, from 1
+     * @return the index, at least 1
      */
     long firstIndex();
 
     /**
-     * Position of the last entry; {@link LogPosition#ZERO} of a log that never had one.
+     * The position of the last entry, or {@link LogPosition#ZERO} if the log never had one.
      *
      * @return the position
      */
@@ -31,18 +31,18 @@ public interface LogReader {
     long epochAt(long index);
 
     /**
-     * Bytes of the entries behind an index: exact at the log's end, about right farther back. Any thread.
+     * The size of the entries after an index: exact near the end of the log, approximate further back. Thread-safe.
      *
-     * @param index from {@code firstIndex() - 1} on
-     * @return the bytes
+     * @param index at least {@code firstIndex() - 1}
+     * @return the size in bytes
      */
     long bytesBehind(long index);
 
     /**
-     * Entries in their order.
+     * Reads consecutive entries.
      *
      * @param fromIndex first index, {@code firstIndex()} to {@code last().index()}
-     * @param maxBytes bound on the sum of {@link LogEntry#size}; the first entry is returned whatever its size
+     * @param maxBytes limit on the sum of {@link LogEntry#size}; the first entry is returned regardless of its size
      * @return at least one entry
      * @throws io.ngrid.spi.storage.StorageException if the disk cannot be read
      */

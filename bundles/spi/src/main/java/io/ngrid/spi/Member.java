@@ -3,7 +3,7 @@ package io.ngrid.spi;
 import io.ngrid.api.NodeId;
 
 /**
- * A node ID together with the storage that answers for it: what quorums count [M4].
+ * A node ID paired with the ID of its data directory. Quorums count these pairs [M4].
  *
  * @param node the node
  * @param storage its storage

@@ -3,17 +3,18 @@ package io.ngrid.spi;
 import io.ngrid.api.ConfigurationException;
 
 /**
- * How many voters decide what, out of N of them: the one function that relates W to E and C (protocol, "Words"; flexible
- * quorums after Howard, Malkhi and Spiegelman).
+ * The quorum sizes for N voters. This is the only place that derives E and C from W (flexible quorums, after Howard,
+ * Malkhi and Spiegelman).
  *
  * @param voters N
- * @param replication W: the number of disks that hold an answered write
+ * @param replication W: the number of disks that hold an acknowledged write
  * @param election E: the number of votes that elect a leader
- * @param commit C: the number of disks that commit an entry, and of echoes that confirm a read; the fewest that every E voters meet
+ * @param commit C: the number of disks that commit an entry, and of echoes that confirm a read; the smallest quorum
+ *     that intersects every election quorum
  */
 public record Quorums(int voters, int replication, int election, int commit) {
     /**
-     * Reads W as people write it.
+     * Parses W from user input.
      *
      * @param text {@code majority} or a number
      * @return the number, 0 for a majority
@@ -32,9 +33,9 @@ public record Quorums(int voters, int replication, int election, int commit) {
     }
 
     /**
-     * Works the quorums out.
+     * Computes the quorums.
      *
-     * @param voters N, from 1
+     * @param voters N, at least 1
      * @param replicationQuorum W, 1 to N, or 0 for a majority
      * @return the quorums
      * @throws ConfigurationException if W is out of range

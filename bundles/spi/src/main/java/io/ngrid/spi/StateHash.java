@@ -1,17 +1,17 @@
 package io.ngrid.spi;
 
 /**
- * The running hash of a state at an index [R6].
+ * The running hash of the state at an index [R6].
  *
- * @param index the index that the state has applied; 0 for none
- * @param hash the hash over all entries up to it and what they came to
+ * @param index the applied index, 0 for none
+ * @param hash the hash of all entries up to that index and of their results
  */
 public record StateHash(long index, long hash) {
-    /** No hash to show. */
+    /** No hash is available. */
     public static final StateHash NONE = new StateHash(0, 0);
 
     /**
-     * The hash as people see it.
+     * Formats the hash for display.
      *
      * @return 16 hexadecimal digits
      */

@@ -4,27 +4,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a storage remembers of its promises. An older copy of it lacks the later ones, or has made others in their place: so it is
- * recognized, whatever it has done since [M8].
+ * The recent votes of a storage. A rolled-back copy lacks the later votes or has different ones in their place, so it
+ * is detected regardless of what it has done since [M8].
  *
- * @param promises the latest promises, the earliest first; empty below feature level 2 and before the first one
- * @param end index of the last entry that is on disk now
- * @param acknowledged highest index acknowledged since the last promise; 0 if none, and for a storage that may lose what it
- *     acknowledged, as its durability is that of the operating system
+ * @param promises the most recent votes, oldest first; empty below feature level 2 and before the first vote
+ * @param end the index of the last entry currently on disk
+ * @param acknowledged the highest index acknowledged since the last vote; 0 if none, or if {@code durability = os}
+ *     allows the storage to lose acknowledged entries
  */
 public record StorageHistory(List<Promise> promises, long end, long acknowledged) {
-    /** So many promises are kept. */
+    /** Maximum number of votes kept. */
     public static final int MOST = 64;
 
-    /** Of a storage that remembers no promise. */
+    /** The history of a storage without recorded votes. */
     public static final StorageHistory NONE = new StorageHistory(List.of(), 0, 0);
 
     /**
-     * A promise that was written: an epoch seen, or a vote [E1].
+     * One write of the vote file: a new epoch, or a vote for a candidate [E1].
      *
-     * @param epoch its epoch
-     * @param mark a random number: two copies of a storage never write the same promise
-     * @param end index of the last entry that was on disk when the next promise was made; of the last promise 0
+     * @param epoch the epoch
+     * @param mark a random number, so that two copies of a storage never write the same record
+     * @param end the index of the last entry on disk when the next record was written; 0 in the last record
      */
     public record Promise(long epoch, long mark, long end) {}
 
@@ -34,11 +34,11 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
     }
 
     /**
-     * The history with one more promise.
+     * Returns this history with one more vote.
      *
-     * @param epoch its epoch
+     * @param epoch the epoch of the vote
      * @param mark a random number
-     * @param onDisk index of the last entry that is on disk now
+     * @param onDisk the index of the last entry currently on disk
      * @return the new history
      */
     public StorageHistory with(long epoch, long mark, long onDisk) {
@@ -53,10 +53,10 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
     }
 
     /**
-     * The same promises at a later time.
+     * Returns the same votes with updated log indexes.
      *
-     * @param onDisk index of the last entry that is on disk then
-     * @param highest highest index acknowledged since the last promise
+     * @param onDisk the index of the last entry on disk
+     * @param highest the highest index acknowledged since the last vote
      * @return the history
      */
     public StorageHistory at(long onDisk, long highest) {
@@ -64,10 +64,10 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
     }
 
     /**
-     * The same promises, of which two things were heard: the later one counts.
+     * Merges in another observation of the same votes, keeping the higher indexes.
      *
-     * @param onDisk index of the last entry that was on disk at the other time
-     * @param highest highest index acknowledged then
+     * @param onDisk the other observation's last index on disk
+     * @param highest the other observation's highest acknowledged index
      * @return the history
      */
     public StorageHistory later(long onDisk, long highest) {
@@ -75,10 +75,10 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
     }
 
     /**
-     * Whether the storage with this history can be the one that once had another, and has lost nothing since.
+     * Whether this history can be a continuation of another, with nothing lost.
      *
-     * @param other what it, or a copy of it, showed some time
-     * @return false if the other one knows of a promise, or of an acknowledged entry, that is missing here
+     * @param other a history that this storage, or a copy of it, once reported
+     * @return false if the other history has a vote or an acknowledged entry that is missing here
      */
     public boolean includes(StorageHistory other) {
         if (other.promises.isEmpty()) {
@@ -89,17 +89,17 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
         }
         Promise last = other.promises.get(other.promises.size() - 1);
         for (int i = 0; i < promises.size(); i++) {
-            Promise mine = promises.get(i);
-            if (mine.epoch() == last.epoch() && mine.mark() == last.mark()) {
-                return reachedIn(mine.epoch()) >= other.acknowledged;
+            Promise own = promises.get(i);
+            if (own.epoch() == last.epoch() && own.mark() == last.mark()) {
+                return reachedIn(own.epoch()) >= other.acknowledged;
             }
         }
-        return promises.size() == MOST && last.epoch() < promises.get(0).epoch(); // too long ago to be remembered
+        return promises.size() == MOST && last.epoch() < promises.get(0).epoch(); // too old to be in this history
     }
 
     /**
-     * Index of the last entry on disk at the end of an epoch. Whoever counts acknowledgements may not have heard yet that their node has
-     * voted in that epoch, after it had only entered it: these are two promises.
+     * The index of the last entry on disk at the end of an epoch. An epoch can have two records, one for entering it
+     * and one for voting in it, and the node that counts acknowledgements may know only the first.
      */
     private long reachedIn(long epoch) {
         for (int i = promises.size() - 1; i >= 0; i--) {
@@ -107,13 +107,13 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
                 return i == promises.size() - 1 ? end : promises.get(i).end();
             }
         }
-        throw new IllegalStateException("no promise of epoch " + epoch + " in " + promises);
+        throw new IllegalStateException("no vote of epoch " + epoch + " in " + promises);
     }
 
     /**
-     * The epoch of the last promise.
+     * The epoch of the last vote.
      *
-     * @return the epoch, 0 without a promise
+     * @return the epoch, or 0 if there is no vote
      */
     public long epoch() {
         return promises.isEmpty() ? 0 : promises.get(promises.size() - 1).epoch();

@@ -3,8 +3,8 @@ package io.ngrid.spi;
 import java.util.UUID;
 
 /**
- * Random name of a data directory, made when it is first used. Promises, votes and acknowledgements belong to a node ID
- * together with a storage ID, and quorums count those pairs.
+ * The random ID of a data directory, generated on first use. Votes and acknowledgements belong to a pair of node ID and
+ * storage ID, and quorums count those pairs.
  *
  * @param value the UUID
  */

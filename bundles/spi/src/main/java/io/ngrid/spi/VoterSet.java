@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Voters, and the quorums that they have.
+ * A set of voters and its replication quorum.
  *
- * @param members the voters, in the order of their node IDs
+ * @param members the voters, sorted by node ID
  * @param replicationQuorum W as configured: 1 to the number of voters, or 0 for a majority
  */
 public record VoterSet(List<Member> members, int replicationQuorum) {
     /**
-     * Sorts the voters and checks them.
+     * Sorts and validates the voters.
      *
      * @throws ConfigurationException if there are none, a node ID occurs twice, or W is out of range
      */

@@ -1,10 +1,10 @@
 /**
- * Values that NGrid's own bundles share: members, configurations, log entries. Not for consumers.
+ * Value types shared by NGrid's own bundles: members, configurations and log entries. Not for applications.
  *
- * <p>The SPI packages that the signatures of {@code NGridNodes} and {@code NodeView} expose keep a version below 1, so that users' bundles
- * still resolve. The others have the version of the release.
+ * <p>The SPI packages exposed by the signatures of {@code NGridNodes} and {@code NodeView} keep a version below 1, so
+ * that application bundles still resolve. The others have the version of the release.
  *
- * <p>Numbers such as [R6] are the rules of docs/protocol.md.
+ * <p>Tags such as [R6] refer to the rules in docs/protocol.md.
  */
 @Export
 @Version("0.2.0")

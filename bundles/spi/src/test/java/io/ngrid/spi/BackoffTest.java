@@ -25,7 +25,9 @@ class BackoffTest {
     @Test
     void doesNotOverflow() {
         Backoff backoff = new Backoff(3, Long.MAX_VALUE);
-        assertThat(LongStream.generate(backoff::nextNanos).limit(100)).isSorted().endsWith(Long.MAX_VALUE);
+        assertThat(LongStream.generate(backoff::nextNanos).limit(100))
+                .isSorted()
+                .endsWith(Long.MAX_VALUE);
     }
 
     @Test

@@ -95,7 +95,7 @@ public final class CallbackExecutor implements AutoCloseable {
     }
 
     /**
-     * Applies back pressure before the current thread makes a call, because {@link #execute} cannot refuse its result.
+     * Applies backpressure before the current thread makes a call, because {@link #execute} cannot reject its result.
      *
      * @param timeoutNanos how long to wait for room; callback threads do not wait
      * @throws OverloadedException if there is no room, or if all threads that could complete the call are blocked

@@ -3,17 +3,17 @@ package io.ngrid.spi.election;
 import java.util.List;
 
 /**
- * Who leads. Pure: a function of its options, the events, the time and the random numbers given; no threads, clocks, or
- * I/O. Called by one thread.
+ * The leader election state machine. Deterministic: its output depends only on its options and on the events, times and
+ * random numbers passed in. Uses no threads, clocks or I/O. Not thread-safe.
  */
 public interface Election {
     /**
-     * Handles an event. What the first one leads to begins with a {@link ElectionEffect.Follow} of the epoch started
-     * from. Connections that were open before the core was made are told to it as {@link ElectionEvent.Connected}.
+     * Handles an event. The effects of the first event start with an {@link ElectionEffect.Follow} for the initial
+     * epoch. Connections opened before the core was created must be reported as {@link ElectionEvent.Connected}.
      *
      * @param event the event
      * @param nowNanos monotonic time
-     * @return what to do, in order
+     * @return the effects to perform, in order
      */
     List<ElectionEffect> handle(ElectionEvent event, long nowNanos);
 
@@ -25,15 +25,15 @@ public interface Election {
     long nextTickNanos();
 
     /**
-     * The round number that has not been sent yet: a read that arrives now is confirmed by echoes of it or of a later
-     * one [L1].
+     * The next heartbeat round number. A read that arrives now is confirmed by echoes of this round or a later one
+     * [L1].
      *
      * @return the number
      */
     long nextRound();
 
     /**
-     * The present state.
+     * The current state.
      *
      * @return an immutable view
      */

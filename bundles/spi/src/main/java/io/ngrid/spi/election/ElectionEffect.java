@@ -6,12 +6,12 @@ import io.ngrid.spi.message.LogEntries;
 import io.ngrid.spi.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** What the election core decides; carried out in order, each before the next. */
+/** An output of the election core. Effects are performed in order, and each completes before the next starts. */
 public sealed interface ElectionEffect {
     /**
-     * Make a promise durable before any later effect, and before the next event [E1].
+     * Persist a vote before any later effect and before the next event [E1].
      *
-     * @param vote the promise
+     * @param vote the vote
      */
     record PersistVote(Vote vote) implements ElectionEffect {}
 
@@ -24,14 +24,14 @@ public sealed interface ElectionEffect {
     record Send(NodeId to, Message message) implements ElectionEffect {}
 
     /**
-     * Lead from now on.
+     * Become the leader.
      *
      * @param epoch the epoch
      */
     record Lead(long epoch) implements ElectionEffect {}
 
     /**
-     * Follow from now on, also after having led.
+     * Become or remain a follower.
      *
      * @param epoch the epoch
      * @param leader the leader, or null while unknown
@@ -39,51 +39,52 @@ public sealed interface ElectionEffect {
     record Follow(long epoch, @Nullable NodeId leader) implements ElectionEffect {}
 
     /**
-     * Ask a voter with a better log for what this one lacks [E4]; the answer comes in as {@link ElectionEvent.Received}.
+     * Request missing entries from a voter with a more up-to-date log [E4]. The response arrives as
+     * {@link ElectionEvent.Received}.
      *
      * @param from the voter
-     * @param number number of the fetch
+     * @param number the fetch ID
      */
     record Fetch(NodeId from, long number) implements ElectionEffect {}
 
     /**
-     * Take fetched entries over into the log [E4], and tell the outcome as {@link ElectionEvent.FetchEnded}.
+     * Append fetched entries to the log [E4], and report the outcome as {@link ElectionEvent.FetchEnded}.
      *
      * @param entries the entries
      */
     record TakeEntries(LogEntries entries) implements ElectionEffect {}
 
     /**
-     * A voter has echoed, in the epoch that this node leads, a round number [E5], [L1].
+     * A voter has echoed a round number in the epoch that this node leads [E5], [L1].
      *
      * @param from the voter
-     * @param round the highest round number echoed by it
+     * @param round the highest round that it has echoed
      */
     record Echoed(Member from, long round) implements ElectionEffect {}
 
     /**
-     * At this leader: propose nothing new, so that a voter can get all that there is; callers wait [E6]. When that voter has
-     * it, tell {@link ElectionEvent.HasEverything}. Ends with the leadership, or by {@link ResumeAdmitting}.
+     * Leader only: stop proposing so that a voter can catch up; callers wait meanwhile [E6]. Report
+     * {@link ElectionEvent.HasEverything} once it has. Ends with the leadership or with {@link ResumeAdmitting}.
      *
-     * @param to the voter that is to lead
+     * @param to the transfer target
      */
     record StopAdmitting(NodeId to) implements ElectionEffect {}
 
-    /** At this leader: the hand-over came to nothing; go on. */
+    /** Leader only: the leadership transfer failed, so resume proposing. */
     record ResumeAdmitting() implements ElectionEffect {}
 
     /**
-     * A hand-over that was asked for came to nothing, and this node is what it was.
+     * A requested leadership transfer failed, and this node's role is unchanged.
      *
-     * @param reason why, for people
+     * @param reason a human-readable reason
      */
     record HandOverFailed(String reason) implements ElectionEffect {}
 
     /**
-     * Whether this leader hears W voters changed [E5]: while it does not, it refuses writes.
+     * The voters that this leader reaches have changed [E5]. It rejects writes while they are fewer than W.
      *
-     * @param heard the voters heard, this node among them
-     * @param enough whether they are W
+     * @param heard the reachable voters, including this node
+     * @param enough whether there are at least W
      */
     record WritesAllowed(java.util.List<NodeId> heard, boolean enough) implements ElectionEffect {}
 }

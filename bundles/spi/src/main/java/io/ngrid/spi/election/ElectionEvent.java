@@ -8,7 +8,7 @@ import io.ngrid.spi.StateHash;
 import io.ngrid.spi.message.Message;
 import org.jspecify.annotations.Nullable;
 
-/** What the election core is told. */
+/** An input of the election core. */
 public sealed interface ElectionEvent {
     /** Time has passed. */
     record Tick() implements ElectionEvent {}
@@ -21,14 +21,14 @@ public sealed interface ElectionEvent {
     record Connected(Member peer) implements ElectionEvent {}
 
     /**
-     * A connection to a member is gone.
+     * A connection to a member has closed.
      *
      * @param peer the member
      */
     record Disconnected(Member peer) implements ElectionEvent {}
 
     /**
-     * A HEARTBEAT, ELECTION_REQUEST, ELECTION_RESPONSE, LOG_ENTRIES or LEADERSHIP_TRANSFER came.
+     * A HEARTBEAT, ELECTION_REQUEST, ELECTION_RESPONSE, LOG_ENTRIES or LEADERSHIP_TRANSFER was received.
      *
      * @param from the sender
      * @param message the message
@@ -36,7 +36,8 @@ public sealed interface ElectionEvent {
     record Received(Member from, Message message) implements ElectionEvent {}
 
     /**
-     * A REPLICATION_REQUEST came, about to be handed to the replication core: its sender leads that epoch.
+     * A REPLICATION_REQUEST was received and is about to be passed to the replication core. Its sender leads that
+     * epoch.
      *
      * @param from the sender
      * @param epoch the request's epoch
@@ -44,25 +45,25 @@ public sealed interface ElectionEvent {
     record LeaderHeard(Member from, long epoch) implements ElectionEvent {}
 
     /**
-     * A REPLICATION_ACK, or another message that is no claim to lead, showed an epoch.
+     * An epoch was seen in a REPLICATION_ACK or another message that does not claim leadership.
      *
      * @param epoch the epoch
      */
     record EpochSeen(long epoch) implements ElectionEvent {}
 
     /**
-     * The log grew, shrank, or committed.
+     * The log was appended to or truncated, or the commit index advanced.
      *
-     * @param last its end
-     * @param commitIndex its commit index
-     * @param releaseIndex of a leader: every voter has the log up to here durably
+     * @param last the last position
+     * @param commitIndex the commit index
+     * @param releaseIndex on a leader, the index up to which the log is durable on every voter
      */
     record LogChanged(LogPosition last, long commitIndex, long releaseIndex) implements ElectionEvent {}
 
     /**
-     * What heartbeats show of the state changed [R6].
+     * The state hash to report in heartbeats has changed [R6].
      *
-     * @param hash the running hash at the index that is compared now
+     * @param hash the running hash at the index currently being compared
      */
     record StateHashed(StateHash hash) implements ElectionEvent {}
 
@@ -74,51 +75,52 @@ public sealed interface ElectionEvent {
     record Configured(Configuration configuration) implements ElectionEvent {}
 
     /**
-     * What was to be taken over by {@link ElectionEffect.TakeEntries} is in the log and durable, or was refused. A change
-     * of the log and of its configuration is told before.
+     * The entries of an {@link ElectionEffect.TakeEntries} are durable in the log, or were rejected. Any change to the
+     * log or its configuration is reported first.
      *
-     * @param number number of the fetch
+     * @param number the fetch ID
      * @param taken whether the log now ends where the sender's did
      */
     record FetchEnded(long number, boolean taken) implements ElectionEvent {}
 
     /**
-     * At a leader that has stopped admitting: a voter holds durably all that is in the log [E6].
+     * On a leader that has stopped admitting: the whole log is durable on a voter [E6].
      *
      * @param voter the voter
      */
     record HasEverything(NodeId voter) implements ElectionEvent {}
 
     /**
-     * An operator wants another leader, now [E6]. If it comes to nothing, {@link ElectionEffect.HandOverFailed} says why;
-     * else this node follows another soon.
+     * An operator has requested a leadership transfer [E6]. Either {@link ElectionEffect.HandOverFailed} gives the
+     * reason for failure, or this node soon becomes a follower.
      *
-     * @param to the voter that is to lead, or null for the highest that is ready
+     * @param to the target, or null for the ready voter with the highest ID
      */
     record HandOverAsked(@Nullable NodeId to) implements ElectionEvent {}
 
     /**
-     * This node is about to close [E6]. A leader hands over to the highest voter that is ready, or says by {@link
-     * ElectionEffect.HandOverFailed} that there is none, within a second. From now on the node leaves the leadership to others.
+     * This node is about to close [E6]. Within a second, a leader transfers leadership to the ready voter with the
+     * highest ID, or emits {@link ElectionEffect.HandOverFailed} if there is none. From now on the node leaves
+     * leadership to others.
      */
     record Closing() implements ElectionEvent {}
 
-    /** A read waits for confirmation [L1]: send a round of heartbeats that want replies, now. */
+    /** A read is waiting for confirmation [L1]: immediately send a round of heartbeats that request replies. */
     record RoundWanted() implements ElectionEvent {}
 
     /**
-     * What the disk is good for has changed [D3].
+     * The disk's health has changed [D3].
      *
-     * @param full whether this node would refuse offers for want of space, or its disk is slow or hangs: a leader hands over to a
-     *     voter of which nothing of this is true
-     * @param hangs whether the disk may never answer: then this node's vote is not to be counted on
+     * @param full whether the disk is slow, hung, or too full to accept offers; a leader then transfers leadership to a
+     *     voter with a healthy disk
+     * @param hangs whether the disk may never respond, so that this node's vote cannot be relied on
      */
     record DiskChanged(boolean full, boolean hangs) implements ElectionEvent {}
 
     /**
-     * The node's storage failed [D1]: never vote, stand or lead again.
+     * The node's storage has failed [D1]: never vote, campaign or lead again.
      *
-     * @param last end of the log: it may have changed in the turn that failed
+     * @param last the last position of the log, which may have changed in the iteration that failed
      */
     record Degraded(LogPosition last) implements ElectionEvent {}
 }

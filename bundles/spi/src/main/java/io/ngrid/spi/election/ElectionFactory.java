@@ -2,13 +2,13 @@ package io.ngrid.spi.election;
 
 import java.util.random.RandomGenerator;
 
-/** Makes election cores; a service in OSGi, found by ServiceLoader without. */
+/** Creates election cores. Registered as an OSGi service, and found by ServiceLoader in plain Java. */
 public interface ElectionFactory {
     /**
-     * Makes a core.
+     * Creates a core.
      *
-     * @param options what it starts from
-     * @param random where its random numbers come from; asked only within {@link Election#handle}
+     * @param options the initial state and settings
+     * @param random the source of randomness; used only within {@link Election#handle}
      * @param nowNanos monotonic time
      * @return the core
      */

@@ -5,18 +5,18 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.Member;
 
 /**
- * What an election core starts from.
+ * The initial state and settings of an election core.
  *
  * @param self this node
- * @param vote its durable promise
+ * @param vote its persisted vote
  * @param configuration the latest configuration in its log
- * @param last the end of its log
- * @param heartbeatNanos time between heartbeats
- * @param electionTimeoutNanos election time-out
- * @param handbackDelayNanos how long a fit voter with a higher ID waits until it is handed the leadership [E6], or {@link
- *     #NEVER}
- * @param expectsOthers whether other nodes may soon be heard. Then a node that could elect itself alone waits for them first: they
- *     may know that its data directory is an older copy [M8]
+ * @param last the last position of its log
+ * @param heartbeatNanos the heartbeat interval
+ * @param electionTimeoutNanos the election timeout
+ * @param handbackDelayNanos how long a voter with a higher ID must be ready before leadership is transferred to it
+ *     [E6], or {@link #NEVER}
+ * @param expectsOthers whether peers may connect soon. If so, a node that could elect itself waits for them first,
+ *     because they may know that its data directory was rolled back [M8]
  */
 public record ElectionOptions(
         Member self,
@@ -27,6 +27,6 @@ public record ElectionOptions(
         long electionTimeoutNanos,
         long handbackDelayNanos,
         boolean expectsOthers) {
-    /** No hand-back. */
+    /** Disables the automatic transfer to a higher ID. */
     public static final long NEVER = Long.MAX_VALUE;
 }

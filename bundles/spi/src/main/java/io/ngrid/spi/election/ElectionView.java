@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instant of the election core.
+ * A point-in-time view of the election core.
  *
  * @param role the node's role
  * @param epoch its epoch
  * @param leader the leader, or null
- * @param hears voters heard within an election time-out, itself not among them
- * @param elections elections begun since start
- * @param leaderChanges changes of leader seen since start
- * @param reason why it neither leads nor follows, in one sentence; empty otherwise
+ * @param hears the other voters heard from within an election timeout
+ * @param elections elections started since startup
+ * @param leaderChanges leader changes seen since startup
+ * @param reason why the node has no leader, in one sentence; empty if it has one
  */
 public record ElectionView(
         Role role,

@@ -1,11 +1,11 @@
 package io.ngrid.spi.election;
 
-/** What a member is in its epoch. */
+/** A member's role in its current epoch. */
 public enum Role {
     /** Follows a leader, or waits for one. */
     FOLLOWER,
-    /** Asks for pre-votes or votes. */
+    /** Requests pre-votes or votes. */
     CANDIDATE,
-    /** Leads. */
+    /** Leads the epoch. */
     LEADER
 }

@@ -6,37 +6,38 @@ import io.ngrid.spi.StorageId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's durable promise [E1].
+ * A node's persisted epoch and vote [E1].
  *
- * @param epoch highest epoch it has seen
- * @param votedFor to which node its vote in that epoch went, or null
- * @param storage that node's storage: while it is replaced, both may stand [M4]; null if it is not known, as below feature level 2
+ * @param epoch the highest epoch seen
+ * @param votedFor the node voted for in that epoch, or null
+ * @param storage that node's storage ID, because both the old and the new storage may campaign during a replacement
+ *     [M4]; null if unknown, as it is below feature level 2
  */
 public record Vote(
         long epoch, @Nullable NodeId votedFor, @Nullable StorageId storage) {
     /**
-     * A promise that names no storage.
+     * A vote without a storage ID.
      *
      * @param epoch the epoch
-     * @param votedFor to which node the vote went, or null
+     * @param votedFor the node voted for, or null
      */
     public Vote(long epoch, @Nullable NodeId votedFor) {
         this(epoch, votedFor, null);
     }
 
     /**
-     * A promise.
+     * Creates a vote.
      *
      * @param epoch the epoch
-     * @param votedFor to whom the vote went, or null
-     * @return the promise
+     * @param votedFor the member voted for, or null
+     * @return the vote
      */
     public static Vote of(long epoch, @Nullable Member votedFor) {
         return votedFor == null ? new Vote(epoch, null) : new Vote(epoch, votedFor.node(), votedFor.storage());
     }
 
     /**
-     * Whether the vote went to a candidate, as far as is known.
+     * Whether this vote is for a candidate. An unknown storage ID matches any.
      *
      * @param candidate the candidate
      * @return true if so
@@ -46,10 +47,10 @@ public record Vote(
     }
 
     /**
-     * Whether another vote of the same epoch breaks this one.
+     * Whether another vote in the same epoch contradicts this one.
      *
      * @param other the other vote
-     * @return true if this one went to another candidate, or has been given and the other one not
+     * @return true if this vote was cast, and the other is for a different candidate or for none
      */
     public boolean isBrokenBy(Vote other) {
         boolean sameStorage = storage == null || other.storage == null || storage.equals(other.storage);

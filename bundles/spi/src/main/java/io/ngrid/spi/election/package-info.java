@@ -1,7 +1,7 @@
 /**
- * The seam of the election core: who leads.
+ * The interface of the leader election core.
  *
- * <p>Numbers such as [E6] are the rules of docs/protocol.md.
+ * <p>Tags such as [E6] refer to the rules in docs/protocol.md.
  */
 @Export
 @Version("0.2.0")

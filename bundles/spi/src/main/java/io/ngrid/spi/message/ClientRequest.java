@@ -1,7 +1,7 @@
 package io.ngrid.spi.message;
 
 /**
- * CLIENT_REQUEST: a proxy asks the leader. The body's layout belongs to the node bundle.
+ * CLIENT_REQUEST: a request from a client proxy to the leader. The node bundle defines the body's layout.
  *
  * @param body the request
  */

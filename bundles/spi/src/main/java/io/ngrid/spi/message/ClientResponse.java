@@ -1,7 +1,7 @@
 package io.ngrid.spi.message;
 
 /**
- * CLIENT_RESPONSE: the leader answers a proxy, or wakes it. The body's layout belongs to the node bundle.
+ * CLIENT_RESPONSE: a response or wake-up from the leader to a client proxy. The node bundle defines the body's layout.
  *
  * @param body the response
  */

@@ -3,14 +3,14 @@ package io.ngrid.spi.message;
 import io.ngrid.spi.LogPosition;
 
 /**
- * ELECTION_REQUEST: asks for a pre-vote or a vote.
+ * ELECTION_REQUEST: requests a pre-vote or a vote.
  *
- * @param preVote true for a pre-vote, which promises nothing and changes no epoch [E3]
- * @param epoch the epoch in which the sender would lead, or leads the candidacy
- * @param last the end of the sender's log
- * @param attempt number of the sender's candidacy, to tell late answers from new ones
- * @param handOver whether the leader has asked the sender to stand [E6]: then that leader and its followers answer by log
- *     alone
+ * @param preVote true for a pre-vote, which is not binding and changes no epoch [E3]
+ * @param epoch the epoch that the sender wants to lead
+ * @param last the last position of the sender's log
+ * @param attempt identifies the sender's attempt, so that it can discard stale responses
+ * @param handOver whether this is a leadership transfer [E6], in which case the leader and its followers decide by the
+ *     log alone
  */
 public record ElectionRequest(boolean preVote, long epoch, LogPosition last, long attempt, boolean handOver)
         implements Message {}

@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * FORMATION: nodes without a cluster tell each other what they would form, and nodes of a cluster pass on the entry that
- * formed it [M1].
+ * FORMATION: nodes without a cluster exchange the membership that they would form, and members of a cluster distribute
+ * its formation entry [M1].
  *
- * @param to the storage ID that the sender knows of the receiver; one with another storage ID drops the notice, since what the
- *     sender says to the memory that was lost it must not say to the new one
- * @param list node IDs of the sender's list, itself among them, sorted; empty while an address is not yet resolved
- * @param replicationQuorum W as the sender's configuration has it, 0 for a majority
+ * @param to the receiver's storage ID as the sender knows it. A receiver with another ID drops the notice, because a
+ *     message meant for a lost storage must not reach its replacement
+ * @param list the sorted node IDs of the sender's peer list, including its own; empty while an address is unresolved
+ * @param replicationQuorum the sender's configured W, 0 for a majority
  * @param entry the formation entry, if the sender has one
  * @param level the feature level of the sender's cluster; 0 if it has none, or a provisional one, which may be dropped
  */
@@ -24,7 +24,7 @@ public record FormationNotice(
         @Nullable LogEntry entry,
         int level) implements Message {
     /**
-     * A notice of a node that takes no learners in.
+     * A notice from a node that admits no learners.
      *
      * @param to the storage ID of the receiver
      * @param list node IDs of the sender's list

@@ -11,21 +11,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param epoch the sender's epoch
  * @param leader the leader that the sender follows or is, or null
- * @param last the end of the sender's log
+ * @param last the last position of the sender's log
  * @param commitIndex the sender's commit index
- * @param releaseIndex of a leader: every voter has the log up to here durably, so it may be compacted; otherwise 0
- * @param hears the voters that the sender has heard within an election time-out, itself not among them
+ * @param releaseIndex from a leader, the index up to which the log is durable on every voter and may be compacted;
+ *     otherwise 0
+ * @param hears the other voters that the sender has heard from within an election timeout
  * @param lostLeader whether the sender has lost its leader [E4]
- * @param forfeits whether the sender, though it has lost its leader, will not stand for now [E4]: others need not wait
- * @param fit whether the sender may lead and acknowledge: not degraded [E6]
- * @param full whether others should lead: the sender's disk is full, slow, or hangs [D3]; or, if it follows a leader and
- *     forfeits, it stands aside, as it closes or an operator took the leadership from it [E6]
- * @param round the sender's round number; rises with every round of heartbeats of one start of a node
+ * @param forfeits whether the sender will not campaign for now although it has lost its leader, so that others need not
+ *     wait for it [E4]
+ * @param fit whether the sender is not degraded, and so may lead and acknowledge [E6]
+ * @param full whether other nodes should lead because the sender's disk is full, slow or hung [D3]. Together with
+ *     {@code forfeits} and a leader, it means instead that the sender stands aside, because it is closing or an
+ *     operator transferred leadership away from it [E6]
+ * @param round the sender's round number, which increases with each round of heartbeats until it restarts
  * @param echoRound the last round number received from the receiver, 0 if none
- * @param echoEpoch the epoch in which that round number came
- * @param replyWanted whether the receiver shall answer at once with a heartbeat of its own (which wants none)
- * @param state the running hash of the sender's state at the index that is compared now [R6]
- * @param refusesWrites whether the sender leads and refuses writes; only for the status of its followers [M9]
+ * @param echoEpoch the epoch in which that round number was received
+ * @param replyWanted whether the receiver must reply immediately with a heartbeat, which itself requests no reply
+ * @param state the running hash of the sender's state at the index currently being compared [R6]
+ * @param refusesWrites whether the sender is a leader that rejects writes; used only in its followers' status [M9]
  */
 public record Heartbeat(
         long epoch,
@@ -45,7 +48,7 @@ public record Heartbeat(
         StateHash state,
         boolean refusesWrites)
         implements Message {
-    /** A heartbeat of a node that does not refuse writes. */
+    /** A heartbeat from a node that does not reject writes. */
     public Heartbeat(
             long epoch,
             @Nullable NodeId leader,
@@ -82,7 +85,7 @@ public record Heartbeat(
     }
 
     /**
-     * The same heartbeat from a leader that refuses writes.
+     * Returns a copy that reports that the leader rejects writes.
      *
      * @return the copy
      */
@@ -107,8 +110,8 @@ public record Heartbeat(
     }
 
     /**
-     * Whether the sender's disk is full, slow, or hangs [D3]. One that stands aside shows the same sign, and says nothing about its
-     * disk.
+     * Whether the sender's disk is full, slow or hung [D3]. A sender that stands aside sets the same flag, which then
+     * carries no information about its disk.
      *
      * @return true if it is
      */

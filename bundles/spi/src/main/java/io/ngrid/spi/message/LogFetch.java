@@ -4,28 +4,29 @@ import io.ngrid.spi.LogPosition;
 import java.util.List;
 
 /**
- * LOG_FETCH: a voter that is to stand for election asks one with a better log for what it lacks [E4].
+ * LOG_FETCH: before it campaigns, a voter requests missing entries from a voter with a more up-to-date log [E4].
  *
- * @param number number of the fetch; the answer repeats it
- * @param maxBytes bound on the entries sent, in bytes
- * @param ends what the sender's log is made of: the position of the last entry of each epoch, from the log's end down to
- *     the sender's commit index, which is the last of them unless the list was cut
+ * @param number the fetch ID, repeated in the response
+ * @param maxBytes maximum size of the entries to return
+ * @param ends the last position of each epoch in the sender's log, in descending order down to its commit index, which
+ *     comes last unless the list was truncated
  */
 public record LogFetch(long number, long maxBytes, List<LogPosition> ends) implements Message {
     /**
-     * Checks that positions fall.
+     * Checks that the positions descend.
      *
      * @throws IllegalArgumentException if they do not, or there are none
      */
     public LogFetch {
         ends = List.copyOf(ends);
-        boolean falls = !ends.isEmpty();
+        boolean descending = !ends.isEmpty();
         for (int i = 1; i < ends.size(); i++) {
-            LogPosition above = ends.get(i - 1);
-            falls &= ends.get(i).index() < above.index() && ends.get(i).epoch() <= above.epoch();
+            LogPosition previous = ends.get(i - 1);
+            descending &= ends.get(i).index() < previous.index() && ends.get(i).epoch() <= previous.epoch();
         }
-        if (!falls) {
-            throw new IllegalArgumentException("a LOG_FETCH lists the positions " + ends + ", expected falling ones");
+        if (!descending) {
+            throw new IllegalArgumentException(
+                    "a LOG_FETCH lists the positions " + ends + ", expected descending order");
         }
     }
 }

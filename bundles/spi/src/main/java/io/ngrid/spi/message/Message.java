@@ -1,8 +1,8 @@
 package io.ngrid.spi.message;
 
 /**
- * A message between two nodes of one cluster; one record a frame type. HANDSHAKE and PEER_UPDATE never leave the
- * transport and are not among them.
+ * A message between two nodes of a cluster, with one record per frame type. HANDSHAKE and PEER_UPDATE are internal to
+ * the transport and are not messages.
  */
 public sealed interface Message
         permits Heartbeat,

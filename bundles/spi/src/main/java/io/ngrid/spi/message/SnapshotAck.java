@@ -3,21 +3,21 @@ package io.ngrid.spi.message;
 import io.ngrid.spi.LogPosition;
 
 /**
- * SNAPSHOT_ACK: answers SNAPSHOT_CHUNK [C1].
+ * SNAPSHOT_ACK: the response to a SNAPSHOT_CHUNK [C1].
  *
  * @param epoch the request's epoch
  * @param snapshot the request's snapshot
- * @param position what is wanted next: all before it is written
- * @param outcome what became of it
+ * @param position the next offset expected; everything before it has been written
+ * @param outcome the state of the transfer
  */
 public record SnapshotAck(long epoch, LogPosition snapshot, long position, Outcome outcome) implements Message {
-    /** What becomes of a snapshot. */
+    /** The state of a snapshot transfer. */
     public enum Outcome {
-        /** The piece at the position is wanted. */
+        /** The receiver expects the chunk at the given position. */
         WANTED(0),
-        /** It cannot be taken now, for lack of space perhaps; later it may, from the beginning. */
+        /** The receiver cannot accept the snapshot now, for example for lack of space. Retry later from the start. */
         FAILED(2),
-        /** What came is not valid: the sender had better look at its files [D2]. Wanted again, from the beginning. */
+        /** The received data is corrupt, so the sender should verify its files [D2]. Retry from the start. */
         DAMAGED(3);
 
         private final int code;
@@ -27,7 +27,7 @@ public record SnapshotAck(long epoch, LogPosition snapshot, long position, Outco
         }
 
         /**
-         * Its code in frames.
+         * The wire code.
          *
          * @return the code
          */
@@ -36,11 +36,11 @@ public record SnapshotAck(long epoch, LogPosition snapshot, long position, Outco
         }
 
         /**
-         * The outcome of a code.
+         * Looks up an outcome by its code.
          *
          * @param code the code
          * @return the outcome
-         * @throws IllegalArgumentException if there is none
+         * @throws IllegalArgumentException if the code is unknown
          */
         public static Outcome of(int code) {
             for (Outcome outcome : values()) {
@@ -48,7 +48,7 @@ public record SnapshotAck(long epoch, LogPosition snapshot, long position, Outco
                     return outcome;
                 }
             }
-            throw new IllegalArgumentException("no outcome of a snapshot has code " + code);
+            throw new IllegalArgumentException("unknown snapshot outcome code " + code);
         }
     }
 }

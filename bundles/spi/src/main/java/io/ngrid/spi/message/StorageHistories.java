@@ -5,8 +5,9 @@ import io.ngrid.spi.StorageHistory;
 import java.util.List;
 
 /**
- * STORAGE_HISTORIES: what the sender's storage remembers, and what the sender last heard of the other voters' storages [M8].
- * The first message on every connection, so that nothing is taken from an older copy; sent only from feature level 2 on.
+ * STORAGE_HISTORIES: the history of the sender's storage, and the latest histories that it has received from the other
+ * voters [M8]. Since feature level 2 this is the first message on every connection, so that nothing is accepted from a
+ * rolled-back node.
  *
  * @param known the histories, the sender's own first
  */
@@ -15,7 +16,7 @@ public record StorageHistories(List<Known> known) implements Message {
      * The history of one storage.
      *
      * @param member the node and its storage
-     * @param history what the storage showed last
+     * @param history the history that it last reported
      */
     public record Known(Member member, StorageHistory history) {}
 

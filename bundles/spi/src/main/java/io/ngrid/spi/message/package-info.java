@@ -1,7 +1,7 @@
 /**
- * The messages that nodes exchange, one record a frame type.
+ * The messages that nodes exchange, with one record per frame type.
  *
- * <p>Numbers such as [E6] are the rules of docs/protocol.md.
+ * <p>Tags such as [E6] refer to the rules in docs/protocol.md.
  */
 @Export
 @NullMarked

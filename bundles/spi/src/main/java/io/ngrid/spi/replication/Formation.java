@@ -3,8 +3,8 @@ package io.ngrid.spi.replication;
 import java.util.List;
 
 /**
- * How nodes without a cluster form one, and how those of a cluster pass its formation entry on [M1]. Pure; called by one
- * thread.
+ * The cluster bootstrap state machine: forms a new cluster, or distributes the formation entry of an existing one [M1].
+ * Deterministic and not thread-safe.
  */
 public interface Formation {
     /**
@@ -12,7 +12,7 @@ public interface Formation {
      *
      * @param event the event
      * @param nowNanos monotonic time
-     * @return what to do, in order
+     * @return the effects to perform, in order
      */
     List<FormationEffect> handle(FormationEvent event, long nowNanos);
 
@@ -24,16 +24,17 @@ public interface Formation {
     long nextTickNanos();
 
     /**
-     * What it waits for, for people: which nodes are missing, whose lists differ and how.
+     * Explains what formation is waiting for: missing nodes, or peer lists that differ.
      *
      * @return one sentence; empty once the cluster has formed
      */
     String reason();
 
     /**
-     * Whether a cluster that has formed without this member shuts it out. Ends when the node is gone that said so.
+     * Whether a cluster has formed without this member and excludes it. Resets when the node that reported this
+     * disconnects.
      *
-     * @return true if so
+     * @return true if excluded
      */
     boolean isExcluded();
 }

@@ -4,7 +4,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.message.FormationNotice;
 
-/** What the formation core decides; carried out in order, each before the next. */
+/** An output of the formation core. Effects are performed in order, and each completes before the next starts. */
 public sealed interface FormationEffect {
     /**
      * Send a notice; it may be lost.
@@ -15,18 +15,18 @@ public sealed interface FormationEffect {
     record Send(NodeId to, FormationNotice notice) implements FormationEffect {}
 
     /**
-     * Become a voter of the cluster that an entry forms: make the vote (epoch 1, none), the entry, and the cluster ID
-     * durable, in this order, before any later effect [M1].
+     * Become a voter of the cluster that an entry forms. Persist the vote (epoch 1, no candidate), the entry and the
+     * cluster ID, in this order and before any later effect [M1].
      *
-     * @param entry the formation entry, epoch 1, index 1, its payload a {@link io.ngrid.spi.Configuration}
+     * @param entry the formation entry: epoch 1, index 1, with a {@link io.ngrid.spi.Configuration} as its payload
      */
     record Adopt(LogEntry entry) implements FormationEffect {}
 
     /**
-     * The cluster has formed without this member, or under another storage ID of it [M4]: it takes no part,
-     * as long as {@link Formation#isExcluded}.
+     * The cluster has formed without this node, or with another storage ID for it [M4]. The node does not participate
+     * while {@link Formation#isExcluded}.
      *
-     * @param reason one sentence for people
+     * @param reason a human-readable reason
      */
     record Excluded(String reason) implements FormationEffect {}
 }

@@ -5,7 +5,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.message.FormationNotice;
 import io.ngrid.spi.transport.Peer;
 
-/** What the formation core is told. */
+/** An input of the formation core. */
 public sealed interface FormationEvent {
     /** Time has passed. */
     record Tick() implements FormationEvent {}
@@ -13,27 +13,27 @@ public sealed interface FormationEvent {
     /**
      * A connection to a node is open.
      *
-     * @param peer the node, with the cluster that it showed
+     * @param peer the node and the cluster that it reported
      */
     record Connected(Peer peer) implements FormationEvent {}
 
     /**
-     * A connection to a node is gone.
+     * A connection to a node has closed.
      *
      * @param peer the node
      */
     record Disconnected(Member peer) implements FormationEvent {}
 
     /**
-     * A configured address answered.
+     * A node has responded at a configured address.
      *
      * @param address the address
-     * @param member who answers there; may be this node
+     * @param member the member at that address; may be this node
      */
     record Resolved(PeerAddress address, Member member) implements FormationEvent {}
 
     /**
-     * A notice came.
+     * A notice was received.
      *
      * @param from the sender
      * @param notice the notice
@@ -41,9 +41,9 @@ public sealed interface FormationEvent {
     record Received(Member from, FormationNotice notice) implements FormationEvent {}
 
     /**
-     * The cluster of this node takes learners in, or does so no more [M2].
+     * This node's cluster has started or stopped admitting learners [M2].
      *
-     * @param level its feature level; 0 if it takes none in
+     * @param level the cluster's feature level, or 0 if it admits none
      */
     record Admits(int level) implements FormationEvent {}
 }

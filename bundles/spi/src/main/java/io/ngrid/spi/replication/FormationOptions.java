@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a formation core starts from.
+ * The initial state and settings of a formation core.
  *
  * @param self this node
- * @param peers configured addresses; empty for a cluster of one
+ * @param peers the configured addresses; empty for a single-node cluster
  * @param replicationQuorum W as configured, 0 for a majority
- * @param knownLevel the highest {@link io.ngrid.spi.FeatureLevel} that this node knows
+ * @param knownLevel the highest {@link io.ngrid.spi.FeatureLevel} that this node supports
  * @param entry the entry that formed this node's cluster, or null if it has none
- * @param retryNanos time between repeated notices
+ * @param retryNanos the interval at which notices are resent
  */
 public record FormationOptions(
         Member self,

@@ -1,16 +1,17 @@
 package io.ngrid.spi.replication;
 
 /**
- * The leader has another entry at an index that this node knows to be committed. With {@code durability = fsync} that cannot
- * happen. With {@code os} a power cut can take committed entries from other nodes, which then elect a leader without them.
+ * The leader has a different entry at an index that this node knows to be committed. This cannot happen with
+ * {@code durability = fsync}. With {@code os}, other nodes can lose committed entries in a power failure and then elect
+ * a leader that lacks them.
  */
 public final class LostEntriesException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates the exception.
      *
-     * @param message which entry, and what this node knows
+     * @param message describes the entry and the conflict
      */
     public LostEntriesException(String message) {
         super(message);

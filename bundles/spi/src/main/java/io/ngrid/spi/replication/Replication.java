@@ -4,17 +4,18 @@ import io.ngrid.spi.Member;
 import java.util.List;
 
 /**
- * The replicated log. Pure: a function of its options, the log, the events and the time given; no threads, clocks or I/O
- * of its own (the log is read through {@link io.ngrid.spi.LogReader}). Called by one thread.
+ * The log replication state machine. Deterministic: its output depends only on its options, the log, and the events and
+ * times passed in. Uses no threads or clocks, and reads the log only through {@link io.ngrid.spi.LogReader}. Not
+ * thread-safe.
  */
 public interface Replication {
     /**
-     * Handles an event. Effects that change the log are carried out before the next event is handled; within one list
-     * the core counts on its own earlier effects.
+     * Handles an event. Effects that change the log must be performed before the next event; each effect assumes that
+     * the earlier ones in the list were performed.
      *
      * @param event the event
      * @param nowNanos monotonic time
-     * @return what to do, in order
+     * @return the effects to perform, in order
      */
     List<ReplicationEffect> handle(ReplicationEvent event, long nowNanos);
 
@@ -26,24 +27,24 @@ public interface Replication {
     long nextTickNanos();
 
     /**
-     * How much a leader may propose before a connected voter is further behind than it may be [R7]. What follows of it is up
-     * to the caller: entries that are proposed nevertheless are appended.
+     * How many bytes the leader may propose before a connected voter exceeds the lag limit [R7]. The caller enforces
+     * this: entries proposed beyond it are still appended.
      *
-     * @return the bytes; {@link Long#MAX_VALUE} if no voter is to be waited for; 0 if this node does not lead
+     * @return the bytes; {@link Long#MAX_VALUE} if no voter limits proposals; 0 if this node is not the leader
      */
     long room();
 
     /**
-     * Whether a follower knows by itself that an entry is committed, and may be answered [R5].
+     * Whether a follower can determine locally that an entry is committed and may be acknowledged [R5].
      *
      * @param follower the follower
      * @param index the entry's index
-     * @return false if this node does not lead
+     * @return false if it cannot, or if this node is not the leader
      */
     boolean isKnownTo(Member follower, long index);
 
     /**
-     * Log time at a moment, also while nothing is written [R6].
+     * The log time at a given instant. It advances even while nothing is written [R6].
      *
      * @param nowNanos monotonic time
      * @return the time that an entry would get
@@ -51,7 +52,7 @@ public interface Replication {
     long logTime(long nowNanos);
 
     /**
-     * The present state.
+     * The current state.
      *
      * @return an immutable view
      */

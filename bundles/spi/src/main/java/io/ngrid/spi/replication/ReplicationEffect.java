@@ -7,26 +7,27 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
 import java.util.List;
 
-/** What the replication core decides; carried out in order. */
+/** An output of the replication core. Effects are performed in order. */
 public sealed interface ReplicationEffect {
     /**
-     * Append entries to the log. From now on the {@link io.ngrid.spi.LogReader} shows them; they become durable later.
+     * Append entries to the log. They are visible to the {@link io.ngrid.spi.LogReader} immediately and become durable
+     * later.
      *
-     * @param ticket number of this change of the log, rising by one each
+     * @param ticket the sequence number of this log change; increases by one
      * @param entries the entries
      */
     record Append(long ticket, List<LogEntry> entries) implements ReplicationEffect {}
 
     /**
-     * Cut the log's tail [R3]. From now on the {@link io.ngrid.spi.LogReader} shows it cut.
+     * Truncate the log's tail [R3]. Visible to the {@link io.ngrid.spi.LogReader} immediately.
      *
-     * @param ticket number of this change of the log, rising by one each
-     * @param fromIndex first index to go
+     * @param ticket the sequence number of this log change; increases by one
+     * @param fromIndex the first index to remove
      */
     record Truncate(long ticket, long fromIndex) implements ReplicationEffect {}
 
     /**
-     * Send a message. If the transport refuses it, nothing need be said: the core repeats what stays unacknowledged.
+     * Send a message. Failures need not be reported, because the core resends unacknowledged requests.
      *
      * @param to the receiver
      * @param message the message
@@ -34,39 +35,39 @@ public sealed interface ReplicationEffect {
     record Send(NodeId to, Message message) implements ReplicationEffect {}
 
     /**
-     * The commit index rose: apply up to it.
+     * The commit index has advanced: apply entries up to it.
      *
      * @param index the commit index
      */
     record Committed(long index) implements ReplicationEffect {}
 
     /**
-     * At this leader: operations up to this index, once applied, may be answered: W voters hold the log durably up to an
-     * entry of this epoch at or behind it [R2].
+     * Leader only: operations up to this index may be acknowledged once applied, because W voters have persisted the
+     * log up to an entry of this epoch at or after it [R2].
      *
      * @param index the index
      */
     record Answerable(long index) implements ReplicationEffect {}
 
     /**
-     * A read is confirmed: answer it from a state applied at least up to an index [L1].
+     * A read is confirmed: serve it once the applied index has reached the given index [L1].
      *
-     * @param read the caller's number for it
+     * @param read the caller's ID for the read
      * @param index the index
      */
     record ReadConfirmed(long read, long index) implements ReplicationEffect {}
 
     /**
-     * A voter holds all of this leader's log durably, as {@link ReplicationEvent.HandOver} asked.
+     * The leader's whole log is durable on the voter named by {@link ReplicationEvent.HandOver}.
      *
      * @param voter the voter
      */
     record HasEverything(NodeId voter) implements ReplicationEffect {}
 
     /**
-     * Fetched entries are in the log and durable, or cannot be taken over [E4].
+     * Fetched entries are durable in the log, or were rejected [E4].
      *
-     * @param number number of the fetch
+     * @param number the fetch ID
      * @param taken whether the log now ends where the sender's did
      */
     record FetchEnded(long number, boolean taken) implements ReplicationEffect {}
@@ -79,23 +80,23 @@ public sealed interface ReplicationEffect {
     record Configured(Configuration configuration) implements ReplicationEffect {}
 
     /**
-     * Every voter that is connected, or is being sent a snapshot, holds the log durably up to an index, or will: it may be
-     * compacted so far, not further [C1]. The index may fall, when a voter comes back.
+     * The log may be compacted up to this index and no further: every connected voter has persisted it, or will after
+     * its snapshot [C1]. The index can decrease when a voter reconnects.
      *
      * @param index the index
      */
     record Releasable(long index) implements ReplicationEffect {}
 
     /**
-     * A follower lacks entries that this log no longer has: it needs a snapshot [C1]. Told once, until the follower has
-     * been reached by the log again.
+     * A follower needs a snapshot because it lacks entries that have been compacted [C1]. Not repeated until log
+     * replication to that follower has resumed.
      *
      * @param to the follower
      */
     record SnapshotNeeded(Member to) implements ReplicationEffect {}
 
     /**
-     * A follower that was sent a snapshot has the log behind it: the snapshot is needed no more.
+     * A follower has received entries after its snapshot, so the snapshot can be released.
      *
      * @param to the follower
      */

@@ -11,23 +11,23 @@ import io.ngrid.spi.message.ReplicationRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the replication core is told. */
+/** An input of the replication core. */
 public sealed interface ReplicationEvent {
     /** Time has passed. */
     record Tick() implements ReplicationEvent {}
 
     /**
-     * This node leads: append a no-op [R2].
+     * This node has become the leader: append a no-op [R2].
      *
-     * @param epoch its epoch, durable
-     * @param logTime the no-op gets at least this log time [T3]
+     * @param epoch the epoch, already persisted
+     * @param logTime the minimum log time of the no-op [T3]
      * @param start the no-op's payload, or null for none
      */
     record Lead(long epoch, long logTime, @Nullable EpochStart start) implements ReplicationEvent {
         /**
-         * Leads with the log time that the core has measured.
+         * Becomes the leader with the log time that the core has measured.
          *
-         * @param epoch its epoch, durable
+         * @param epoch the epoch, already persisted
          */
         public Lead(long epoch) {
             this(epoch, 0, null);
@@ -35,11 +35,11 @@ public sealed interface ReplicationEvent {
     }
 
     /**
-     * This node follows, stands, or knows no leader. <b>Every</b> rise of its epoch is told so, as soon as it is durable
-     * and before anything that depends on it is sent, also when it stands itself or grants a vote, and its durable epoch
-     * once after start: a request of an epoch that it has left must not be acknowledged. Repeating one is harmless.
+     * This node is a follower or candidate. Must be reported once at startup and for <b>every</b> epoch increase,
+     * including when the node campaigns or grants a vote. Report it as soon as the epoch is durable and before sending
+     * anything that depends on it, because requests of an earlier epoch must not be acknowledged. Idempotent.
      *
-     * @param epoch its epoch, durable
+     * @param epoch the epoch, already persisted
      * @param leader the leader, or null
      */
     record Follow(long epoch, @Nullable NodeId leader) implements ReplicationEvent {}
@@ -52,14 +52,14 @@ public sealed interface ReplicationEvent {
     record Connected(Member peer) implements ReplicationEvent {}
 
     /**
-     * A connection to a member is gone.
+     * A connection to a member has closed.
      *
      * @param peer the member
      */
     record Disconnected(Member peer) implements ReplicationEvent {}
 
     /**
-     * A request came, of the epoch that this node is in (the election core has seen it first), or of an older one.
+     * A request of the current or an older epoch was received. The election core has already seen its epoch.
      *
      * @param from the sender
      * @param request the request
@@ -67,15 +67,15 @@ public sealed interface ReplicationEvent {
     record Requested(Member from, ReplicationRequest request) implements ReplicationEvent {}
 
     /**
-     * An answer came.
+     * An acknowledgement was received.
      *
      * @param from the sender
-     * @param ack the answer
+     * @param ack the acknowledgement
      */
     record Acked(Member from, ReplicationAck ack) implements ReplicationEvent {}
 
     /**
-     * The leader's heartbeat showed its commit index, in the epoch that this node is in.
+     * The leader of the current epoch has reported its commit index in a heartbeat.
      *
      * @param from the sender
      * @param epoch the heartbeat's epoch
@@ -85,78 +85,80 @@ public sealed interface ReplicationEvent {
     record CommitHeard(Member from, long epoch, long commitIndex, long releaseIndex) implements ReplicationEvent {}
 
     /**
-     * A heartbeat showed another state of a node's disk than before, to this node as the leader.
+     * Leader only: a heartbeat has reported a change in a node's disk health.
      *
      * @param from the sender
-     * @param weak whether the disk is full, slow or hangs [D3]
+     * @param weak whether the disk is full, slow or hung [D3]
      */
     record DiskShown(Member from, boolean weak) implements ReplicationEvent {}
 
     /**
-     * Most writes come from the callers of a node that did not write most before [R5]. Only at a leader.
+     * Leader only: a different node now submits most of the writes [R5].
      *
-     * @param node the node, perhaps the leader itself
+     * @param node that node; may be the leader
      */
     record CallersMoved(Member node) implements ReplicationEvent {}
 
     /**
-     * This node, which follows nobody, lacks what another has [E4]: ask for it.
+     * This node has no leader and needs entries from a peer [E4]: request them.
      *
-     * @param from the other
-     * @param number number of the fetch
+     * @param from the peer
+     * @param number the fetch ID
      */
     record FetchWanted(NodeId from, long number) implements ReplicationEvent {}
 
     /**
-     * Another node lacks what this one has: answer.
+     * A peer has requested entries from this node: respond.
      *
-     * @param from the other
-     * @param fetch what it asks
+     * @param from the peer
+     * @param fetch the request
      */
     record FetchAsked(Member from, LogFetch fetch) implements ReplicationEvent {}
 
     /**
-     * Take fetched entries over, in place of what conflicts with them. The election core has judged them [E4], and the
-     * sender's epoch is durable here. {@link ReplicationEffect.FetchEnded} tells the outcome.
+     * Append fetched entries, replacing any that conflict. The election core has validated them [E4], and the sender's
+     * epoch is persisted locally. {@link ReplicationEffect.FetchEnded} reports the outcome.
      *
      * @param entries the entries
      */
     record EntriesFetched(LogEntries entries) implements ReplicationEvent {}
 
     /**
-     * Append entries, in this order. Only at a leader.
+     * Leader only: append entries in the given order.
      *
      * @param proposals the entries
      */
     record Proposed(List<Proposal> proposals) implements ReplicationEvent {}
 
     /**
-     * The earliest deadline in the applied state changed [R6]: when log time reaches it and nothing else is being written, the
-     * leader appends a {@link EntryKind#TICK}, once, stamped not before it.
+     * The earliest deadline in the applied state has changed [R6]. If nothing else is being written when log time
+     * reaches it, the leader appends one {@link EntryKind#TICK} with a time at or after the deadline.
      *
      * @param logTime the deadline in log time, {@link Long#MAX_VALUE} for none
      */
     record DeadlineSet(long logTime) implements ReplicationEvent {}
 
     /**
-     * At a leader: whether it refuses writes [E5]. Meanwhile it appends no tick. Before it takes writes again it appends an empty entry,
-     * if the state has a deadline: whoever has a lease gets time to say that it is done [Q8].
+     * Leader only: it has started or stopped rejecting writes [E5]. It appends no ticks while it rejects them. If the
+     * state has a deadline, it appends an empty entry before it resumes, which gives lease holders time to acknowledge
+     * [Q8].
      *
-     * @param refused whether it does
+     * @param refused whether writes are rejected
      */
     record WritesRefused(boolean refused) implements ReplicationEvent {}
 
     /**
-     * At a leader: append nothing of its own until told otherwise, and tell when a voter holds all of the log durably [E6].
+     * Leader only: prepare a leadership transfer. Stop appending the core's own entries, and report when the whole log
+     * is durable on the target [E6].
      *
-     * @param voter the voter, or null to go on as usual
+     * @param voter the target, or null to cancel
      */
     record HandOver(@Nullable NodeId voter) implements ReplicationEvent {}
 
     /**
-     * The log is on disk up to a ticket of an {@link ReplicationEffect.Append} or {@link ReplicationEffect.Truncate}.
+     * The log is durable up to the ticket of an {@link ReplicationEffect.Append} or {@link ReplicationEffect.Truncate}.
      *
-     * @param ticket the highest ticket durable
+     * @param ticket the highest durable ticket
      */
     record Flushed(long ticket) implements ReplicationEvent {}
 
@@ -171,24 +173,24 @@ public sealed interface ReplicationEvent {
     /**
      * A read arrived at this leader [L1].
      *
-     * @param read the caller's number for it
+     * @param read the caller's ID for the read
      * @param round the first round number that confirms it
      */
     record ReadRequested(long read, long round) implements ReplicationEvent {}
 
     /**
-     * A snapshot is being sent to a follower: the log behind it has to stay until the follower has it [C1].
+     * A snapshot is being sent to a follower: retain the entries after it until the follower has them [C1].
      *
      * @param to the follower
-     * @param index the snapshot's index; 0 when it was given up
+     * @param index the snapshot's index, or 0 if the transfer was aborted
      */
     record SnapshotPinned(Member to, long index) implements ReplicationEvent {}
 
     /**
-     * A follower has written more of the snapshot that it is being sent.
+     * A follower has written more of its snapshot.
      *
      * @param to the follower
-     * @param bytes how much more
+     * @param bytes the additional bytes
      */
     record SnapshotMoved(Member to, long bytes) implements ReplicationEvent {}
 

@@ -3,23 +3,23 @@ package io.ngrid.spi.replication;
 import io.ngrid.spi.LogReader;
 import java.util.random.RandomGenerator;
 
-/** Makes replication and formation cores; a service in OSGi, found by ServiceLoader without. */
+/** Creates replication and formation cores. Registered as an OSGi service, and found by ServiceLoader in plain Java. */
 public interface ReplicationFactory {
     /**
-     * Makes a replication core.
+     * Creates a replication core.
      *
-     * @param options what it starts from
-     * @param log reads the log; asked only within {@link Replication#handle}
+     * @param options the initial state and settings
+     * @param log the log; read only within {@link Replication#handle}
      * @param nowNanos monotonic time
      * @return the core
      */
     Replication create(ReplicationOptions options, LogReader log, long nowNanos);
 
     /**
-     * Makes a formation core.
+     * Creates a formation core.
      *
-     * @param options what it starts from
-     * @param random makes the cluster ID
+     * @param options the initial state and settings
+     * @param random generates the cluster ID
      * @param nowNanos monotonic time
      * @return the core
      */

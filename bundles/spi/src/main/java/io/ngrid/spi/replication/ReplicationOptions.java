@@ -6,20 +6,20 @@ import io.ngrid.spi.Member;
 import java.util.List;
 
 /**
- * What a replication core starts from.
+ * The initial state and settings of a replication core.
  *
  * @param self this node
- * @param configuration the configuration of its state; before anything is applied, the one that formed the cluster
- * @param configurations the configuration entries of its log behind {@code appliedIndex}
- * @param appliedIndex index up to which its state is known to be committed (its checkpoint's), 0 if none
+ * @param configuration the applied configuration, or the one that formed the cluster if nothing has been applied
+ * @param configurations the configuration entries after {@code appliedIndex}
+ * @param appliedIndex the checkpoint's index, which is known to be committed; 0 if none
  * @param lastTime log time of the last entry, 0 if none
- * @param flushedIndex index up to which its log is on disk
- * @param maxBatchBytes bound of one request's entries, in bytes
- * @param maxInFlightBytes bound of what is sent and not acknowledged to one follower, in bytes [R4]
- * @param maxFetchBytes bound of what is fetched before standing for election, in bytes [E4]; 0 for nothing
- * @param maxLagBytes how far a connected voter may be behind before proposals wait for it, in bytes of the log [R7]
- * @param patienceNanos how long such a voter is waited for while it takes less than a 64th of that
- * @param retryNanos how long an unacknowledged request is waited for before it is sent anew
+ * @param flushedIndex the index up to which the log is durable
+ * @param maxBatchBytes maximum size of the entries in one request
+ * @param maxInFlightBytes maximum unacknowledged bytes per follower [R4]
+ * @param maxFetchBytes maximum bytes to fetch before campaigning [E4]; 0 disables fetching
+ * @param maxLagBytes how far a connected voter may lag before proposals wait for it [R7]
+ * @param patienceNanos how long proposals wait for a lagging voter that acknowledges less than 1/64 of that limit
+ * @param retryNanos the timeout after which an unacknowledged request is resent
  */
 public record ReplicationOptions(
         Member self,

@@ -6,14 +6,14 @@ import io.ngrid.spi.Member;
 import java.util.List;
 
 /**
- * An instant of the replication core.
+ * A point-in-time view of the replication core.
  *
  * @param configuration the latest configuration in the log
- * @param commitIndex commit index
- * @param answerableIndex of a leader: see {@link ReplicationEffect.Answerable}; otherwise 0
- * @param noOpIndex of a leader: index of its no-op; clients are served once it is applied; otherwise 0
+ * @param commitIndex the commit index
+ * @param answerableIndex on a leader, see {@link ReplicationEffect.Answerable}; otherwise 0
+ * @param noOpIndex on a leader, the index of its no-op, which must be applied before it serves clients; otherwise 0
  * @param releaseIndex see {@link ReplicationEffect.Releasable}
- * @param progress of a leader: how far its followers are; otherwise empty
+ * @param progress on a leader, the progress of each follower; otherwise empty
  */
 public record ReplicationView(
         Configuration configuration,
@@ -23,19 +23,19 @@ public record ReplicationView(
         long releaseIndex,
         List<Progress> progress) {
     /**
-     * How far a follower is.
+     * The replication progress of a follower.
      *
      * @param member the follower, a voter or a learner
      * @param matchIndex highest index that it acknowledged in this epoch
      * @param nextIndex next index to be sent
-     * @param inFlightBytes what is sent and not acknowledged
+     * @param inFlightBytes bytes sent but not acknowledged
      * @param connected whether it is connected
-     * @param awaited whether it is too far behind, and proposals wait for it [R7]
+     * @param awaited whether it lags so far that proposals wait for it [R7]
      */
     public record Progress(
             Member member, long matchIndex, long nextIndex, long inFlightBytes, boolean connected, boolean awaited) {
         /**
-         * Its node ID.
+         * The follower's node ID.
          *
          * @return the ID
          */

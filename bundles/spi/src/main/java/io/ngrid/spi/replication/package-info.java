@@ -1,7 +1,7 @@
 /**
- * The seam of the replication core: the replicated log, and the formation of a cluster.
+ * The interfaces of the log replication and cluster formation cores.
  *
- * <p>Numbers such as [E4] are the rules of docs/protocol.md.
+ * <p>Tags such as [E4] refer to the rules in docs/protocol.md.
  */
 @Export
 @Version("0.2.0")

@@ -20,14 +20,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A configuration of the container, read key by key; every complaint names the file, the key, the value and what is allowed.
+ * Reads a Configuration Admin configuration key by key. Every error names the file, the key, the value and the allowed
+ * values.
  *
- * <p>It mostly comes from a {@code .cfg} file. Karaf reads these as Latin-1 whatever their encoding, takes single backslashes
- * away, and puts nothing in place of a variable that it does not know. What a value has lost on that way is found out here:
- * it must not silently mean something else.
+ * <p>The source is usually a {@code .cfg} file. Karaf reads these as Latin-1 regardless of their encoding, strips
+ * single backslashes, and replaces undefined variables with an empty string. This class detects such damage, so that a
+ * value never silently changes its meaning.
  *
- * <p>Keys are case-insensitive, as in Configuration Admin. It delivers no update when only the case of a key changes, so a key that
- * was refused for its case would stay refused after the correction.
+ * <p>Keys are case-insensitive, as in Configuration Admin. It delivers no update when only the case of a key changes,
+ * so a key that was rejected for its case would stay rejected after the correction.
  */
 public final class ConfigFile {
     private static final String FILE = "felix.fileinstall.filename";
@@ -36,13 +37,13 @@ public final class ConfigFile {
     private final Map<String, Object> properties = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> ambiguous = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> known = new LinkedHashSet<>();
-    private final @Nullable WrittenFile written;
+    private final @Nullable WrittenFile rawFile;
     private final String source;
 
     /**
-     * Takes a configuration.
+     * Wraps a configuration.
      *
-     * @param configuration the properties, with those that the container adds
+     * @param configuration the properties, including those that the container adds
      */
     public ConfigFile(Map<String, ?> configuration) {
         configuration.forEach((name, value) -> {
@@ -59,7 +60,7 @@ public final class ConfigFile {
         Path path = file == null ? null : path(file.toString());
         Object pid = configuration.get("service.pid");
         source = path != null ? path.toString() : pid != null ? pid.toString() : "?";
-        written = path != null && source.endsWith(".cfg") ? WrittenFile.read(path) : null;
+        rawFile = path != null && source.endsWith(".cfg") ? WrittenFile.read(path) : null;
     }
 
     private static Path path(String file) {
@@ -71,7 +72,7 @@ public final class ConfigFile {
     }
 
     /**
-     * Where the configuration comes from.
+     * The source of the configuration.
      *
      * @return the file, or the PID of a configuration that has none
      */
@@ -83,25 +84,25 @@ public final class ConfigFile {
      * Reads a value.
      *
      * @param key the key
-     * @param kind the kind of the value
-     * @param otherwise what a missing or empty value means
+     * @param kind the value's parser
+     * @param defaultValue the default for a missing or empty value
      * @param <T> type of the value
      * @return the value
-     * @throws ConfigurationException if it is not allowed
+     * @throws ConfigurationException if the value is invalid
      */
-    public <T> T read(String key, Value<T> kind, T otherwise) {
+    public <T> T read(String key, Value<T> kind, T defaultValue) {
         T value = read(key, kind);
-        return value == null ? otherwise : value;
+        return value == null ? defaultValue : value;
     }
 
     /**
      * Reads a value.
      *
      * @param key the key
-     * @param kind the kind of the value
+     * @param kind the value's parser
      * @param <T> type of the value
      * @return the value, or null if it is missing or empty
-     * @throws ConfigurationException if it is not allowed
+     * @throws ConfigurationException if the value is invalid
      */
     public <T> @Nullable T read(String key, Value<T> kind) {
         known.add(key);
@@ -114,7 +115,7 @@ public final class ConfigFile {
         }
         String delivered = delivered(key);
         String text = Value.unquoted(repaired(delivered).trim());
-        String loss = written == null ? null : written.loss(key, delivered);
+        String loss = rawFile == null ? null : rawFile.loss(key, delivered);
         if (loss == null) {
             loss = WrittenFile.unreadable(text);
         }
@@ -132,10 +133,10 @@ public final class ConfigFile {
     }
 
     /**
-     * A value as the container delivers it, without any repair: as versions up to 0.2 took it.
+     * Returns a value exactly as the container delivers it, which is how versions up to 0.2 read it.
      *
      * @param key the key
-     * @return the text, empty without one
+     * @return the text, or an empty string if the key is missing
      */
     public String delivered(String key) {
         Object value = properties.get(key);
@@ -156,9 +157,9 @@ public final class ConfigFile {
     }
 
     /**
-     * Refuses keys that nobody has read: a typing error must not become a default.
+     * Rejects keys that have not been read, so that a typo does not silently select a default.
      *
-     * @throws ConfigurationException if there is one
+     * @throws ConfigurationException if there is such a key
      */
     public void refuseOtherKeys() {
         for (Map.Entry<String, Object> property : properties.entrySet()) {
@@ -168,7 +169,7 @@ public final class ConfigFile {
                     || key.startsWith("component.")
                     || key.startsWith("felix.")
                     || key.startsWith("org.apache.")
-                    || key.endsWith(".target"); // of references, among them one that every component has
+                    || key.endsWith(".target"); // reference targets; every component has one
             if (!foreign && known.stream().noneMatch(key::equalsIgnoreCase)) {
                 throw refused(property.getKey(), property.getValue(), "the keys " + String.join(", ", known));
             }
@@ -176,12 +177,12 @@ public final class ConfigFile {
     }
 
     /**
-     * A complaint about a value.
+     * Creates the error for an invalid value.
      *
      * @param key the key
      * @param value its value
-     * @param allowed what is allowed
-     * @return the complaint, to be thrown
+     * @param allowed describes the allowed values
+     * @return the exception to throw
      */
     public ConfigurationException refused(String key, Object value, String allowed) {
         return refused(key, value, allowed, null);
@@ -194,7 +195,7 @@ public final class ConfigFile {
                 cause);
     }
 
-    /** UTF-8 that was taken for Latin-1. Text that was meant to look like that does not occur. */
+    /** Re-decodes UTF-8 that was read as Latin-1. Real Latin-1 text is not valid UTF-8 in practice. */
     private static String repaired(String text) {
         if (text.chars().allMatch(c -> c < 0x80) || text.chars().anyMatch(c -> c > 0xFF)) {
             return text;
@@ -205,7 +206,7 @@ public final class ConfigFile {
                     .decode(ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1)))
                     .toString();
         } catch (CharacterCodingException e) {
-            return text; // it is Latin-1
+            return text; // it really is Latin-1
         }
     }
 }

@@ -13,8 +13,8 @@ import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 
 /**
- * Tells management and shell which configurations do not count as they are. Each of them is a service with two properties, so
- * that bundles with a copy of this class each understand each other.
+ * Publishes rejected configurations to the management and shell bundles. Each rejection is a service with two
+ * properties, so that bundles with separate copies of this class can interoperate.
  */
 public final class RefusedFiles {
     private static final String PID = "ngrid.refused.pid";
@@ -24,7 +24,7 @@ public final class RefusedFiles {
     private final Map<String, ServiceRegistration<?>> refused = new HashMap<>();
 
     /**
-     * Starts without any.
+     * Creates an empty registry.
      *
      * @param bundle the bundle that reads the configurations
      */
@@ -33,39 +33,39 @@ public final class RefusedFiles {
     }
 
     /**
-     * Says that a configuration does not count.
+     * Publishes a rejection.
      *
-     * @param pid its PID, or another ID that nothing else has
-     * @param reason names the file, what is wrong with it, and what counts in its place
+     * @param pid the configuration's PID, or another unique ID
+     * @param reason names the file, the problem, and the settings in effect instead
      */
     public synchronized void refuse(String pid, String reason) {
         Dictionary<String, Object> properties = new Hashtable<>(Map.of(PID, pid, REASON, reason));
-        ServiceRegistration<?> present = refused.get(pid);
-        if (present == null) {
+        ServiceRegistration<?> existing = refused.get(pid);
+        if (existing == null) {
             refused.put(pid, bundle.registerService(new String[] {String.class.getName()}, reason, properties));
         } else {
-            present.setProperties(properties);
+            existing.setProperties(properties);
         }
     }
 
     /**
-     * Takes that back.
+     * Withdraws a rejection.
      *
      * @param pid the PID
      */
     public synchronized void accept(String pid) {
-        ServiceRegistration<?> present = refused.remove(pid);
-        if (present != null) {
-            present.unregister();
+        ServiceRegistration<?> existing = refused.remove(pid);
+        if (existing != null) {
+            existing.unregister();
         }
     }
 
     /**
-     * Why a configuration does not count.
+     * Returns why a configuration was rejected.
      *
      * @param context any bundle
      * @param pid the PID
-     * @return the reason, or null if nobody has refused it
+     * @return the reason, or null if it was not rejected
      */
     public static @Nullable String reason(BundleContext context, String pid) {
         List<String> reasons = reasons(context, "(" + PID + "=" + pid + ")");
@@ -73,7 +73,7 @@ public final class RefusedFiles {
     }
 
     /**
-     * All that does not count.
+     * Lists all rejections.
      *
      * @param context any bundle
      * @return the reasons, sorted

@@ -9,17 +9,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A kind of value, as people write it.
+ * A parser for one type of configuration value.
  *
- * @param allowed what is allowed, for messages
- * @param reader reads a text that is not empty; throws an {@link IllegalArgumentException} or a
- *     {@link io.ngrid.api.ConfigurationException} for one that is not allowed
- * @param <T> type of what is read
+ * @param allowed describes the allowed values, for error messages
+ * @param reader parses a non-empty text; throws {@link IllegalArgumentException} or
+ *     {@link io.ngrid.api.ConfigurationException} if it is invalid
+ * @param <T> the parsed type
  */
 public record Value<T>(String allowed, Function<String, T> reader) {
     /** A whole number and a unit. */
     public static final Value<Duration> DURATION =
-            new Value<>("a whole number and a unit out of ms, s, m, h, d, as in 100ms", Value::readDuration);
+            new Value<>("a whole number with the unit ms, s, m, h or d, as in 100ms", Value::readDuration);
 
     /** True or false. */
     public static final Value<Boolean> FLAG = oneOf("true", "false").map("true"::equals);
@@ -29,21 +29,21 @@ public record Value<T>(String allowed, Function<String, T> reader) {
     private static final String SIZE_UNITS = "kmgt";
 
     /**
-     * The same kind, read into another type.
+     * Converts the parsed value to another type.
      *
-     * @param more what is done with a value; may refuse it as the reader does
+     * @param conversion the conversion; may throw as the reader does
      * @param <R> type of the result
-     * @return the kind
+     * @return the parser
      */
-    public <R> Value<R> map(Function<? super T, ? extends R> more) {
-        return new Value<>(allowed, text -> more.apply(reader.apply(text)));
+    public <R> Value<R> map(Function<? super T, ? extends R> conversion) {
+        return new Value<>(allowed, text -> conversion.apply(reader.apply(text)));
     }
 
     /**
-     * Any text.
+     * Accepts any text.
      *
-     * @param allowed what it should be
-     * @return the kind
+     * @param allowed describes the expected text
+     * @return the parser
      */
     public static Value<String> text(String allowed) {
         return new Value<>(allowed, Function.identity());
@@ -53,7 +53,7 @@ public record Value<T>(String allowed, Function<String, T> reader) {
      * One of several words, in any letter case.
      *
      * @param words the words, in lower case
-     * @return the kind; a value is one of these words
+     * @return the parser, which returns one of the given words
      */
     public static Value<String> oneOf(String... words) {
         return new Value<>(String.join(", ", words), text -> {
@@ -67,7 +67,7 @@ public record Value<T>(String allowed, Function<String, T> reader) {
      *
      * @param type the enum
      * @param <E> type of the enum
-     * @return the kind
+     * @return the parser
      */
     public static <E extends Enum<E>> Value<E> oneOf(Class<E> type) {
         String[] words = Arrays.stream(type.getEnumConstants())
@@ -80,9 +80,9 @@ public record Value<T>(String allowed, Function<String, T> reader) {
     /**
      * A whole number.
      *
-     * @param min the least one
-     * @param max the greatest one; {@link Long#MAX_VALUE} is not mentioned
-     * @return the kind
+     * @param min the minimum
+     * @param max the maximum; omitted from messages if it is {@link Long#MAX_VALUE}
+     * @return the parser
      */
     public static Value<Long> number(long min, long max) {
         return new Value<>("a whole number from " + range(min, max), text -> {
@@ -92,11 +92,11 @@ public record Value<T>(String allowed, Function<String, T> reader) {
     }
 
     /**
-     * A number of bytes; with the units KB, MB, GB and TB, which are powers of 1024.
+     * A size in bytes, optionally with the unit KB, MB, GB or TB (powers of 1024).
      *
-     * @param min the least one
-     * @param max the greatest one; {@link Long#MAX_VALUE} is not mentioned
-     * @return the kind
+     * @param min the minimum
+     * @param max the maximum; omitted from messages if it is {@link Long#MAX_VALUE}
+     * @return the parser
      */
     public static Value<Long> size(long min, long max) {
         return new Value<>(
@@ -107,26 +107,26 @@ public record Value<T>(String allowed, Function<String, T> reader) {
     }
 
     /**
-     * A number of bytes for each second; 0 stands for no limit.
+     * A rate in bytes per second, where 0 means unlimited.
      *
-     * @param min the least one beside 0
-     * @return the kind
+     * @param min the minimum other than 0
+     * @return the parser
      */
     public static Value<Long> rate(long min) {
         Value<Long> size = size(min, Long.MAX_VALUE);
         return new Value<>(
-                size.allowed().replace(" of bytes", " of bytes a second"),
+                size.allowed().replace(" of bytes", " of bytes per second"),
                 text -> text.equals("0") ? 0L : size.reader().apply(text.replaceFirst("(?i)\\s*/\\s*s$", "")));
     }
 
     /**
-     * One word with a meaning of its own, or another kind of value.
+     * Accepts either a keyword or another type of value.
      *
-     * @param word the word, in lower case
-     * @param meaning what it stands for
-     * @param other the other kind
-     * @param <T> type of what is read
-     * @return the kind
+     * @param word the keyword, in lower case
+     * @param meaning the keyword's value
+     * @param other parses anything else
+     * @param <T> the parsed type
+     * @return the parser
      */
     public static <T> Value<T> wordOr(String word, T meaning, Value<T> other) {
         return new Value<>(
@@ -135,11 +135,11 @@ public record Value<T>(String allowed, Function<String, T> reader) {
     }
 
     /**
-     * Several values.
+     * A list of values.
      *
-     * @param allowed what they should be
-     * @param separators the characters between them
-     * @return the kind; no value is empty
+     * @param allowed describes the expected items
+     * @param separators the separator characters
+     * @return the parser, which skips empty items
      */
     public static Value<List<String>> list(String allowed, String separators) {
         return new Value<>(
@@ -150,7 +150,7 @@ public record Value<T>(String allowed, Function<String, T> reader) {
                         .toList());
     }
 
-    /** Takes away quotes around a whole value; a list of values in quotes keeps them for its items. */
+    /** Strips quotes that enclose the whole value. A list of quoted items is left unchanged. */
     static String unquoted(String text) {
         char first = text.isEmpty() ? 0 : text.charAt(0);
         int end = text.length() - 1;
@@ -164,14 +164,14 @@ public record Value<T>(String allowed, Function<String, T> reader) {
         }
         Matcher measure = measure(text);
         long number = Long.parseLong(measure.group(1));
-        require(number < MAX_TIME, text); // so that nobody's arithmetic overflows
+        require(number < MAX_TIME, text); // keeps later arithmetic from overflowing
         return switch (measure.group(2)) {
             case "ms", "msec", "msecs", "milli", "millis", "millisecond", "milliseconds" -> Duration.ofMillis(number);
             case "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(number);
             case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(number);
             case "h", "hr", "hrs", "hour", "hours" -> Duration.ofHours(number);
             case "d", "day", "days" -> Duration.ofDays(number);
-            default -> throw new IllegalArgumentException("no unit of time");
+            default -> throw new IllegalArgumentException("unknown time unit");
         };
     }
 

@@ -13,12 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The text of a {@code .cfg} file, to find out what a value has lost before it was delivered. */
+/** The raw text of a {@code .cfg} file, used to detect values that Karaf damaged before delivering them. */
 final class WrittenFile {
-    /** Replaced by Karaf when it reads the file, or later. */
+    /** A placeholder that Karaf substitutes while or after it reads the file. */
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^{}]*}|\\$\\[[a-z]+:[^\\]]*]");
 
-    /** A backslash before one of these is an escape on purpose, as tools write it. */
+    /** A backslash before one of these is a deliberate escape, as written by tools. */
     private static final String ESCAPED = "\\:=#! \t$[]{}\"',;@";
 
     private final Map<String, String> texts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -27,24 +27,24 @@ final class WrittenFile {
         lines.stringPropertyNames().forEach(key -> texts.put(key, lines.getProperty(key)));
     }
 
-    /** Reads a file; null if it cannot be read, and its values count as they are delivered. */
+    /** Reads a file. Returns null if it is unreadable, in which case the delivered values are trusted. */
     static @Nullable WrittenFile read(Path file) {
         try {
             Properties texts = new Properties();
             String content = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
             texts.load(new StringReader(content.replaceFirst("^\u00EF\u00BB\u00BF", "")
-                    .replaceAll("\\\\(?!\\R)", "\\\\\\\\"))); // so that backslashes stay
+                    .replaceAll("\\\\(?!\\R)", "\\\\\\\\"))); // preserves backslashes
             return new WrittenFile(texts);
         } catch (IOException e) {
             return null;
         }
     }
 
-    /** What is wrong with a value, whoever wrote it; null if nothing is. */
+    /** Checks a value from any source for control characters and unresolved variables. Returns the error, or null. */
     static @Nullable String unreadable(String value) {
         if (value.chars().anyMatch(Character::isISOControl)) {
             return Printable.value(value)
-                    + " is not allowed: it has characters that cannot be shown; save the file in UTF-8";
+                    + " is not allowed: it contains unprintable characters; save the file in UTF-8";
         }
         Matcher variable = VARIABLE.matcher(value);
         return variable.find() ? withoutValue(value, variable.group()) : null;
@@ -55,10 +55,10 @@ final class WrittenFile {
     }
 
     /**
-     * What a value has lost.
+     * Detects lost backslashes and undefined variables.
      *
      * @param delivered the value as the container delivers it
-     * @return what was written, and what is wrong with it; null if nothing was lost, or the value is from elsewhere
+     * @return the raw text and the error, or null if the value is intact or does not come from this file
      */
     @Nullable
     String loss(String key, String delivered) {
@@ -66,7 +66,7 @@ final class WrittenFile {
         if (text.indexOf('\\') < 0 && text.indexOf('$') < 0) {
             return null;
         }
-        StringBuilder left = new StringBuilder();
+        StringBuilder unescaped = new StringBuilder();
         boolean lost = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -80,11 +80,11 @@ final class WrittenFile {
                     c = "tnrf".indexOf(c) < 0 ? c : "\t\n\r\f".charAt("tnrf".indexOf(c));
                 }
             }
-            left.append(c);
+            unescaped.append(c);
         }
-        String value = left.toString().trim();
+        String value = unescaped.toString().trim();
         if (lost && matches(value, "(.*)", delivered) != null) {
-            return text + " is not allowed: such a file loses single backslashes; write / or \\\\ in their place";
+            return text + " is not allowed: Karaf strips single backslashes from .cfg files; write / or \\\\ instead";
         }
         if (value.contains("${") && matches(value, "(.+)", delivered) == null) {
             String empty = emptyVariable(value, delivered);
@@ -101,14 +101,14 @@ final class WrittenFile {
         for (int group = 1; variable.find(); group++) {
             boolean empty =
                     groups == null ? delivered.isEmpty() : groups.group(group).isEmpty();
-            if (empty && !variable.group().matches(".*:[-+].*")) { // else it is empty on purpose
+            if (empty && !variable.group().matches(".*:[-+].*")) { // otherwise it is deliberately empty
                 return variable.group();
             }
         }
         return null;
     }
 
-    /** The delivered value matched against the written one, with something in place of each variable. */
+    /** Matches the delivered value against the raw one, with a pattern in place of each variable. */
     private static @Nullable Matcher matches(String value, String variable, String delivered) {
         StringBuilder pattern = new StringBuilder();
         Matcher variables = VARIABLE.matcher(value);

@@ -1,4 +1,7 @@
-/** How the files of {@code etc} are read. The bundle {@code services} has a copy of this package, so that it stays when this one is replaced. */
+/**
+ * Parses the configuration files in {@code etc}. The bundle {@code services} has a copy of this package, so that it
+ * keeps running when this bundle is replaced.
+ */
 @Export(substitution = Export.Substitution.NOIMPORT)
 @NullMarked
 package io.ngrid.spi.settings;

@@ -4,10 +4,10 @@ import io.ngrid.spi.LogPosition;
 import java.util.List;
 
 /**
- * A backup that was written.
+ * A completed backup.
  *
- * @param position the last entry that its state has applied
- * @param bytes its size
- * @param content what is in it, as {@link BackupOrder.Describer} said
+ * @param position the last entry included
+ * @param bytes the size
+ * @param content the summary from the {@link BackupOrder.Describer}
  */
 public record Backup(LogPosition position, long bytes, List<String> content) {}

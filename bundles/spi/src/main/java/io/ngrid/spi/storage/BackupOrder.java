@@ -6,15 +6,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A backup to be written.
+ * The parameters of a backup.
  *
- * @param directory where to; must not exist, its parent must
- * @param spareBytes so much space has to be left there
- * @param cluster name of the cluster
- * @param taken wall-clock time, for people
- * @param logTime the current log time, which in a quiet cluster is later than that of the last entry [T6]
- * @param describer says what is in it
- * @param copying hears how far it is
+ * @param directory the target directory; must not exist, but its parent must
+ * @param spareBytes the minimum space to leave free there
+ * @param cluster the cluster name
+ * @param taken the wall-clock time, for display
+ * @param logTime the current log time, which in an idle cluster is later than that of the last entry [T6]
+ * @param describer summarizes the content
+ * @param copying receives progress updates
  */
 public record BackupOrder(
         Path directory,
@@ -24,28 +24,28 @@ public record BackupOrder(
         long logTime,
         Describer describer,
         Copying copying) {
-    /** Says what is in a state. */
+    /** Summarizes the content of a state. */
     @FunctionalInterface
     public interface Describer {
         /**
-         * Describes it.
+         * Describes a state.
          *
          * @param state the state
-         * @return a line for each queue and map, as {@code queue orders = 12000}
+         * @return one line per queue and map, such as {@code queue orders = 12000}
          * @throws IOException from {@code state}
          */
         List<String> describe(Checkpoints.Loaded state) throws IOException;
     }
 
-    /** Hears how far a backup is, between any two pieces of 1 MiB. */
+    /** Receives the progress of a backup after each chunk of 1 MiB. */
     @FunctionalInterface
     public interface Copying {
         /**
-         * Some more was copied. May wait, so that the disk has time for other work; may throw to end the backup.
+         * Reports progress. May block to throttle the backup, or throw to abort it.
          *
-         * @param bytes what is copied by now
-         * @param all what there is to copy
+         * @param bytes the bytes copied so far
+         * @param totalBytes the total bytes to copy
          */
-        void copied(long bytes, long all);
+        void copied(long bytes, long totalBytes);
     }
 }

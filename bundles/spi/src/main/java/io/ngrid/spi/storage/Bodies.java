@@ -4,26 +4,27 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * Bodies of queue elements. Between checkpoints the changelog is the truth and new bodies wait in memory; a checkpoint
- * writes those that are still live into the queue's NQueue segments. Queues are known by their creation index.
+ * Stores the bodies of queue elements. Between checkpoints the changelog is authoritative and new bodies stay in
+ * memory. A checkpoint writes those that are still live to the queue's NQueue segments. Queues are identified by their
+ * creation index.
  */
 public interface Bodies {
     /**
-     * Keeps a new body in memory. Apply thread only; no I/O.
+     * Stores a new body in memory. Apply thread only; no I/O.
      *
      * @param queue the queue's creation index
-     * @param sequence the element's sequence, higher than any before in this queue; gaps are allowed
-     * @param body the body; belongs to the store
+     * @param sequence the element's sequence, higher than all earlier ones in this queue; gaps are allowed
+     * @param body the body; the store takes ownership
      */
     void put(long queue, long sequence, byte[] body);
 
     /**
-     * Keeps new bodies of elements in a row, which lie back to back in one array. As {@link #put(long, long, byte[])}.
+     * Like {@link #put(long, long, byte[])}, for consecutive elements whose bodies are packed into one array.
      *
      * @param queue the queue's creation index
      * @param first the first element's sequence
-     * @param data the array; belongs to the store, which keeps all of it as long as it needs one body
-     * @param bounds where each body begins, and at the end where the last one ends
+     * @param data the array; the store takes ownership and retains all of it while it needs any body
+     * @param bounds the start offset of each body, followed by the end offset of the last
      */
     default void put(long queue, long first, byte[] data, int[] bounds) {
         for (int i = 0; i < bounds.length - 1; i++) {
@@ -32,8 +33,8 @@ public interface Bodies {
     }
 
     /**
-     * Lets the bodies of elements in a row go, all of which are there. Apply thread only; no I/O: files go after the next
-     * checkpoint.
+     * Releases the bodies of consecutive elements, which must all exist. Apply thread only; no I/O, because files are
+     * deleted after the next checkpoint.
      *
      * @param queue the queue's creation index
      * @param first the first element's sequence
@@ -42,30 +43,30 @@ public interface Bodies {
     void release(long queue, long first, long last);
 
     /**
-     * Reads a body from memory or disk. Reader threads; any number. A body is not released while a result that the state
-     * stores refers to it [S3].
+     * Reads a body from memory or disk. May be called concurrently by reader threads. A body is not released while a
+     * stored result refers to it [S3].
      *
      * @param queue the queue's creation index
      * @param sequence the element's sequence
-     * @return the body; not to be changed
-     * @throws StorageException if it is not there or cannot be read
+     * @return the body; must not be modified
+     * @throws StorageException if it is missing or unreadable
      */
     byte[] read(long queue, long sequence);
 
     /**
-     * Reads bodies from disk that may be asked for next; what cannot be read is left out. Reader threads.
+     * Prefetches bodies from disk, skipping unreadable ones. Called by reader threads.
      *
      * @param queue the queue's creation index
-     * @param fromSequence the first element's sequence, if it is there
-     * @param maxBytes bound of all bodies, passed by at most one
-     * @return the bodies by sequence; perhaps none
+     * @param fromSequence the first sequence to read, if it exists
+     * @param maxBytes the size limit, which the last body may exceed
+     * @return the bodies by sequence; may be empty
      */
     default Map<Long, byte[]> readAhead(long queue, long fromSequence, long maxBytes) {
         return Map.of();
     }
 
     /**
-     * Whether {@link #read} would answer from memory. Any thread.
+     * Whether {@link #read} would be served from memory. Thread-safe.
      *
      * @param queue the queue's creation index
      * @param sequence the element's sequence
@@ -74,18 +75,18 @@ public interface Bodies {
     boolean inMemory(long queue, long sequence);
 
     /**
-     * Notes which bodies are live now. Apply thread only, between two entries; costs no I/O. Bodies released later stay
-     * readable for the checkpoint until it is published.
+     * Captures the set of live bodies. Apply thread only, between two entries; no I/O. Bodies released later remain
+     * readable by the checkpoint until it is published.
      *
-     * @param index the index that the state has applied
+     * @param index the applied index
      * @param epoch that entry's epoch
      * @param time that entry's log time
-     * @return what was live
+     * @return the captured set
      */
     FrozenBodies freeze(long index, long epoch, long time);
 
     /**
-     * What the bodies that wait in memory take there, with what comes with each. Any thread.
+     * The memory used by unwritten bodies, including overhead. Thread-safe.
      *
      * @return the bytes
      */

@@ -5,61 +5,62 @@ import io.ngrid.spi.LogReader;
 import java.util.List;
 
 /**
- * The log on disk. The event loop stages changes and reads; the log-writer thread carries them out. A change is visible
- * to readers at once and durable after a {@link #flush} that returned its ticket or a higher one.
+ * The on-disk log. The event loop stages changes and reads, and the log writer thread writes the changes. A change is
+ * visible to readers immediately, and is durable once {@link #flush} has returned its ticket or a higher one.
  */
 public interface ChangeLog extends LogReader {
     /**
-     * Stages entries. Event loop only. Never waits: the node bounds what it proposes.
+     * Stages entries. Event loop only. Never blocks, because the node limits its proposals.
      *
-     * @param ticket number of the change; rises by one each
-     * @param entries the entries, the first one right behind the log's end
+     * @param ticket the sequence number of this change; increases by one
+     * @param entries the entries, starting directly after the last one in the log
      */
     void append(long ticket, List<LogEntry> entries);
 
     /**
-     * Stages a cut of the tail. Event loop only.
+     * Stages a truncation of the tail. Event loop only.
      *
-     * @param ticket number of the change; rises by one each
-     * @param fromIndex first index to go
+     * @param ticket the sequence number of this change; increases by one
+     * @param fromIndex the first index to remove
      */
     void truncate(long ticket, long fromIndex);
 
     /**
-     * Stages a compaction: segments that hold only entries up to an index may go. Event loop only; no ticket.
+     * Stages a compaction, which may delete segments that hold only entries up to an index. Event loop only; needs no
+     * ticket.
      *
      * @param index the index
-     * @param keepBytes so many bytes of the log stay in any case, for a node that was away for a short time; none if there is
-     *     little space on the disk [D3]
+     * @param keepBytes the minimum size of log to retain for briefly disconnected nodes; ignored when disk space is low
+     *     [D3]
      */
     void compact(long index, long keepBytes);
 
     /**
-     * Carries out all that is staged, with one fsync for it all [R1]. Log-writer thread only. One second after the last
-     * change it writes a seal, once. What there is no space for stays staged, and is tried again [D3].
+     * Writes all staged changes with a single fsync [R1]. Log writer thread only. Writes one seal a second after the
+     * last change. Changes for which there is no space stay staged and are retried [D3].
      *
      * @param nowNanos monotonic time
-     * @return the highest ticket durable, 0 if none yet
-     * @throws StorageException if anything fails; the log is poisoned from then on [D1]
+     * @return the highest durable ticket, or 0 if there is none yet
+     * @throws StorageException on any failure; the log is unusable afterwards [D1]
      */
     long flush(long nowNanos);
 
     /**
-     * Whether something staged waits for space on the disk [D3]. Any thread.
+     * Whether staged changes are waiting for disk space [D3]. Thread-safe.
      *
-     * @return true if it does
+     * @return true if they are
      */
     boolean isStalled();
 
     /**
-     * Whether {@link #flush} has something to do now. Any thread.
+     * Whether {@link #flush} has work to do. Thread-safe.
      *
      * @return true if it has
      */
     boolean hasStaged();
 
     /**
-     * When {@link #flush} has a seal to write if nothing is staged before; {@link Long#MAX_VALUE} for never. Log-writer
+     * When {@link #flush} must write a seal if nothing is staged first, or {@link Long#MAX_VALUE} for never. Log writer
      * thread only.
      *
      * @return monotonic time
@@ -67,35 +68,35 @@ public interface ChangeLog extends LogReader {
     long nextFlushNanos();
 
     /**
-     * Index up to which the log is durable. Any thread.
+     * The index up to which the log is durable. Thread-safe.
      *
      * @return the index
      */
     long flushedIndex();
 
     /**
-     * Bytes staged and not yet durable. Any thread.
+     * The size of the staged changes that are not yet durable. Thread-safe.
      *
      * @return the bytes
      */
     long stagedBytes();
 
     /**
-     * Size of a segment: of a log that is shorter nothing can be compacted. Any thread.
+     * The segment size. A shorter log cannot be compacted. Thread-safe.
      *
      * @return the size, in bytes
      */
     long segmentBytes();
 
     /**
-     * Fsyncs since the log was opened, and the time that they took. Any thread.
+     * Flush statistics since the log was opened. Thread-safe.
      *
-     * @return the figures
+     * @return the statistics
      */
     FlushFigures figures();
 
     /**
-     * Figures of the log's flushes.
+     * Flush statistics.
      *
      * @param forces number of fsyncs
      * @param entries entries made durable

@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The state's checkpoints, of which {@code CURRENT} names the one that counts. Checkpoint thread only, after the start. */
+/** The checkpoints of the state. {@code CURRENT} names the active one. After startup, checkpoint thread only. */
 public interface Checkpoints {
     /**
-     * The checkpoint that {@code CURRENT} names.
+     * Loads the checkpoint that {@code CURRENT} names.
      *
      * @return the checkpoint, or null if there is none yet
      * @throws CorruptionException if it is corrupt, or the log does not reach it [D2]
@@ -19,52 +19,52 @@ public interface Checkpoints {
     Loaded load();
 
     /**
-     * Writes a checkpoint and every body live at its instant, durably; {@code CURRENT} does not name it yet.
+     * Durably writes a checkpoint and its live bodies, without updating {@code CURRENT}.
      *
-     * @param instant the instant, from {@link Bodies#freeze}
+     * @param instant the result of {@link Bodies#freeze}
      * @param state writes the state
-     * @param live which bodies are live at the instant
+     * @param live identifies the bodies that were live at that point
      * @return bytes written
-     * @throws UnfinishedException if there is no space, or a file cannot be written [D3]; it may be tried again
+     * @throws UnfinishedException if there is no space or a file cannot be written [D3]; can be retried
      * @throws StorageException if an fsync failed [D1]; nothing is released
      */
     long write(FrozenBodies instant, StateWriter state, LiveBodies live);
 
     /**
-     * Makes {@code CURRENT} name the checkpoint written last, durably; deletes what it does not name, and bodies released
-     * before its instant. Only when the node's own log is durable up to its index.
+     * Durably points {@code CURRENT} to the last checkpoint written, then deletes unreferenced files and bodies
+     * released before it. The local log must be durable up to the checkpoint's index.
      *
-     * @throws UnfinishedException if there is no space for {@code CURRENT} [D3]; it may be tried again
+     * @throws UnfinishedException if there is no space for {@code CURRENT} [D3]; can be retried
      * @throws StorageException if an fsync failed [D1]
      */
     void publish();
 
     /**
-     * Index of the checkpoint that {@code CURRENT} names. Any thread.
+     * The index of the checkpoint that {@code CURRENT} names. Thread-safe.
      *
      * @return the index, 0 if there is none
      */
     long index();
 
     /**
-     * Pins the checkpoint that {@code CURRENT} names, to be sent to a peer or read. Any thread.
+     * Pins the checkpoint that {@code CURRENT} names, so that it can be read or sent to a peer. Thread-safe.
      *
-     * @return it and its files, or null if there is none yet
+     * @return the checkpoint and its files, or null if there is none yet
      * @throws StorageException if it cannot be read
      */
     @Nullable
     Snapshot pin();
 
     /**
-     * Begins to receive a peer's checkpoint [C1], where an earlier attempt has left off, also before a restart: files of that
-     * very checkpoint that are whole, verified and durable are kept. What is left of another one is deleted.
+     * Starts or resumes receiving a peer's checkpoint [C1], even across a restart. Complete, verified and durable files
+     * of the same checkpoint are kept; leftovers of any other are deleted.
      *
-     * @param index the index that its state has applied
+     * @param index the checkpoint's applied index
      * @param epoch that entry's epoch
-     * @param length length of the checkpoint's own file, in bytes
-     * @param source the storage whose checkpoint it is
-     * @return where its pieces go; {@link IncomingSnapshot#position} says which is the first
-     * @throws UnfinishedException if it cannot be begun, for lack of space perhaps [D3]
+     * @param length the length of the checkpoint file, in bytes
+     * @param source the storage that wrote the checkpoint
+     * @return the sink for the chunks, which start at {@link IncomingSnapshot#position}
+     * @throws UnfinishedException if it cannot start, for example for lack of space [D3]
      * @throws StorageException if an fsync failed [D1]
      */
     IncomingSnapshot receive(long index, long epoch, long length, StorageId source);
@@ -73,15 +73,15 @@ public interface Checkpoints {
     @FunctionalInterface
     interface StateWriter {
         /**
-         * Writes it.
+         * Writes the state.
          *
-         * @param out where to
+         * @param out the destination
          * @throws IOException from {@code out}
          */
         void write(DataOutput out) throws IOException;
     }
 
-    /** Knows what a state refers to. Asked only when files hold little that is live. */
+    /** Identifies the bodies that a state refers to. Consulted only for files with little live data. */
     @FunctionalInterface
     interface LiveBodies {
         /**
@@ -94,12 +94,12 @@ public interface Checkpoints {
     }
 
     /**
-     * A checkpoint.
+     * A loaded checkpoint.
      *
-     * @param index the index that the state has applied
+     * @param index the applied index
      * @param epoch that entry's epoch
      * @param time that entry's log time
-     * @param state the state; to be read once
+     * @param state the serialized state; can be read once
      */
     record Loaded(long index, long epoch, long time, DataInput state) {}
 }

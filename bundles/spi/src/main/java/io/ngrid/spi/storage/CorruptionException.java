@@ -1,6 +1,6 @@
 package io.ngrid.spi.storage;
 
-/** A file holds what was never written to it, or lacks what was [D2]. */
+/** The content of a file differs from what was written to it [D2]. */
 public class CorruptionException extends StorageException {
     private static final long serialVersionUID = 1L;
 
@@ -9,11 +9,11 @@ public class CorruptionException extends StorageException {
     private final String what;
 
     /**
-     * Makes the exception.
+     * Creates the exception.
      *
      * @param file the file
-     * @param offset where in it, in bytes
-     * @param what what is wrong there
+     * @param offset the byte offset of the corruption
+     * @param what describes the corruption
      */
     public CorruptionException(String file, long offset, String what) {
         super(file + " is corrupt at offset " + offset + ": " + what, null);
@@ -23,7 +23,7 @@ public class CorruptionException extends StorageException {
     }
 
     /**
-     * The file.
+     * The corrupt file.
      *
      * @return its path
      */
@@ -32,7 +32,7 @@ public class CorruptionException extends StorageException {
     }
 
     /**
-     * Where in the file.
+     * The location of the corruption.
      *
      * @return the offset, in bytes
      */
@@ -41,9 +41,9 @@ public class CorruptionException extends StorageException {
     }
 
     /**
-     * What is wrong there.
+     * Describes the corruption.
      *
-     * @return a sentence
+     * @return the description
      */
     public String what() {
         return what;

@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A directory tree on a disk: the one door to files. Real in production, simulated under test. Paths are relative to its
- * root, with {@code /} between names.
+ * A directory tree through which all file access goes, so that tests can simulate it. Paths are relative to its root
+ * and separated by {@code /}.
  *
- * <p>What is written is durable only after {@link DiskFile#force}, and a file, a rename or a deletion only after
- * {@link #forceDirectory} of its directory. Called only by private threads that nobody interrupts [D4].
+ * <p>Written data is durable only after {@link DiskFile#force}. A new file, rename or deletion is durable only after
+ * {@link #forceDirectory} on its directory. Called only by private threads that are never interrupted [D4].
  *
- * <p>Any operation may throw a {@link ShortageException}, except for closing and for the fsync itself.
+ * <p>Any operation except close and fsync may throw a {@link ShortageException}.
  */
 public interface Disk extends AutoCloseable {
     /**
      * Opens a file for reading and writing.
      *
      * @param path the file
-     * @param create whether to make it if missing
+     * @param create whether to create it if it is missing
      * @return the file
      * @throws java.nio.file.NoSuchFileException if it is missing and {@code create} is false
      * @throws IOException if it cannot be opened
@@ -29,12 +29,12 @@ public interface Disk extends AutoCloseable {
      *
      * @param path the path
      * @return true if it does
-     * @throws IOException if that cannot be found out
+     * @throws IOException if that cannot be determined
      */
     boolean exists(String path) throws IOException;
 
     /**
-     * Names in a directory, sorted.
+     * Lists a directory in sorted order.
      *
      * @param directory the directory, empty for the root
      * @return the names; empty if there is no such directory
@@ -43,7 +43,7 @@ public interface Disk extends AutoCloseable {
     List<String> list(String directory) throws IOException;
 
     /**
-     * Makes a directory and those above it, with owner-only rights, if missing.
+     * Creates a directory and any missing parents, with owner-only permissions.
      *
      * @param directory the directory
      * @throws IOException if that fails
@@ -51,7 +51,8 @@ public interface Disk extends AutoCloseable {
     void createDirectory(String directory) throws IOException;
 
     /**
-     * Renames a file or directory atomically, replacing a file or an empty directory. Open files stay open, for writes too.
+     * Renames a file or directory atomically, replacing a file or an empty directory. Open files remain readable and
+     * writable.
      *
      * @param from the file
      * @param to its new path
@@ -124,34 +125,34 @@ public interface Disk extends AutoCloseable {
      *
      * @param path name of the lock file
      * @return false if another process, or another instance in this one, holds it
-     * @throws IOException if the lock file cannot be made
+     * @throws IOException if the lock file cannot be created
      */
     boolean lock(String path) throws IOException;
 
     /**
-     * Space that may still be written.
+     * The usable free space.
      *
      * @return the space, in bytes
-     * @throws IOException if that cannot be found out
+     * @throws IOException if that cannot be determined
      */
     long usableBytes() throws IOException;
 
     /**
-     * Size of the whole file system, used or not.
+     * The total size of the file system.
      *
      * @return the size, in bytes
-     * @throws IOException if that cannot be found out
+     * @throws IOException if that cannot be determined
      */
     long totalBytes() throws IOException;
 
     /**
-     * Where the tree is, for messages.
+     * The root directory, for messages.
      *
      * @return its path
      */
     String root();
 
-    /** Gives up the lock. Open files are closed by their owners. */
+    /** Releases the lock. Open files must be closed by their owners. */
     @Override
     void close() throws IOException;
 }

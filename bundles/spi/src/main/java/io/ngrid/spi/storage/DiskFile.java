@@ -4,51 +4,51 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * An open file of a {@link Disk}. Reads are safe for any thread, all else for one at a time, but {@link #force}, the fsync,
- * may run beside a write. No operation needs another file descriptor.
+ * An open file of a {@link Disk}. Reads are thread-safe. Other calls must not overlap, except that {@link #force} may
+ * run concurrently with a write. No operation needs another file descriptor.
  */
 public interface DiskFile extends AutoCloseable {
     /**
      * The file's length.
      *
      * @return the length, in bytes
-     * @throws IOException if that cannot be found out
+     * @throws IOException if that cannot be determined
      */
     long size() throws IOException;
 
     /**
      * Reads at a position until the buffer is full or the file ends.
      *
-     * @param target where to
-     * @param position where from
-     * @return bytes read, 0 at or behind the end
+     * @param target the destination
+     * @param position the file offset
+     * @return the bytes read; 0 at or beyond the end
      * @throws IOException if reading fails
      */
     int read(ByteBuffer target, long position) throws IOException;
 
     /**
-     * Writes all of some buffers, one behind the other, at a position; the file grows as needed. An interrupt of the
-     * thread neither ends it nor harms the file, so any thread may call it [D4].
+     * Writes the buffers completely and consecutively at a position, extending the file as needed. An interrupt neither
+     * aborts the write nor closes the file, so any thread may call this [D4].
      *
-     * @param sources what to write
-     * @param position where to
+     * @param sources the data
+     * @param position the file offset
      * @throws IOException if writing fails; an unknown part may have been written
      */
     void write(ByteBuffer[] sources, long position) throws IOException;
 
     /**
-     * Says that many small writes will come to a range. The file may grow to its end, by zeros in blocks of its own, and
-     * the writes may then be cheaper. Where that is not possible, nothing happens. May run beside writes to what the file has
-     * already. While this object is open, the file must not be truncated through another one.
+     * Hints that a range will receive many small writes. To make them cheaper, the file may be extended to the end of
+     * the range with allocated zeros. Does nothing where that is unsupported. May run concurrently with writes to the
+     * existing part of the file. While this object is open, the file must not be truncated through another one.
      *
-     * @param from first byte; what the file holds from there on will be overwritten
-     * @param to behind the last one
+     * @param from the start of the range; existing data from here on will be overwritten
+     * @param to the end of the range, exclusive
      * @throws IOException if the file is left in an unknown state
      */
     default void prepare(long from, long to) throws IOException {}
 
     /**
-     * Cuts the file, or does nothing if it is not longer.
+     * Truncates the file if it is longer than the given size.
      *
      * @param size its new length
      * @throws IOException if that fails
@@ -56,7 +56,8 @@ public interface DiskFile extends AutoCloseable {
     void truncate(long size) throws IOException;
 
     /**
-     * Makes content and length durable. After a failure the file's content is unknown: never try again [D1].
+     * Makes the content and length durable. Never retry after a failure, because the file's content is then unknown
+     * [D1].
      *
      * @throws IOException if it failed
      */

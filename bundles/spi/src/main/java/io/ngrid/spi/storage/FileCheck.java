@@ -1,27 +1,27 @@
 package io.ngrid.spi.storage;
 
 /**
- * What a check found in one file.
+ * The result of verifying one file.
  *
- * @param file the file, below the data directory
- * @param content what it is
- * @param records records, blocks, slots or elements that were read
- * @param bytes bytes that were read
- * @param verdict what is to be thought of it
- * @param note why, and from which offset on; empty if all is well
+ * @param file the path relative to the data directory
+ * @param content the file's type
+ * @param records the number of records, blocks, slots or elements read
+ * @param bytes the number of bytes read
+ * @param verdict the result
+ * @param note the reason and offset; empty if the file is intact
  */
 public record FileCheck(String file, String content, long records, long bytes, Verdict verdict, String note) {
-    /** What is to be thought of a file. */
+    /** The condition of a file. */
     public enum Verdict {
-        /** All of it is as it was written. */
+        /** Intact. */
         OK,
-        /** Nothing that counts: the next start deletes or cuts it. */
+        /** Obsolete: the next startup deletes or truncates it. */
         LEFT_OVER,
-        /** Half-written at the end by a crash: it was never acknowledged, and the next start cuts or repairs it. */
+        /** Ends in a torn write that was never acknowledged. The next startup truncates or repairs it. */
         TORN,
-        /** Not looked at, as it lies behind corruption. */
+        /** Not read, because it follows corrupt data. */
         UNREAD,
-        /** It holds what was never written to it, or lacks what was [D2]. */
+        /** The content differs from what was written [D2]. */
         CORRUPT
     }
 }

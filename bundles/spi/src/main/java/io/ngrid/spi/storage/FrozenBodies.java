@@ -1,9 +1,9 @@
 package io.ngrid.spi.storage;
 
-/** Which bodies were live at one index of the log: what a checkpoint is written of. Only the storage looks inside. */
+/** The bodies that were live at one log index, from which a checkpoint is written. Opaque outside the storage. */
 public interface FrozenBodies {
     /**
-     * The index that the state had applied.
+     * The applied index at that point.
      *
      * @return the index
      */

@@ -4,7 +4,7 @@ import io.ngrid.spi.message.StorageHistories;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a node keeps of one replicated log: vote, log, checkpoints, bodies of queue elements. */
+/** A node's persistent state for one replicated log: the vote, the log, checkpoints and element bodies. */
 public interface Group extends AutoCloseable {
     /**
      * The vote.
@@ -14,14 +14,14 @@ public interface Group extends AutoCloseable {
     VoteStore votes();
 
     /**
-     * What is known of the histories of the voters' storages, this one included [M8].
+     * The known histories of the voters' storages, including this one [M8].
      *
-     * @return what was kept last; nothing if that cannot be read
+     * @return the histories last saved; empty if they are unreadable
      */
     List<StorageHistories.Known> histories();
 
     /**
-     * Keeps that, durably. Checkpoint thread only.
+     * Saves the histories durably. Checkpoint thread only.
      *
      * @param known the histories
      * @throws UnfinishedException if there is no space
@@ -60,23 +60,23 @@ public interface Group extends AutoCloseable {
     Checkpoints checkpoints();
 
     /**
-     * The bodies of queue elements, as the latest checkpoint has them; replay brings the rest.
+     * The element bodies as of the latest checkpoint. Log replay restores the rest.
      *
      * @return their store
      */
     Bodies bodies();
 
     /**
-     * Space on the disk [D3].
+     * Disk space [D3].
      *
-     * @param leftBytes what will be left when the next checkpoint is written, about
-     * @param lowBytes with less than this left nothing more is to be taken on that takes space
-     * @param reserveLacks what the reserve does not hold yet of what it is to hold
-     * @param isCritical whether the reserve was given away, or not even that was enough
+     * @param leftBytes the estimated free space after the next checkpoint
+     * @param lowBytes the free space below which operations that need space are rejected
+     * @param reserveLacks the part of the reserve that is not yet allocated
+     * @param isCritical whether the reserve has been used, or was not even sufficient
      */
     record Space(long leftBytes, long lowBytes, long reserveLacks, boolean isCritical) {
         /**
-         * How much has to be left where there was too little: a quarter more.
+         * The free space needed to recover from a low-space condition: 25% above the threshold.
          *
          * @return the bytes
          */
@@ -86,7 +86,7 @@ public interface Group extends AutoCloseable {
     }
 
     /**
-     * How much space there is. Where it is little, the log takes less from then on. Checkpoint thread only.
+     * Measures the disk space. If it is low, the log uses less from then on. Checkpoint thread only.
      *
      * @return the space
      * @throws UnfinishedException if that cannot be determined now, or if descriptors or memory have run out
@@ -94,57 +94,57 @@ public interface Group extends AutoCloseable {
     Space space();
 
     /**
-     * Makes a step towards the reserve: blocks that are given to the log when it finds no space [D3]. Checkpoint thread only.
+     * Allocates the next part of the reserve, which is released to the log when the disk is full [D3]. Checkpoint
+     * thread only.
      *
-     * @return whether all of it is held now
+     * @return whether the reserve is complete
      * @throws UnfinishedException if the step failed and no reserve is held
      */
     boolean reserve();
 
     /**
-     * What it takes on disk.
+     * The disk usage.
      *
-     * @return log, checkpoints, bodies and reserve together, in bytes
+     * @return the total bytes of the log, checkpoints, bodies and reserve
      */
     long diskBytes();
 
     /**
-     * Puts a snapshot, whole and beyond the checkpoint, in the place of the state, in one durable step [C1]. The log is kept
-     * if it holds the snapshot's last entry on disk, else it begins anew behind it. The group has to be closed then: the
-     * next {@link Storage#openGroup} opens what was installed, and so does a start after a crash. All threads of the group
-     * have ended.
+     * Atomically and durably replaces the state with a complete snapshot that is newer than the checkpoint [C1]. The
+     * log is kept if the snapshot's last entry is on disk in it; otherwise it restarts after that entry. All threads of
+     * the group must have ended, and the group must be closed afterwards. The next {@link Storage#openGroup} opens the
+     * installed state, even after a crash.
      *
-     * @param snapshot the snapshot, of which {@link IncomingSnapshot#write} has said that it is whole
-     * @throws UnfinishedException if there is no space for {@code CURRENT}: the group is as it was
+     * @param snapshot a snapshot that {@link IncomingSnapshot#write} has reported complete
+     * @throws UnfinishedException if there is no space for {@code CURRENT}; the group is unchanged
      * @throws StorageException if an fsync failed [D1]
      */
     void install(IncomingSnapshot snapshot);
 
     /**
-     * Reads all its files, as far as they are known to be written, and the identity; changes nothing. Any thread that nobody
-     * interrupts [D4].
+     * Verifies the identity and the written part of every file. Read-only. Any thread that is never interrupted [D4].
      *
-     * @param reading told each file before it is read; may throw to end it
-     * @return what was found
+     * @param reading called before each file is read; may throw to abort
+     * @return the report
      * @throws StorageException if a directory cannot be read, or the group was closed meanwhile
      */
     StorageReport verify(Consumer<String> reading);
 
     /**
-     * Writes the latest checkpoint, with all bodies, into a directory of its own, durably, and reads it again. Any thread that
-     * nobody interrupts [D4]; a failure there is none of the node's.
+     * Durably writes the latest checkpoint and all bodies to a new directory, and verifies the copy. Any thread that is
+     * never interrupted [D4]. A failure in that directory does not degrade the node.
      *
-     * @param order what to write
-     * @return what was written
+     * @param request the parameters
+     * @return a summary of the backup
      * @throws IllegalArgumentException if the directory exists or its parent does not
      * @throws IllegalStateException if there is no checkpoint yet
-     * @throws StorageException if it cannot be written, or a file of the node is damaged; nothing is left in the directory
+     * @throws StorageException if it cannot be written or a file of the node is corrupt; the partial backup is deleted
      */
-    default Backup backUp(BackupOrder order) {
-        throw new UnsupportedOperationException("this storage is in no directory");
+    default Backup backUp(BackupOrder request) {
+        throw new UnsupportedOperationException("this storage is not backed by a directory");
     }
 
-    /** Closes all files. What was not flushed is lost. */
+    /** Closes all files. Unflushed changes are lost. */
     @Override
     void close();
 }

@@ -7,13 +7,15 @@ import io.ngrid.spi.StorageId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a data directory belongs to.
+ * Identifies the owner of a data directory.
  *
  * @param node the node
  * @param storage its storage ID
  * @param cluster its cluster, or null before it has one
- * @param start how often the directory was opened, this time included; rises durably before the node does anything
- * @param level the highest {@link FeatureLevel} that the directory may hold: a version that does not know it must not open it [U1]
+ * @param start the number of times that the directory has been opened, including this one; incremented durably before
+ *     the node does anything else
+ * @param level the highest {@link FeatureLevel} that the directory may contain; a version that does not support it must
+ *     not open the directory [U1]
  */
 public record Identity(
         NodeId node, StorageId storage, @Nullable ClusterId cluster, long start, int level) {
@@ -23,7 +25,7 @@ public record Identity(
      * @param node the node
      * @param storage its storage ID
      * @param cluster its cluster, or null
-     * @param start how often the directory was opened
+     * @param start the number of times that the directory has been opened
      */
     public Identity(NodeId node, StorageId storage, @Nullable ClusterId cluster, long start) {
         this(node, storage, cluster, start, FeatureLevel.FIRST);

@@ -1,50 +1,50 @@
 package io.ngrid.spi.storage;
 
 /**
- * A snapshot on its way in, beside all that counts [C1]: nothing depends on it before {@link Group#install}. Its pieces come
- * in order. Checkpoint thread only.
+ * A snapshot being received [C1]. It is kept apart from the active state, and nothing depends on it before
+ * {@link Group#install}. Chunks arrive in order. Checkpoint thread only.
  */
 public interface IncomingSnapshot {
     /**
-     * The index that its state has applied.
+     * The snapshot's applied index.
      *
      * @return the index
      */
     long index();
 
     /**
-     * That entry's epoch.
+     * The epoch of the entry at that index.
      *
      * @return the epoch
      */
     long epoch();
 
     /**
-     * Where the next piece belongs, all files one behind the other.
+     * The offset of the next chunk in the concatenation of all files.
      *
      * @return the position, in bytes
      */
     long position();
 
     /**
-     * Length of all files.
+     * The total length of all files.
      *
-     * @return the length, in bytes; 0 before the first file is whole, which names the others
+     * @return the length in bytes; 0 until the first file, which lists the others, is complete
      */
     long length();
 
     /**
-     * Writes the next piece. A file is made durable when it is whole, and verified.
+     * Writes the next chunk. Each file is synced and verified when it is complete.
      *
-     * @param bytes the piece
-     * @return whether that was the last one: all is there, verified, and durable
-     * @throws IllegalArgumentException if it is more than the file lacks in which it begins, or none is lacking
-     * @throws CorruptionException if what came is not what was sent; it has to be discarded
-     * @throws UnfinishedException if it could not be written, for lack of space perhaps [D3]; it has to be discarded
+     * @param bytes the chunk
+     * @return whether the snapshot is now complete, verified and durable
+     * @throws IllegalArgumentException if the chunk extends beyond its file, or the snapshot is already complete
+     * @throws CorruptionException if the received data is corrupt; discard the snapshot
+     * @throws UnfinishedException if the write failed, for example for lack of space [D3]; discard the snapshot
      * @throws StorageException if an fsync failed [D1]
      */
     boolean write(byte[] bytes);
 
-    /** Deletes all of it. */
+    /** Deletes all received files. */
     void discard();
 }

@@ -1,7 +1,7 @@
 package io.ngrid.spi.storage;
 
 /**
- * What a node remembers of log time across a restart [T2].
+ * The log time information that a node keeps across a restart [T2].
  *
  * @param epoch the epoch of the last entry in its log
  * @param measured the log time that it had measured in that epoch

@@ -5,12 +5,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a backup holds, or the data directory of a node that is not running. Changes nothing there. One thread, which nobody
- * interrupts.
+ * A read-only view of a backup, or of the data directory of a stopped node. Must be used by a single thread that is
+ * never interrupted.
  */
 public interface SavedState extends AutoCloseable {
     /**
-     * Whose it is, and which {@link io.ngrid.spi.FeatureLevel} its readers need [U1].
+     * The owner, and the {@link io.ngrid.spi.FeatureLevel} required to read the state [U1].
      *
      * @return the identity of the node that wrote it
      */
@@ -27,27 +27,28 @@ public interface SavedState extends AutoCloseable {
     /**
      * The state at the last checkpoint.
      *
-     * @return it, or null if there is none yet: then the log holds all there ever was
-     * @throws CorruptionException if it is damaged
+     * @return the checkpoint, or null if there is none yet, in which case the log is complete
+     * @throws CorruptionException if it is corrupt
      */
     Checkpoints.@Nullable Loaded checkpoint();
 
     /**
-     * Reads bodies that the checkpoint lists, in their order.
+     * Reads bodies that the checkpoint lists, in sequence order.
      *
      * @param queue the queue's creation index
-     * @param from first sequence
-     * @param to behind the last sequence; every one before it has to be there
-     * @param sink given each body
-     * @throws CorruptionException if one is damaged or missing; those before it were given
+     * @param from the first sequence
+     * @param to the end of the range, exclusive; all bodies in the range must exist
+     * @param sink receives each body
+     * @throws CorruptionException if a body is corrupt or missing; the earlier ones have been delivered
      */
     void bodies(long queue, long from, long to, BodySink sink);
 
     /**
-     * Reads the log behind the checkpoint, up to its end. Only the cluster knows how much of it is committed; a backup has none.
+     * Reads all log entries after the checkpoint. Only the cluster knows which of them are committed. A backup has no
+     * log.
      *
-     * @param entries given each entry
-     * @throws CorruptionException if the log is damaged [D2]; the entries before that place were given
+     * @param entries receives each entry
+     * @throws CorruptionException if the log is corrupt [D2]; the earlier entries have been delivered
      */
     void log(Consumer<LogEntry> entries);
 
@@ -55,14 +56,14 @@ public interface SavedState extends AutoCloseable {
     @Override
     void close();
 
-    /** Takes the bodies of a queue's elements. */
+    /** Receives the bodies of a queue's elements. */
     @FunctionalInterface
     interface BodySink {
         /**
-         * The next one.
+         * Receives the next body.
          *
          * @param sequence the element's sequence
-         * @param body the body; belongs to the sink
+         * @param body the body; the sink takes ownership
          */
         void body(long sequence, byte[] body);
     }

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A state for a new data directory to begin with.
+ * The initial state of a new data directory.
  *
- * @param position the last entry that the state has applied: the log begins behind it. Its index is 2 or more, so that no other
- *     node can take the log for one that begins with the cluster
+ * @param position the last applied entry; the log starts after it. Its index is at least 2, so that peers cannot
+ *     mistake the log for one that starts at cluster formation
  * @param time that entry's log time
  * @param state writes the state
- * @param queues for each queue, by its creation index, what gives all live bodies in their order
+ * @param queues for each queue's creation index, a source of all its live bodies in order
  */
 public record Seed(
         LogPosition position,
@@ -21,7 +21,8 @@ public record Seed(
     /** Checks the position. */
     public Seed {
         if (position.index() < 2) {
-            throw new IllegalArgumentException("a state at " + position + " could be taken for that of a new cluster");
+            throw new IllegalArgumentException(
+                    "a state at " + position + " could be mistaken for that of a new cluster");
         }
     }
 }

@@ -3,58 +3,58 @@ package io.ngrid.spi.storage;
 import java.util.function.Consumer;
 
 /**
- * A published checkpoint and the files that it lists, pinned: they stay until {@link #close}, however many checkpoints
- * follow [C1]. Read by one thread at a time.
+ * A published checkpoint and the files that it lists. They are pinned until {@link #close}, even if newer checkpoints
+ * are written [C1]. Read by one thread at a time.
  */
 public interface Snapshot extends AutoCloseable {
     /**
-     * The index that the state has applied.
+     * The applied index.
      *
      * @return the index
      */
     long index();
 
     /**
-     * That entry's epoch.
+     * The epoch of the entry at that index.
      *
      * @return the epoch
      */
     long epoch();
 
     /**
-     * Length of the checkpoint's own file, which comes first and names the others.
+     * The length of the checkpoint file, which comes first and lists the other files.
      *
      * @return the length, in bytes
      */
     long checkpointLength();
 
     /**
-     * Length of all its files, one behind the other.
+     * The total length of all files.
      *
      * @return the length, in bytes
      */
     long length();
 
     /**
-     * Reads a piece; it ends at the latest with the file that it begins in.
+     * Reads a chunk, which never spans two files.
      *
-     * @param position where from, below {@link #length}
-     * @param max bytes at most
+     * @param position the offset, less than {@link #length}
+     * @param max the maximum number of bytes
      * @return the bytes, at least one
      * @throws StorageException if that fails
      */
     byte[] read(long position, int max);
 
     /**
-     * Reads all its files whole. By any thread, also beside {@link #read}.
+     * Verifies all files. Thread-safe; may run concurrently with {@link #read}.
      *
-     * @param reading told each file before it is read; may throw to end it
-     * @throws CorruptionException if one is not what was written, with the file and the offset
+     * @param reading called before each file is read; may throw to abort
+     * @throws CorruptionException if a file is corrupt
      * @throws StorageException if that fails
      */
     void verify(Consumer<String> reading);
 
-    /** Lets the files go: they are deleted with the next checkpoint, if it does not list them. */
+    /** Unpins the files. The next checkpoint deletes those that it does not list. */
     @Override
     void close();
 }

@@ -4,22 +4,22 @@ import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.LogEntry;
 import java.util.function.Consumer;
 
-/** A node's data directory, open and locked. Called by one thread, its parts by those that they name. */
+/** A node's open and locked data directory. Called by one thread; its components document their own threading rules. */
 public interface Storage extends AutoCloseable {
     /**
-     * Who the directory belongs to.
+     * The owner of the directory.
      *
      * @return the identity, as it is on disk
      */
     Identity identity();
 
     /**
-     * Begins a cluster here: makes the vote (epoch 1, none), a log that holds the formation entry, and then the cluster
-     * ID in {@code identity} durable, in this order [M1].
+     * Initializes a cluster. Persists the vote (epoch 1, no candidate), a log with the formation entry, and the cluster
+     * ID in {@code identity}, in this order [M1].
      *
      * @param entry the formation entry
      * @param cluster the cluster that it forms
-     * @return the group, open
+     * @return the open group
      * @throws StorageException if that fails
      */
     Group form(LogEntry entry, ClusterId cluster);
@@ -34,8 +34,8 @@ public interface Storage extends AutoCloseable {
     Group openGroup();
 
     /**
-     * Drops a provisional cluster [M1]: makes an identity with a new storage ID and no cluster ID durable, then deletes
-     * group 0, vote included. The group must be closed.
+     * Drops a provisional cluster [M1]. Persists an identity with a new storage ID and no cluster ID, then deletes
+     * group 0, including its vote. The group must be closed.
      *
      * @return the new identity
      * @throws StorageException if that fails
@@ -43,25 +43,25 @@ public interface Storage extends AutoCloseable {
     Identity dropCluster();
 
     /**
-     * Makes a higher feature level durable, before anything of that level is written: from then on versions that do not know
-     * it refuse the directory and leave it as it is [U1].
+     * Persists a higher feature level. Must be called before writing anything of that level. Versions that do not
+     * support it then reject the directory without modifying it [U1].
      *
-     * @param level the level; a lower one than the present one changes nothing
+     * @param level the level; ignored if it is lower than the current one
      * @throws StorageException if that fails
      */
     default void raise(int level) {}
 
     /**
-     * Reads the whole directory while there is no open group and none is formed; changes nothing. Any thread that nobody
-     * interrupts [D4].
+     * Verifies the whole directory while no group is open or being formed. Read-only. Any thread that is never
+     * interrupted [D4].
      *
-     * @param reading told each file before it is read; may throw to end it
-     * @return what was found
+     * @param reading called before each file is read; may throw to abort
+     * @return the report
      * @throws StorageException if a directory cannot be read
      */
     StorageReport verify(Consumer<String> reading);
 
-    /** Closes all files and gives up the lock. */
+    /** Closes all files and releases the lock. */
     @Override
     void close();
 }

@@ -8,9 +8,9 @@ public class StorageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates the exception.
      *
-     * @param message which file, and what failed; what to do depends on who hears it
+     * @param message the file and the failure, without advice, because the remedy depends on the caller
      * @param cause the cause, or null
      */
     public StorageException(String message, @Nullable Throwable cause) {

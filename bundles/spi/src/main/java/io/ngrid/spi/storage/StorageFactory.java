@@ -4,26 +4,26 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Makes disks and storages; a service in OSGi, found by ServiceLoader without. */
+/** Creates disks and storages. Registered as an OSGi service, and found by ServiceLoader in plain Java. */
 public interface StorageFactory {
     /**
-     * The real disk.
+     * Opens a directory of the real file system.
      *
-     * @param directory its root, made if missing
+     * @param directory the root; created if missing
      * @return the disk
-     * @throws IOException if the directory cannot be made or written; the message says what to do
+     * @throws IOException if the directory cannot be created or written; the message includes the remedy
      */
     Disk disk(Path directory) throws IOException;
 
     /**
-     * Opens a node's storage: takes the lock, reads {@code identity} or makes a fresh one (new storage ID, start 1), and
-     * counts the start durably. If the identity holds no cluster ID, group 0 is deleted [M1], and the directory becomes
-     * that of the given node. With a cluster ID it stays the one of the node that it names: the caller compares, and
-     * either drops the cluster or gives up.
+     * Opens a node's storage: acquires the lock, reads {@code identity} or creates it (new storage ID, start 1), and
+     * durably increments the start count. If the identity has no cluster ID, group 0 is deleted [M1] and the directory
+     * is assigned to the given node. Otherwise it keeps its node ID; on a mismatch the caller either drops the cluster
+     * or fails.
      *
      * @param disk the disk; closed with the storage
      * @param options the settings
-     * @param random makes storage IDs and log seeds
+     * @param random generates storage IDs and log seeds
      * @return the storage
      * @throws io.ngrid.api.ConfigurationException if another process or node holds the lock
      * @throws StorageException if reading or writing fails
@@ -31,31 +31,32 @@ public interface StorageFactory {
     Storage open(Disk disk, StorageOptions options, java.util.random.RandomGenerator random);
 
     /**
-     * Opens a backup, or the data directory of a node that is not running, for reading.
+     * Opens a backup, or the data directory of a stopped node, for reading.
      *
      * @param directory the directory
-     * @param reading told each file of a backup before it is read
-     * @return what it holds
-     * @throws IllegalArgumentException if it is neither, or needs a newer version of NGrid, or its node is running
-     * @throws CorruptionException if it is a backup that is not whole, or was changed, with the file
+     * @param reading called before each file of a backup is read
+     * @return the saved state
+     * @throws IllegalArgumentException if the directory is neither, requires a newer version of NGrid, or belongs to a
+     *     running node
+     * @throws CorruptionException if a backup is incomplete or modified
      * @throws StorageException if it cannot be read
      */
     default SavedState saved(Path directory, Consumer<String> reading) {
-        throw new UnsupportedOperationException("this storage is in no directory");
+        throw new UnsupportedOperationException("this storage is not backed by a directory");
     }
 
     /**
-     * Makes the data directory of a node that is a cluster of its own, with a state to begin with. Until the last step no node
-     * starts on it.
+     * Creates the data directory of a single-node cluster with an initial state. No node can start on it until it is
+     * complete.
      *
      * @param directory the directory; missing or empty
-     * @param identity whose it is to be, with a cluster
+     * @param identity the owner, which must have a cluster ID
      * @param seed the state
-     * @param random makes seeds of checksums
-     * @throws IllegalArgumentException if there is something in the directory
-     * @throws StorageException if it cannot be written; nothing is left in it
+     * @param random generates checksum seeds
+     * @throws IllegalArgumentException if the directory is not empty
+     * @throws StorageException if it cannot be written; the partial content is deleted
      */
     default void create(Path directory, Identity identity, Seed seed, java.util.random.RandomGenerator random) {
-        throw new UnsupportedOperationException("this storage is in no directory");
+        throw new UnsupportedOperationException("this storage is not backed by a directory");
     }
 }

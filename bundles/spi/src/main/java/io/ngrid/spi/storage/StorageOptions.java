@@ -8,11 +8,12 @@ import io.ngrid.spi.FeatureLevel;
  * Settings of a node's storage.
  *
  * @param node the node that owns the directory
- * @param durability whether a flush makes an fsync, or only writes to the operating system
+ * @param durability whether a flush calls fsync or only writes to the operating system
  * @param logSegmentBytes size of a log segment
  * @param queueSegmentBytes size of a queue segment
  * @param tailCacheBytes how much of the log's tail is kept in memory for readers
- * @param knownLevel the highest {@link FeatureLevel} that this node knows: a directory of a higher one is not touched [U1]
+ * @param knownLevel the highest {@link FeatureLevel} that this node supports; a directory with a higher level is left
+ *     untouched [U1]
  */
 public record StorageOptions(
         NodeId node,
@@ -22,7 +23,7 @@ public record StorageOptions(
         long tailCacheBytes,
         int knownLevel) {
     /**
-     * Settings of a node that knows all levels of this version.
+     * Settings of a node that supports all levels of this version.
      *
      * @param node the node
      * @param durability the durability
@@ -47,9 +48,9 @@ public record StorageOptions(
     }
 
     /**
-     * The same for a node that knows other feature levels.
+     * Returns a copy with another maximum feature level.
      *
-     * @param highest the highest one that it knows
+     * @param highest the highest supported level
      * @return the settings
      */
     public StorageOptions knowing(int highest) {

@@ -3,21 +3,21 @@ package io.ngrid.spi.storage;
 import java.util.List;
 
 /**
- * What a check of a data directory found; nothing was changed.
+ * The result of verifying a data directory.
  *
- * @param files its files
+ * @param files the result for each file
  */
 public record StorageReport(List<FileCheck> files) {
-    /** What to do about corruption if nobody else has the data. */
+    /** Advice on corruption when no other node has the data. */
     public static final String WAY_OUT_OF_ONE =
-            "A cluster of one node: restore the directory from a backup, or set it aside to start empty.";
+            "In a single-node cluster, restore the directory from a backup, or move it aside to start empty.";
 
-    /** What to do about corruption if others have the data. */
+    /** Advice on corruption when other nodes have the data. */
     public static final String WAY_OUT_OF_SEVERAL =
-            "A node of several: the others go on without it while they have their quorums; never"
-                    + " start it on an older copy, which lacks the promises that it has made since.";
+            "In a larger cluster, the other nodes continue while they have a quorum; never"
+                    + " start this node on an older copy, which lacks its later votes and acknowledgements.";
 
-    /** What to do about corruption. */
+    /** Advice on corruption in either case. */
     public static final String WAYS_OUT = "Keep a copy of the directory. " + WAY_OUT_OF_ONE + " " + WAY_OUT_OF_SEVERAL;
 
     /** Copies the list. */
@@ -26,9 +26,9 @@ public record StorageReport(List<FileCheck> files) {
     }
 
     /**
-     * The files that are corrupt.
+     * Counts the corrupt files.
      *
-     * @return how many
+     * @return the count
      */
     public long corrupt() {
         return files.stream()
@@ -37,9 +37,9 @@ public record StorageReport(List<FileCheck> files) {
     }
 
     /**
-     * The report in one line.
+     * Summarizes the report in one line.
      *
-     * @return {@code verify: OK} or {@code verify: CORRUPT}, and how much was looked at
+     * @return {@code verify: OK} or {@code verify: CORRUPT}, followed by the file and byte counts
      */
     public String summary() {
         return (corrupt() == 0 ? "verify: OK" : "verify: CORRUPT corrupt=" + corrupt()) + " files=" + files.size()

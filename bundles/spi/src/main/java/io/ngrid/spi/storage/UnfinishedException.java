@@ -3,16 +3,16 @@ package io.ngrid.spi.storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt that may be repeated failed, mostly for lack of space [D3]: what counted before counts still, what was begun is
- * deleted, and no file is poisoned. Any other {@link StorageException} is final [D1].
+ * A retriable failure, usually for lack of space [D3]. The previous state remains valid, partial output is deleted, and
+ * all files remain usable. Any other {@link StorageException} is fatal [D1].
  *
- * <p>{@link Shortage#of} returns the cause. After a failed flush of the log or write of a vote, reopen the group before retrying.
+ * <p>{@link Shortage#of} returns the cause. After a failed log flush or vote write, reopen the group before retrying.
  */
 public class UnfinishedException extends StorageException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates the exception.
      *
      * @param message what failed
      * @param cause the cause, or null

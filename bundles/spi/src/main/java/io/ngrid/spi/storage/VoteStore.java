@@ -3,45 +3,46 @@ package io.ngrid.spi.storage;
 import io.ngrid.spi.StorageHistory;
 import io.ngrid.spi.election.Vote;
 
-/** The durable promise [E1]: two slots, each written with an fsync. Written by one thread at a time. */
+/** Persists the vote [E1] in two slots, each written with an fsync. Written by one thread at a time. */
 public interface VoteStore {
     /**
-     * The promise.
+     * Reads the vote.
      *
-     * @return what was last written
+     * @return the vote last written
      */
     Vote read();
 
     /**
-     * The latest promises, as last written.
+     * The recent votes, as last written.
      *
      * @return the history
      */
     StorageHistory history();
 
     /**
-     * Makes a promise durable in the first slot. That is enough to answer; {@link #writeCopy} is to follow.
+     * Persists a vote in the first slot. The node may respond after this, but must still call {@link #writeCopy}.
      *
-     * @param vote the promise
-     * @throws StorageException if that fails; never try again [D1]
+     * @param vote the vote
+     * @throws StorageException if that fails; never retry [D1]
      */
     default void write(Vote vote) {
         write(vote, history());
     }
 
     /**
-     * Does so, and in the same write changes what the storage remembers of its promises [M8].
+     * Like {@link #write(Vote)}, and updates the vote history in the same write [M8].
      *
-     * @param vote the promise
-     * @param history the promises, this one included
-     * @throws StorageException if that fails; never try again [D1]
+     * @param vote the vote
+     * @param history the history, including this vote
+     * @throws StorageException if that fails; never retry [D1]
      */
     void write(Vote vote, StorageHistory history);
 
     /**
-     * Makes the promise durable in the second slot too, if it is not. The next {@link #write} does so first.
+     * Persists the vote in the second slot, unless it is already there. Otherwise the next {@link #write} does this
+     * first.
      *
-     * @throws StorageException if that fails; never try again [D1]
+     * @throws StorageException if that fails; never retry [D1]
      */
     void writeCopy();
 }

@@ -1,7 +1,7 @@
 /**
- * The seams of storage: a disk, and what a node keeps on it.
+ * The storage interfaces: the disk, and a node's persistent state.
  *
- * <p>Numbers such as [D1] are the rules of docs/protocol.md.
+ * <p>Tags such as [D1] refer to the rules in docs/protocol.md.
  */
 @Export
 @Version("0.2.0")

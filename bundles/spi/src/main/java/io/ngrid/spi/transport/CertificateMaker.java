@@ -3,17 +3,17 @@ package io.ngrid.spi.transport;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Makes certificates for the nodes of a cluster; a service in OSGi. */
+/** Generates certificates for the nodes of a cluster. Registered as an OSGi service. */
 public interface CertificateMaker {
     /**
-     * Makes an authority, unless the directory has one, and for each node a new key and a certificate of that authority. Takes
-     * some seconds.
+     * Creates a certificate authority unless the directory has one, and issues a new key and certificate for each node.
+     * Takes a few seconds.
      *
-     * @param directory where to; made if need be, for its owner only
-     * @param nodes the nodes, each as {@code id@host}, {@code id@host,host} or {@code host}; a port behind a host is skipped
-     * @return what was made, and what to do with it, line by line
-     * @throws io.ngrid.api.ConfigurationException if a node is not named as it has to be
-     * @throws IllegalStateException if it cannot be done; the message says why
+     * @param directory the output directory; created with owner-only permissions if missing
+     * @param nodes the nodes, each as {@code id@host}, {@code id@host,host} or {@code host}; ports are ignored
+     * @return lines that describe the files and how to use them
+     * @throws io.ngrid.api.ConfigurationException if a node specification is invalid
+     * @throws IllegalStateException if generation fails
      */
     List<String> make(Path directory, List<String> nodes);
 }

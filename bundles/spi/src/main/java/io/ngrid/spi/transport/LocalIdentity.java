@@ -9,14 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a handshake says of this node; asked anew for every handshake.
+ * The state of this node that a handshake needs. Fetched again for every handshake.
  *
  * @param storage its storage ID
- * @param cluster its cluster, or null before it has one durably [M1]
+ * @param cluster its cluster, or null until one is persisted [M1]
  * @param voters voters of its cluster; empty without one
  * @param provisional whether its one-node cluster may still be dropped [M1]
  * @param level the {@link FeatureLevel} in its log, committed or not [U1]
- * @param knownLevel the highest one that it knows
+ * @param knownLevel the highest level that it supports
  * @param removed nodes that were removed from its cluster [M5]
  * @param version its NGrid version, for display only; empty if unknown
  */
@@ -59,7 +59,7 @@ public record LocalIdentity(
      * @param voters voters of its cluster
      * @param provisional whether its one-node cluster may still be dropped
      * @param level the feature level in its log
-     * @param knownLevel the highest one that it knows
+     * @param knownLevel the highest level that it supports
      */
     public LocalIdentity(
             StorageId storage,

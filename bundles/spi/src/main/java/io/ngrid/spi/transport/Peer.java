@@ -8,17 +8,17 @@ import io.ngrid.spi.StorageId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node at the other end of a connection, as its handshake told.
+ * The node at the other end of a connection, as reported in its handshake.
  *
  * @param info its ID and address
  * @param storage its storage ID
  * @param cluster its cluster, or null while it has none
- * @param knownLevel the highest {@link FeatureLevel} that it knows
+ * @param knownLevel the highest {@link FeatureLevel} that it supports
  */
 public record Peer(
         NodeInfo info, StorageId storage, @Nullable ClusterId cluster, int knownLevel) {
     /**
-     * A node that shows no feature level.
+     * A node that reports no feature level.
      *
      * @param info its ID and address
      * @param storage its storage ID
@@ -29,7 +29,7 @@ public record Peer(
     }
 
     /**
-     * The pair that quorums count.
+     * The peer's node ID and storage ID.
      *
      * @return the member
      */

@@ -3,17 +3,17 @@ package io.ngrid.spi.transport;
 import io.ngrid.api.NodeInfo;
 
 /**
- * How a peer looks to the transport.
+ * The transport's view of a peer.
  *
  * @param node the peer and its address
  * @param connected whether a connection is open
- * @param outboundBytes what waits to be written, in bytes
+ * @param outboundBytes bytes waiting to be written
  * @param bytesIn bytes received since start
  * @param bytesOut bytes sent since start
  * @param framesIn frames received since start
  * @param framesOut frames sent since start
- * @param reconnects connections made since start, but the first
- * @param lastReceivedNanos when the last frame came, by {@link System#nanoTime}; 0 if none
+ * @param reconnects connections established since start, excluding the first
+ * @param lastReceivedNanos when the last frame was received, by {@link System#nanoTime}; 0 if never
  * @param tls whether the open connection is protected by TLS
  * @param version the NGrid version in the handshake of the open connection; empty if there is none
  */

@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that a handshake ended, at either end.
+ * A connection that either end rejected during the handshake.
  *
- * @param kind why
+ * @param kind the reason
  * @param address the other end's address, as {@code host:port}
- * @param node the other end's node ID, or null if it told none
+ * @param node the other end's node ID, or null if it sent none
  * @param cluster the other end's cluster, or null
  * @param voters node IDs of the voters of the other end's cluster; empty if unknown
- * @param message one sentence for people, with both sides' values
+ * @param message a human-readable sentence with both sides' values
  */
 public record Refusal(
         Kind kind,
@@ -23,45 +23,45 @@ public record Refusal(
         @Nullable ClusterId cluster,
         List<NodeId> voters,
         String message) {
-    /** The message may have come from a stranger. */
+    /** Sanitizes the message, which may come from an untrusted peer. */
     public Refusal {
         message = Printable.message(message);
     }
 
     /**
-     * What a removed node is told, and tells its users [M5].
+     * The message that a removed node receives and passes on to its callers [M5].
      *
-     * @param node its name
-     * @return one sentence
+     * @param node the node's name
+     * @return the message
      */
     public static String removed(String node) {
         return node
                 + " was removed from the cluster; to let it join again, stop it, set its data directory aside, and start it";
     }
 
-    /** Why a handshake was refused. The code is sent; never reuse one. */
+    /** Why a handshake was rejected. Codes appear on the wire; never reuse one. */
     public enum Kind {
-        /** Not an NGrid node, or a broken frame. */
+        /** Not an NGrid node, or a malformed frame. */
         MAGIC(1),
         /** No common protocol version. */
         VERSION(2),
-        /** Another cluster name. */
+        /** The cluster names differ. */
         CLUSTER_NAME(3),
-        /** Another cluster ID. */
+        /** The cluster IDs differ. */
         CLUSTER_ID(4),
         /** Another node with the same ID is running. */
         DUPLICATE_NODE_ID(5),
-        /** A known node ID with another storage ID than the voters' list has [M4]. */
+        /** A voter's node ID with a different storage ID [M4]. */
         UNKNOWN_STORAGE(6),
-        /** Another node answers at a peer's address than the configuration names. */
+        /** The node at a peer's address is not the one that the configuration names. */
         UNEXPECTED_NODE_ID(7),
-        /** As many other nodes are known as may be, and none can be forgotten. */
+        /** The limit of known peers is reached, and none can be evicted. */
         TOO_MANY_NODES(8),
-        /** A host name that is not known here, or that others cannot reach. A node tells this itself, and never sends it. */
+        /** A host name cannot be resolved locally, or is unreachable for peers. Reported locally and never sent. */
         HOST_NAME(9),
         /** An operator has removed the node from the cluster [M5]. */
         REMOVED(10),
-        /** A node that did not prove who it is, or one that wants TLS met one that has none. */
+        /** A node failed to authenticate, or only one of the two nodes uses TLS. */
         TLS(11);
 
         private final int code;
@@ -71,7 +71,7 @@ public record Refusal(
         }
 
         /**
-         * The code sent.
+         * The wire code.
          *
          * @return the code
          */
@@ -80,11 +80,11 @@ public record Refusal(
         }
 
         /**
-         * The kind of a code.
+         * Looks up a kind by its code.
          *
          * @param code the code
          * @return the kind
-         * @throws IllegalArgumentException if there is none
+         * @throws IllegalArgumentException if the code is unknown
          */
         public static Kind of(int code) {
             for (Kind kind : values()) {

@@ -6,39 +6,37 @@ import io.ngrid.spi.message.Message;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * Connections to all peers: a full mesh that builds and heals itself. Safe for any thread.
- */
+/** A full mesh of connections to all peers, established and repaired automatically. Thread-safe. */
 public interface Transport extends AutoCloseable {
     /**
-     * Listens, and starts to connect to the peers. Returns when the port is bound.
+     * Binds the port and starts connecting to the peers. Returns once the port is bound.
      *
-     * @throws IOException if the port cannot be bound; the message names host, port and what to do
+     * @throws IOException if the port cannot be bound; the message includes the host, the port and the remedy
      */
     void start() throws IOException;
 
     /**
-     * Starts without a thread for sockets: the calling thread does their work from now on, so that a message costs no change of
-     * thread. It also has to call {@link #close}.
+     * Starts without a dedicated I/O thread. The calling thread performs the I/O from now on, which saves a thread
+     * switch per message, and must also be the one to call {@link #close}.
      *
-     * @return what that thread has to call again and again
+     * @return the I/O loop, which that thread must run repeatedly
      * @throws IOException as {@link #start}
-     * @throws UnsupportedOperationException if this transport cannot do that
+     * @throws UnsupportedOperationException if this transport does not support it
      */
     default Sockets startHere() throws IOException {
-        throw new UnsupportedOperationException("this transport needs a thread of its own");
+        throw new UnsupportedOperationException("this transport requires a dedicated thread");
     }
 
-    /** The work of a transport without a thread. */
+    /** The I/O loop of a transport without a dedicated thread. */
     interface Sockets {
         /**
-         * Does what there is to do, or else waits for it. The transport's thread only.
+         * Performs pending I/O, or waits for some. Transport thread only.
          *
-         * @param nanos how long to wait at most; not at all if it is not above 0
+         * @param nanos the maximum wait; 0 or less does not wait
          */
         void run(long nanos);
 
-        /** Ends the present wait, or the next one. Any thread. */
+        /** Wakes up the current wait, or the next one. Thread-safe. */
         void wake();
     }
 
@@ -50,10 +48,10 @@ public interface Transport extends AutoCloseable {
     int port();
 
     /**
-     * Sends a message, in order with others to that peer, without waiting.
+     * Sends a message without blocking. Messages to one peer keep their order.
      *
      * @param to the peer
-     * @param message the message; not changed afterwards
+     * @param message the message; must not be modified afterwards
      * @return false if the peer is not connected or its outbound buffer is full: nothing was sent
      * @throws IllegalArgumentException if the message is longer than {@link TransportOptions#maxFrameBytes}
      */
@@ -62,14 +60,14 @@ public interface Transport extends AutoCloseable {
     /**
      * Known peers, connected or not.
      *
-     * @return their status, in the order of their IDs
+     * @return their status, sorted by node ID
      */
     List<PeerStatus> peers();
 
     /**
-     * Callers that have not proved who they are.
+     * Counts the inbound connections that failed to authenticate.
      *
-     * @return the number of their TLS handshakes since start
+     * @return the number of failed TLS handshakes since start
      */
     default long failedHandshakes() {
         return 0;
@@ -85,8 +83,8 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Drops every connection, so that handshakes run anew with what {@link TransportOptions#identity} says now. Resolved
-     * addresses and refusals are told anew, too.
+     * Closes every connection, so that new handshakes use the current {@link TransportOptions#identity}. Resolved
+     * addresses and refusals are reported again too.
      */
     void reconnect();
 

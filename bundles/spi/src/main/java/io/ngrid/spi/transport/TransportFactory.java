@@ -1,12 +1,12 @@
 package io.ngrid.spi.transport;
 
-/** Makes transports; a service in OSGi, found by ServiceLoader without. */
+/** Creates transports. Registered as an OSGi service, and found by ServiceLoader in plain Java. */
 public interface TransportFactory {
     /**
-     * Makes a transport, not yet started.
+     * Creates a transport without starting it.
      *
      * @param options its settings
-     * @param listener hears what comes
+     * @param listener receives messages and connection events
      * @return the transport
      */
     Transport create(TransportOptions options, TransportListener listener);

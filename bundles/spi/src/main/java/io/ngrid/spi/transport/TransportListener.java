@@ -5,8 +5,8 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Message;
 
 /**
- * Hears what comes from the peers. Called on the transport's I/O thread; hands over and returns at once, never throws.
- * For one peer the order is connected, any number of messages, disconnected.
+ * Receives messages and connection events. Called on the transport's I/O thread, so it must not block or throw. For
+ * each peer the order is: connected, any number of messages, disconnected.
  */
 public interface TransportListener {
     /**
@@ -17,14 +17,14 @@ public interface TransportListener {
     void connected(Peer peer);
 
     /**
-     * A peer is gone. Messages sent to it may be lost, those it sent may have been lost too.
+     * A peer has disconnected. Messages in either direction may have been lost.
      *
      * @param peer the member that was connected
      */
     void disconnected(Member peer);
 
     /**
-     * A message came.
+     * A message was received.
      *
      * @param from the member at the other end of the connection
      * @param message the message
@@ -32,17 +32,17 @@ public interface TransportListener {
     void received(Member from, Message message);
 
     /**
-     * A configured address answered. Told for this node's own address too.
+     * A node has responded at a configured address. Also called for this node's own address.
      *
      * @param address the address, as configured
-     * @param member who answers there
+     * @param member the member at that address
      */
     void resolved(PeerAddress address, Member member);
 
     /**
-     * A handshake was refused, here or there. Told again only when it changes or a minute has passed.
+     * Either end has rejected a handshake. An identical refusal is reported at most once a minute.
      *
-     * @param refusal why
+     * @param refusal the reason
      */
     void refused(Refusal refusal);
 }

@@ -11,15 +11,15 @@ import java.util.function.Supplier;
  *
  * @param cluster name of the cluster
  * @param node this node's ID
- * @param host address to listen at and to tell
- * @param port port to listen at, 0 for any free one
- * @param peers addresses to try, from the configuration
- * @param identity the rest of what a handshake says; called on the transport's threads, answers at once
- * @param electionTimeoutNanos election time-out; reconnecting to a voter backs off to half of it at most
- * @param maxFrameBytes longest body of a frame accepted or sent, in bytes
- * @param maxOutboundBytes bound of what waits to be written to one peer, in bytes
- * @param tls how connections are protected
- * @param insecure whether connections without TLS are allowed beside those with it
+ * @param host the address to listen on and advertise
+ * @param port the port to listen on, or 0 for any free one
+ * @param peers the configured peer addresses
+ * @param identity supplies the remaining handshake fields; called on the transport's threads and must not block
+ * @param electionTimeoutNanos the election timeout; the reconnect backoff for voters is capped at half of it
+ * @param maxFrameBytes maximum size of a frame body, sent or received
+ * @param maxOutboundBytes maximum bytes buffered for one peer
+ * @param tls the TLS settings
+ * @param insecure whether plaintext connections are allowed in addition to TLS
  */
 public record TransportOptions(
         String cluster,

@@ -1,7 +1,7 @@
 /**
- * The seam between a node and its peers.
+ * The interface between a node and the network.
  *
- * <p>Numbers such as [M1] are the rules of docs/protocol.md.
+ * <p>Tags such as [M1] refer to the rules in docs/protocol.md.
  */
 @Export
 @Version("0.2.0")

@@ -1,16 +1,19 @@
 package io.ngrid.spi.view;
 
-/** How a node's disk is, as far as it is known. Operators read the names in lower case. */
+/** The known condition of a node's disk. Displayed in lower case. */
 public enum DiskHealth {
-    /** Nobody has said. */
+    /** Not reported. */
     UNKNOWN(""),
-    /** All is well. */
+    /** Healthy. */
     FINE("fine"),
-    /** Writes to the log take long, or hang. */
+    /** Log writes are slow or hung. */
     SLOW("slow"),
-    /** It has no room left. */
+    /** Out of space. */
     FULL("full"),
-    /** Heartbeats do not distinguish the two, nor a shortage of another resource, such as file descriptors. */
+    /**
+     * Reported for peers: heartbeats do not distinguish a full disk, a slow disk and a shortage of another resource,
+     * such as file descriptors.
+     */
     FULL_OR_SLOW("full or slow"),
     /** The node is degraded: its disk or its data is damaged. */
     DAMAGED("damaged");

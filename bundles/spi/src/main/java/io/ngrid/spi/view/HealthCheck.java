@@ -4,18 +4,18 @@ import io.ngrid.api.NodeState;
 import java.util.List;
 
 /**
- * One thing that must be right for a node to serve well.
+ * The result of one health check of a node.
  *
- * @param ok whether it is
- * @param name what was looked at, one word
- * @param detail what was seen, for people
+ * @param ok whether the check passed
+ * @param name the check's one-word code
+ * @param detail a human-readable description of the result
  */
 public record HealthCheck(boolean ok, String name, String detail) {
     /**
-     * Looks at everything.
+     * Runs all checks.
      *
-     * @param status what the node published last
-     * @return all checks, always the same ones in the same order
+     * @param status the node's latest status
+     * @return the results, always of the same checks in the same order
      */
     public static List<HealthCheck> of(NodeStatus status) {
         boolean serves = status.state() == NodeState.LEADER || status.state() == NodeState.FOLLOWER;

@@ -1,11 +1,11 @@
 package io.ngrid.spi.view;
 
 /**
- * An element that a consumer has.
+ * An element that is leased to a consumer.
  *
  * @param sequence its sequence
- * @param node the node whose consumer has it
- * @param attempt how often it has been handed out, this time included
- * @param leftMillis when its lease ends, in milliseconds
+ * @param node the consumer's node
+ * @param attempt the number of deliveries, including this one
+ * @param leftMillis the remaining lease time, in milliseconds
  */
 public record HeldElement(long sequence, String node, int attempt, long leftMillis) {}

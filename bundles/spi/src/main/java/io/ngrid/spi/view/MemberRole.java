@@ -1,16 +1,16 @@
 package io.ngrid.spi.view;
 
-/** What a node is to its cluster. Operators read the names in lower case. */
+/** A node's membership in its cluster. Displayed in lower case. */
 public enum MemberRole {
     /** Not known: this node has no cluster yet. */
     UNKNOWN(""),
-    /** It counts in the quorums. */
+    /** Counts toward quorums. */
     VOTER("voter"),
-    /** It gets the log, and counts in no quorum. */
+    /** Receives the log but does not count toward quorums. */
     LEARNER("learner"),
-    /** It was a voter, and the change that takes it out is under way. */
+    /** A voter whose removal is in progress. */
     LEAVING("leaving"),
-    /** An operator has removed it. */
+    /** Removed by an operator. */
     REMOVED("removed");
 
     private final String text;

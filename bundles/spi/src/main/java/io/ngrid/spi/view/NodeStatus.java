@@ -11,25 +11,25 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node last published about itself; immutable.
+ * An immutable snapshot of a node's status.
  *
  * @param node the node
- * @param address host and port at which it listens
+ * @param address the host and port that it listens on
  * @param cluster name of the cluster
- * @param clusterId its ID, empty before it formed
+ * @param clusterId the cluster ID; empty until the cluster has formed
  * @param storageId the storage ID
- * @param state what the node is doing
- * @param reason why, or what is not as it should be, in one sentence; empty when all is well
+ * @param state the node's state
+ * @param reason explains the state or a problem in one sentence; empty if the node is healthy
  * @param leader the leader, or null
  * @param epoch the epoch
  * @param voters the voters
- * @param role what this node is to the cluster
- * @param quorums how many voters are needed, and heard
+ * @param role this node's membership role
+ * @param quorums the quorum sizes and reachable voters
  * @param log the log
- * @param applied the state that comes of it
+ * @param applied the applied state
  * @param disk the data directory
- * @param activity what the node has done, and is doing
- * @param featureLevel the feature level that the log has reached here [U1]
+ * @param activity counters and pending work
+ * @param featureLevel the feature level of the local log [U1]
  * @param peers the other nodes
  * @param queues the queues
  * @param maps the maps
@@ -201,9 +201,10 @@ public record NodeStatus(
     }
 
     /**
-     * The queues that have dead letters of others.
+     * The dead letter queues.
      *
-     * @return those that another queue names, and those of clusters before feature level 4, which end in {@code .dlq}
+     * @return the queues that another queue uses for its dead letters, and those that end in {@code .dlq}, as used
+     *     before feature level 4
      */
     public List<QueueView> deadLetterQueues() {
         Set<String> named =
@@ -214,16 +215,17 @@ public record NodeStatus(
     }
 
     /**
-     * How many voters are needed, and heard.
+     * The quorum sizes and reachable voters.
      *
-     * @param replication W, the disks that hold an answered write
+     * @param replication W, the disks that hold an acknowledged write
      * @param election E, the votes that elect a leader
      * @param commit C, the disks that commit an entry
-     * @param heard voters that this node reaches and that are not degraded; it counts itself only if it is one of them
-     * @param writesAllowed whether writes of this node's callers are accepted now, as far as it knows
-     * @param isEnough whether enough voters are heard to answer writes and to elect a leader
+     * @param heard the number of reachable voters that are not degraded, including this node if it is one
+     * @param writesAllowed whether writes through this node are currently accepted, as far as it knows
+     * @param isEnough whether enough voters are reachable to acknowledge writes and elect a leader
      * @param mayFail how many more voters may fail; voters with a full or slow disk count as failed
-     * @param warning a membership that needs an operator's decision, with the commands that resolve it; empty if there is none
+     * @param warning a membership that needs an operator's decision, with the commands that resolve it; empty if there
+     *     is none
      */
     public record QuorumView(
             int replication,
@@ -235,7 +237,7 @@ public record NodeStatus(
             int mayFail,
             String warning) {
         /**
-         * The view of a cluster in which every voter that is heard is healthy.
+         * The view of a cluster in which every reachable voter is healthy.
          *
          * @param replication see the record
          * @param election see the record
@@ -259,25 +261,26 @@ public record NodeStatus(
     /**
      * The log.
      *
-     * @param firstIndex first index still in it
-     * @param lastIndex its last index
-     * @param flushedIndex index up to which it is durable here
-     * @param commitIndex commit index
-     * @param releaseIndex index up to which every voter has it
-     * @param lagEntries entries that the leader had at its last heartbeat, and that are not durable here; 0 without a leader
+     * @param firstIndex the first retained index
+     * @param lastIndex the last index
+     * @param flushedIndex the index up to which the log is durable on this node
+     * @param commitIndex the commit index
+     * @param releaseIndex the index up to which every voter has the log
+     * @param lagEntries entries that the leader had at its last heartbeat and that are not durable on this node; 0
+     *     without a leader
      */
     public record LogView(
             long firstIndex, long lastIndex, long flushedIndex, long commitIndex, long releaseIndex, long lagEntries) {}
 
     /**
-     * The state, as applied here.
+     * The applied state of this node.
      *
      * @param index index up to which the log is applied
      * @param checkpointIndex index of the latest checkpoint
      * @param agreedIndex highest index at which a majority of voters is known to have this state
-     * @param hash running hash of the state, 16 hexadecimal digits; equal on all nodes at equal index
-     * @param mapsBytes what all maps take in memory, in bytes of keys and values and 128 an entry
-     * @param mapsMaxBytes how much they may take when this node leads
+     * @param hash the running hash of the state, as 16 hexadecimal digits; identical on all nodes at the same index
+     * @param mapsBytes the memory used by all maps: keys and values, plus 128 bytes per entry
+     * @param mapsMaxBytes the limit on that memory while this node is the leader
      */
     public record AppliedView(
             long index, long checkpointIndex, long agreedIndex, String hash, long mapsBytes, long mapsMaxBytes) {}
@@ -285,10 +288,9 @@ public record NodeStatus(
     /**
      * The data directory.
      *
-     * @param bytes what it takes
-     * @param health how the disk is
-     * @param note that the disk is full [D3], which snapshots are on their way [C1], or how far this node has caught up; empty if
-     *     none of these
+     * @param bytes the disk usage
+     * @param health the condition of the disk
+     * @param note describes a full disk [D3], snapshot transfers [C1] or catch-up progress; otherwise empty
      * @param fsyncs fsyncs of the log since start
      * @param lastFsyncMicros duration of the last one, in microseconds
      * @param maxFsyncMicros duration of the longest one, in microseconds
@@ -297,14 +299,14 @@ public record NodeStatus(
             long bytes, DiskHealth health, String note, long fsyncs, long lastFsyncMicros, long maxFsyncMicros) {}
 
     /**
-     * What the node has done, and is doing.
+     * Counters and pending work.
      *
-     * @param elections elections that it began since start
-     * @param leaderChanges changes of leader since start
-     * @param pendingOperations operations of this node's callers under way
-     * @param pendingProposals operations taken on here as leader and not yet answered
+     * @param elections elections that this node has started since startup
+     * @param leaderChanges leader changes since startup
+     * @param pendingOperations in-flight operations of this node's callers
+     * @param pendingProposals operations that this node has accepted as leader and not yet answered
      * @param uptimeMillis time since start, in milliseconds
-     * @param failedHandshakes TLS handshakes of callers that have not proved who they are, since start
+     * @param failedHandshakes inbound TLS handshakes that have failed since startup
      */
     public record ActivityView(
             long elections,
@@ -320,21 +322,21 @@ public record NodeStatus(
      * @param node the peer
      * @param address its address
      * @param connected whether a connection is open
-     * @param voter whether its node ID is a voter's, perhaps with a disk that it has lost
-     * @param role what it is to the cluster with the storage that it has now
-     * @param storageId its storage ID; empty if it was never met
-     * @param disk how its disk is
-     * @param matchIndex at a leader: highest index it acknowledged; otherwise -1
-     * @param lagEntries at a leader: entries that it lacks; otherwise -1
-     * @param lagBytes at a leader: how much of the leader's log it lacks; otherwise -1
-     * @param outboundBytes what waits to be sent to it
+     * @param voter whether its node ID belongs to a voter, possibly with a previous storage
+     * @param role its membership role with its current storage
+     * @param storageId its storage ID; empty if it has never connected
+     * @param disk the condition of its disk
+     * @param matchIndex on the leader, the highest index that it has acknowledged; otherwise -1
+     * @param lagEntries on the leader, its lag in entries; otherwise -1
+     * @param lagBytes on the leader, its lag in bytes; otherwise -1
+     * @param outboundBytes bytes waiting to be sent to it
      * @param bytesIn bytes received from it since start
      * @param bytesOut bytes sent to it since start
-     * @param reconnects connections made to it since start, but the first
-     * @param silentMillis time since it was last heard, in milliseconds; -1 if never
+     * @param reconnects connections established since start, excluding the first
+     * @param silentMillis milliseconds since its last message; -1 if there was none
      * @param tls whether the open connection is protected by TLS
-     * @param version its NGrid version; {@code unknown} if it reports none, as releases before 1.0.0 do; empty if it is not
-     *     connected
+     * @param version its NGrid version; {@code unknown} if it reports none, as releases before 1.0.0 do; empty if it is
+     *     not connected
      */
     public record PeerView(
             NodeId node,
@@ -413,21 +415,21 @@ public record NodeStatus(
     }
 
     /**
-     * A queue, as applied here.
+     * A queue, as applied on this node.
      *
      * @param name its name
      * @param codec its codec's name
      * @param classes classes of its codec
      * @param size number of elements
-     * @param capacity greatest number of elements
-     * @param fullPolicy what an offer to it does when full
+     * @param capacity maximum number of elements
+     * @param fullPolicy what happens to an offer when the queue is full
      * @param offered elements offered since it was created
      * @param polled elements taken since it was created
-     * @param waiters calls on this node that wait for it
-     * @param settings what holds for its deliveries
-     * @param deliveries where its other elements are, and what became of them
-     * @param offeredPerSecond elements offered in a second, over the last ten seconds
-     * @param takenPerSecond elements polled or acknowledged in a second, over the last ten seconds
+     * @param waiters calls on this node that are blocked on it
+     * @param settings its delivery settings
+     * @param deliveries its delivery statistics
+     * @param offeredPerSecond the offer rate over the last ten seconds
+     * @param takenPerSecond the rate of polls and acknowledgements over the last ten seconds
      */
     public record QueueView(
             String name,
@@ -445,18 +447,18 @@ public record NodeStatus(
             double takenPerSecond) {}
 
     /**
-     * Elements of a queue that are not ready, and what became of others since it was created.
+     * The delivery statistics of a queue. Counters start at the queue's creation.
      *
-     * @param deadLetters name of the queue that has its dead letters; empty if it is one, or below feature level 4
-     * @param inFlight elements that a consumer has, and has neither acknowledged nor given back
-     * @param delayed elements that nobody gets before a time is over
-     * @param dead its dead letters that are still there
+     * @param deadLetters the name of its dead letter queue; empty for a dead letter queue, and below feature level 4
+     * @param inFlight elements delivered but not yet acknowledged or released
+     * @param delayed elements whose delay has not elapsed
+     * @param dead its current number of dead letters
      * @param acked elements acknowledged
-     * @param expired elements whose time to live was over
+     * @param expired elements whose TTL expired
      * @param dropped elements cleared, or dropped for newer ones
-     * @param redelivered how often an element was handed out that had been handed out before
-     * @param oldestMillis age of its oldest element, in milliseconds; 0 without one
-     * @param oldestHolder the node that has the oldest element in flight; empty without one
+     * @param redelivered the number of redeliveries
+     * @param oldestMillis the age of its oldest element in milliseconds; 0 if there is none
+     * @param oldestHolder the node that holds the oldest in-flight element; empty if there is none
      */
     public record DeliveryView(
             String deadLetters,
@@ -469,12 +471,12 @@ public record NodeStatus(
             long redelivered,
             long oldestMillis,
             String oldestHolder) {
-        /** Nothing was ever handed out. */
+        /** The statistics of a queue without deliveries. */
         public static final DeliveryView NONE = new DeliveryView("", 0, 0, 0, 0, 0, 0, 0, 0, "");
     }
 
     /**
-     * A map, as applied here.
+     * A map, as applied on this node.
      *
      * @param name its name
      * @param keyCodec name of its keys' codec

@@ -8,18 +8,21 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A running node, for management and shell; a service in OSGi, beside the {@link NGridNode}. */
+/**
+ * The administrative interface of a running node, used by JMX and the shell. Registered as an OSGi service alongside
+ * the {@link NGridNode}.
+ */
 public interface NodeView {
     /**
-     * What the node last published about itself, at most a second old. Never blocks, never does I/O.
+     * The node's latest published status, at most a second old. Never blocks or performs I/O.
      *
      * @return the status
      */
     NodeStatus status();
 
     /**
-     * What the node knows of itself now, for a person who has just changed something: with everything that was acknowledged to
-     * anybody before the call. Waits for that, about a second at most; then, and without a leader, it is what the node has.
+     * Returns a status that reflects every write acknowledged on any node before the call. Waits up to about a second
+     * for that; on timeout, or without a leader, returns the local status.
      *
      * @return the status
      */
@@ -28,35 +31,37 @@ public interface NodeView {
     }
 
     /**
-     * Reads all files of the node, as far as they are known to be written, beside all else, and changes nothing. Takes as long
-     * as reading them takes.
+     * Verifies the written part of all of the node's files while the node keeps running. Read-only. Blocks until all
+     * files have been read.
      *
-     * @return what was found
-     * @throws IllegalStateException if there is nothing to verify yet, they are being verified, or the caller is interrupted
+     * @return the report
+     * @throws IllegalStateException if there is nothing to verify yet, a verification is already running, or the caller
+     *     is interrupted
      * @throws io.ngrid.api.NodeClosedException if the node is closed meanwhile
      * @throws io.ngrid.spi.storage.StorageException if a directory cannot be read, or files were closed meanwhile
      */
     StorageReport verify();
 
     /**
-     * Has this node, which must lead, hand the leadership over [E6]; returns when another one leads. Callers wait meanwhile, and
-     * none fails. For ten minutes the leadership then stays where it is, unless this node is started again or that one fails.
+     * Transfers leadership from this node, which must be the leader [E6], and returns once a new leader is elected.
+     * Calls wait during the transfer and do not fail. Leadership is not transferred back for ten minutes, unless this
+     * node restarts or the new leader fails.
      *
-     * @param to the voter that is to lead, or null for the highest that is ready
-     * @return who leads now, which may be the one that did if it was asked for
-     * @throws IllegalStateException if it came to nothing, for the reason that is told, or the caller is interrupted
+     * @param to the target, or null for the ready voter with the highest ID
+     * @return the new leader, which may be the previous one if that was requested
+     * @throws IllegalStateException if the transfer fails or the caller is interrupted
      * @throws io.ngrid.api.NodeClosedException if the node is closed meanwhile
      */
     Transferred transferLeadership(@Nullable NodeId to);
 
     /**
-     * Has the cluster use at once what all of its nodes know by now, without waiting for {@code upgrade.settle} [U1]. No node can
-     * go back to an older version afterwards. Only at the leader.
+     * Immediately raises the feature level to the highest that all nodes support, without waiting for
+     * {@code upgrade.settle} [U1]. No node can be downgraded afterwards. Leader only.
      *
-     * @param withoutAbsent whether not to wait for voters that are away either, since one has lost its disk: those that come back
-     *     with an older version are refused until they are upgraded
-     * @return what it does, as a sentence
-     * @throws IllegalStateException if a node still runs an older version, or another one leads, as it says
+     * @param withoutAbsent whether to ignore disconnected voters, such as one that has lost its disk; if they return
+     *     with an older version, they are rejected until they are upgraded
+     * @return a description of the result
+     * @throws IllegalStateException if a node still runs an older version, or this node is not the leader
      * @throws io.ngrid.api.NodeClosedException if the node is closed
      */
     String upgrade(boolean withoutAbsent);
@@ -71,102 +76,107 @@ public interface NodeView {
     }
 
     /**
-     * Makes a learner a voter [M2], also in the place of the storage that its node had before [M4]. Returns when that is done. Only
-     * at the leader.
+     * Promotes a learner to a voter [M2], replacing the node's previous storage if it had one [M4]. Blocks until the
+     * change is complete. Leader only.
      *
      * @param node the learner
-     * @return what was done, as a sentence
-     * @throws IllegalStateException if it cannot be done now, for the reason that is told
+     * @return a description of the result
+     * @throws IllegalStateException if the change is not possible now
      * @throws io.ngrid.api.NodeClosedException if the node is closed
      */
     String promote(NodeId node);
 
     /**
-     * Takes a node out of the cluster [M5]. Returns when that is done. Only at the leader, which may be that node.
+     * Removes a node from the cluster [M5]. Blocks until the change is complete. Leader only; the leader may remove
+     * itself.
      *
      * @param node a voter or a learner
-     * @return what was done, as a sentence
-     * @throws IllegalStateException if it cannot be done now, for the reason that is told
+     * @return a description of the result
+     * @throws IllegalStateException if the change is not possible now
      * @throws io.ngrid.api.NodeClosedException if the node is closed
      */
     String remove(NodeId node);
 
     /**
-     * Sets on how many disks a write is before it is acknowledged [M3]. Returns when that is done. Only at the leader.
+     * Sets the number of disks that must hold a write before it is acknowledged [M3]. Blocks until the change is
+     * complete. Leader only.
      *
      * @param value 1 to the number of voters, or 0 for a majority
-     * @return what was done, as a sentence
-     * @throws IllegalStateException if it cannot be done now, for the reason that is told
+     * @return a description of the result
+     * @throws IllegalStateException if the change is not possible now
      * @throws io.ngrid.api.NodeClosedException if the node is closed
      */
     String replicationQuorum(int value);
 
     /**
-     * Has this node go on alone, as a new cluster, when its cluster can never have a quorum again [M7]. It does so at its next start.
+     * Turns this node into a new single-node cluster after a permanent loss of quorum [M7]. Takes effect at its next
+     * start.
      *
-     * @param really false to change nothing, and only say where the logs of all voters end and what may be lost
-     * @return what there is, or what happens next
-     * @throws IllegalStateException if there is a leader, or one can be elected, or another node that can be reached has more
+     * @param really false for a dry run, which reports where each voter's log ends and what may be lost
+     * @return the report, or the next steps
+     * @throws IllegalStateException if there is a leader, one can be elected, or a reachable node has a more up-to-date
+     *     log
      * @throws io.ngrid.api.NodeClosedException if the node is closed
-     * @throws io.ngrid.spi.storage.StorageException if it cannot be noted on the disk
+     * @throws io.ngrid.spi.storage.StorageException if the request cannot be persisted
      */
     String forceRecover(boolean really);
 
     /**
-     * Who has which elements of a queue. Waits for the cluster.
+     * Lists the leased elements of a queue. Waits for the cluster.
      *
      * @param queue name of the queue
-     * @return the elements in flight whose leases end first, 100 at most
-     * @throws io.ngrid.api.NGridException if the cluster does not answer, or there is no such queue
+     * @return up to 100 in-flight elements, those whose leases expire first
+     * @throws io.ngrid.api.NGridException if the cluster does not respond, or the queue does not exist
      */
     List<HeldElement> held(String queue);
 
     /**
-     * Writes a backup: one instant of all queues and maps, while the cluster works. It has everything that was acknowledged to
-     * anybody before the call, and of every producer the first elements that it offered, without a gap. On any node.
+     * Writes a point-in-time backup of all queues and maps while the cluster is running. It contains every write
+     * acknowledged before the call, and a gap-free prefix of each producer's elements. Works on any node.
      *
-     * @param directory where to; must not exist, its parent must
-     * @param progress told now and then how far it is, by the calling thread
-     * @return what was written, as a sentence
-     * @throws IllegalArgumentException if the directory is not as it has to be
-     * @throws IllegalStateException if the node cannot do it now, or the caller is interrupted
-     * @throws io.ngrid.api.NGridException if the cluster does not answer
-     * @throws io.ngrid.spi.storage.StorageException if it cannot be written, or a file of the node is damaged. After any
-     *     exception nothing is left in the directory
+     * @param directory the target directory; must not exist, but its parent must
+     * @param progress receives periodic progress messages on the calling thread
+     * @return a description of the backup
+     * @throws IllegalArgumentException if the directory exists or its parent does not
+     * @throws IllegalStateException if the node cannot take a backup now, or the caller is interrupted
+     * @throws io.ngrid.api.NGridException if the cluster does not respond
+     * @throws io.ngrid.spi.storage.StorageException if the backup cannot be written or a file of the node is corrupt.
+     *     After any exception the partial backup is deleted
      */
     String backup(Path directory, Consumer<String> progress);
 
     /**
-     * Puts queues and maps of a backup into the running cluster, in their order. Nothing is changed if the backup is damaged, or
-     * the cluster cannot take them.
+     * Restores queues and maps from a backup into the running cluster, preserving their order. Changes nothing if the
+     * backup is corrupt or the cluster cannot accept them.
      *
-     * @param backup the backup, or the data directory of a node that is not running
-     * @param selection which queues and maps
-     * @param append whether those here may have elements and entries already, to which these are added
-     * @param progress told now and then how far it is, by the calling thread
-     * @return what was done, as a sentence
-     * @throws IllegalArgumentException if the backup, the selection or what is here is not as it has to be; nothing was changed
-     * @throws IllegalStateException if it ended in the middle, as the message says
-     * @throws io.ngrid.api.NGridException if the cluster does not answer
-     * @throws io.ngrid.spi.storage.StorageException if a file is damaged or cannot be read
+     * @param backup the backup, or the data directory of a stopped node
+     * @param selection the queues and maps to restore
+     * @param append whether to allow adding to non-empty queues and maps
+     * @param progress receives periodic progress messages on the calling thread
+     * @return a description of the result
+     * @throws IllegalArgumentException if the backup or selection is invalid or conflicts with existing data; nothing
+     *     was changed
+     * @throws IllegalStateException if the restore stopped partway; the message has the details
+     * @throws io.ngrid.api.NGridException if the cluster does not respond
+     * @throws io.ngrid.spi.storage.StorageException if a file is corrupt or unreadable
      */
     String restore(Path backup, Selection selection, boolean append, Consumer<String> progress);
 
     /**
-     * Puts the queues and maps of a file of JSON Lines into the running cluster, in their order, as {@link #restore} does.
+     * Imports queues and maps from a JSON Lines file into the running cluster, like {@link #restore}.
      *
      * @param file the file, as {@code bin/ngrid-export} writes it
      * @param append as for {@link #restore}
-     * @param progress told now and then how far it is, by the calling thread
-     * @return what was done, as a sentence
-     * @throws IllegalArgumentException if a line or what is here is not as it has to be; nothing was changed
-     * @throws IllegalStateException if it ended in the middle, as the message says
-     * @throws io.ngrid.api.NGridException if the cluster does not answer
+     * @param progress receives periodic progress messages on the calling thread
+     * @return a description of the result
+     * @throws IllegalArgumentException if a line is invalid or conflicts with existing data; nothing was changed
+     * @throws IllegalStateException if the import stopped partway; the message has the details
+     * @throws io.ngrid.api.NGridException if the cluster does not respond
      */
     String importLines(Path file, boolean append, Consumer<String> progress);
 
     /**
-     * The node itself, for operations.
+     * The node, for queue and map operations.
      *
      * @return the node
      */

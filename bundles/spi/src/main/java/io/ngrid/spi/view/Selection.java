@@ -4,23 +4,23 @@ import io.ngrid.api.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which queues and maps of a backup are meant.
+ * Selects queues and maps of a backup.
  *
- * @param queue name of the only queue, or null
- * @param map name of the only map, or null; if both are null, everything is meant
- * @param as the name that the only one gets, or null for its own
+ * @param queue the only queue to select, or null
+ * @param map the only map to select, or null; if both are null, everything is selected
+ * @param as a new name for the selected queue or map, or null to keep its name
  */
 public record Selection(
         @Nullable String queue,
         @Nullable String map,
         @Nullable String as) {
-    /** Everything. */
+    /** Selects everything. */
     public static final Selection ALL = new Selection(null, null, null);
 
     /**
-     * Checks that the parts go together.
+     * Validates the selection.
      *
-     * @throws IllegalArgumentException if they do not
+     * @throws IllegalArgumentException if the combination is invalid
      * @throws io.ngrid.api.ConfigurationException if the new name is not allowed
      */
     public Selection {
@@ -29,14 +29,14 @@ public record Selection(
         }
         if (as != null) {
             if (queue == null && map == null) {
-                throw new IllegalArgumentException("a new name is for a single queue or map: name that, too");
+                throw new IllegalArgumentException("a new name applies to a single queue or map; specify which one");
             }
             Names.check(queue == null ? "map" : "queue", as);
         }
     }
 
     /**
-     * Whether a queue is meant.
+     * Whether a queue is selected.
      *
      * @param name its name
      * @return true if it is
@@ -46,7 +46,7 @@ public record Selection(
     }
 
     /**
-     * Whether a map is meant.
+     * Whether a map is selected.
      *
      * @param name its name
      * @return true if it is
@@ -56,10 +56,10 @@ public record Selection(
     }
 
     /**
-     * The name that one of them gets.
+     * The target name of a selected queue or map.
      *
-     * @param name its name
-     * @return the new name
+     * @param name its name in the backup
+     * @return the target name
      */
     public String nameFor(String name) {
         return as == null ? name : as;

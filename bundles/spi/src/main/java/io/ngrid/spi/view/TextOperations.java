@@ -17,13 +17,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elements of queues and entries of maps as text, for people: management and shell. Text is written with the codecs
- * {@code string} and {@code bytes} only; what another codec wrote is shown as hexadecimal digits after {@code 0x}.
+ * Queue and map operations on text, for JMX and the shell. Text can be written only with the codecs {@code string} and
+ * {@code bytes}. Data of other codecs is displayed in hexadecimal with the prefix {@code 0x}.
  *
- * <p>The operations wait for the cluster and throw as those of {@link DistributedQueue} and {@link DistributedMap} do, and
- * {@link ConfigurationException} for a queue or map that does not exist, or whose codec does not take text.
+ * <p>The operations wait for the cluster and throw the same exceptions as {@link DistributedQueue} and
+ * {@link DistributedMap}. They throw {@link ConfigurationException} if the queue or map does not exist, or if its codec
+ * does not accept text.
  *
- * @param node the node that operations are made on
+ * @param node the node to operate on
  */
 public record TextOperations(NGridNode node) {
     private static final String STRING = "string";
@@ -39,12 +40,12 @@ public record TextOperations(NGridNode node) {
      */
     public boolean offer(String queue, String text) {
         QueueSettings settings = queueSettings(queue);
-        writable("queue " + queue, settings.codec());
+        requireTextCodec("queue " + queue, settings.codec());
         return open(settings).offer(encode(text));
     }
 
     /**
-     * Takes the head of a queue.
+     * Removes and returns the head of a queue.
      *
      * @param queue name of the queue
      * @return the element, or null if the queue is empty
@@ -55,7 +56,7 @@ public record TextOperations(NGridNode node) {
     }
 
     /**
-     * The head of a queue, without taking it.
+     * Returns the head of a queue without removing it.
      *
      * @param queue name of the queue
      * @return the element, or null if the queue is empty
@@ -66,12 +67,12 @@ public record TextOperations(NGridNode node) {
     }
 
     /**
-     * Elements of a queue from a position counted from the head, without taking them.
+     * Returns elements of a queue without removing them.
      *
      * @param queue name of the queue
-     * @param offset how many to pass over, from 0
-     * @param max how many to return at most, 1 to 10,000
-     * @return the elements in their order
+     * @param offset the number of elements to skip from the head
+     * @param max the maximum number to return, 1 to 10,000
+     * @return the elements in queue order
      */
     public List<String> browse(String queue, long offset, int max) {
         QueueSettings settings = queueSettings(queue);
@@ -81,18 +82,18 @@ public record TextOperations(NGridNode node) {
     }
 
     /**
-     * Puts the dead letters of a queue back at its end.
+     * Moves dead letters back to their queue.
      *
-     * @param queue name of the queue, not of its dead letters
-     * @param max how many at most
-     * @return how many were put back
+     * @param queue name of the source queue, not of its dead letter queue
+     * @param max the maximum number to move
+     * @return the number moved
      */
     public long redrive(String queue, long max) {
         return open(queueSettings(queue)).redrive(max);
     }
 
     /**
-     * Takes all elements of a queue and drops them.
+     * Removes all elements of a queue.
      *
      * @param queue name of the queue
      */
@@ -101,7 +102,7 @@ public record TextOperations(NGridNode node) {
     }
 
     /**
-     * A value of a map.
+     * Gets a value from a map.
      *
      * @param map name of the map
      * @param key the key; for codecs other than {@code string} and {@code bytes} as shown by {@link #keys}
@@ -122,8 +123,8 @@ public record TextOperations(NGridNode node) {
      */
     public @Nullable String put(String map, String key, String value) {
         MapSettings settings = mapSettings(map);
-        writable("map " + map + ", for its keys,", settings.keyCodec());
-        writable("map " + map + ", for its values,", settings.valueCodec());
+        requireTextCodec("map " + map + ", for its keys,", settings.keyCodec());
+        requireTextCodec("map " + map + ", for its values,", settings.valueCodec());
         return show(settings.valueCodec(), open(settings).put(encode(key), encode(value)));
     }
 
@@ -136,15 +137,15 @@ public record TextOperations(NGridNode node) {
      */
     public @Nullable String remove(String map, String key) {
         MapSettings settings = mapSettings(map);
-        writable("map " + map + ", for its keys,", settings.keyCodec());
+        requireTextCodec("map " + map + ", for its keys,", settings.keyCodec());
         return show(settings.valueCodec(), open(settings).remove(encode(key)));
     }
 
     /**
-     * Keys of a map.
+     * Lists keys of a map.
      *
      * @param map name of the map
-     * @param max how many at most
+     * @param max the maximum number to return
      * @return the keys
      */
     public List<String> keys(String map, int max) {
@@ -164,28 +165,28 @@ public record TextOperations(NGridNode node) {
     }
 
     private QueueSettings queueSettings(String name) {
-        return named("queue", name, node.queues(), QueueSettings::name);
+        return find("queue", name, node.queues(), QueueSettings::name);
     }
 
     private MapSettings mapSettings(String name) {
-        return named("map", name, node.maps(), MapSettings::name);
+        return find("map", name, node.maps(), MapSettings::name);
     }
 
-    private static <S> S named(String what, String name, List<S> all, Function<S, String> nameOf) {
+    private static <S> S find(String type, String name, List<S> all, Function<S, String> nameOf) {
         for (S settings : all) {
             if (nameOf.apply(settings).equals(name)) {
                 return settings;
             }
         }
         throw new ConfigurationException(
-                "there is no " + what + " named '" + Printable.value(name) + "' here; there are: "
+                "there is no " + type + " named '" + Printable.value(name) + "' here; there are: "
                         + String.join(", ", all.stream().map(nameOf).toList()));
     }
 
-    private static void writable(String what, String codec) {
+    private static void requireTextCodec(String type, String codec) {
         if (!isText(codec)) {
             throw new ConfigurationException(
-                    what + " has codec " + codec + "; text can be written with the codecs string and bytes only");
+                    type + " has codec " + codec + "; text can be written with the codecs string and bytes only");
         }
     }
 
@@ -215,7 +216,7 @@ public record TextOperations(NGridNode node) {
         return body == null ? null : text(codec, body);
     }
 
-    /** A codec of bytes may hold anything: it is shown as text only if it is. */
+    /** The {@code bytes} codec may hold binary data, so only valid UTF-8 is displayed as text. */
     private static String text(String codec, byte[] body) {
         if (isText(codec)) {
             try {

@@ -3,10 +3,10 @@ package io.ngrid.spi.view;
 import io.ngrid.api.NodeId;
 
 /**
- * How a transfer of the leadership ended.
+ * The result of a leadership transfer.
  *
- * @param leader who leads now
- * @param millis how long it took, in milliseconds
+ * @param leader the new leader
+ * @param millis the duration, in milliseconds
  */
 public record Transferred(NodeId leader, long millis) {
     /**

@@ -1,7 +1,7 @@
 /**
- * A read-only view of a running node, for management and shell.
+ * The status and administrative operations of a running node, for JMX and the shell.
  *
- * <p>Numbers such as [U1] are the rules of docs/protocol.md.
+ * <p>Tags such as [U1] refer to the rules in docs/protocol.md.
  */
 @Export
 @Version("0.2.0")
