@@ -35,10 +35,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.BundleContext;
 
-/** The files of etc as people write them, read as Karaf reads them: by the classes of its File Install. */
+/** Reads configuration files in the spellings that users write, with the File Install classes that Karaf uses. */
 class EtcFilesTest {
-    /** Keeps a file with one more line valid, and from being one in which all values are typed. */
-    private static final Map<String, String> REST = Map.of(
+    /** Base content that keeps each file valid and prevents File Install from treating it as a typed file. */
+    private static final Map<String, String> BASE_CONTENT = Map.of(
             "node", "# A node\noperation.timeout = 10s\n",
             "queue", "name = x\ncodec = kryo\n",
             "map", "name = x\nkey.codec = kryo\nvalue.codec = kryo\n");
@@ -73,8 +73,8 @@ class EtcFilesTest {
         List<DynamicTest> tests = new ArrayList<>();
         for (Row row : rows()) {
             tests.add(DynamicTest.dynamicTest(row.kind() + ": " + row.line(), () -> {
-                String outcome =
-                        outcome(row.kind(), row.key(), REST.get(row.kind()) + row.line(), StandardCharsets.UTF_8);
+                String outcome = outcome(
+                        row.kind(), row.key(), BASE_CONTENT.get(row.kind()) + row.line(), StandardCharsets.UTF_8);
                 if (row.outcome().startsWith("! ")) {
                     assertThat(outcome)
                             .startsWith(etc.toString())
@@ -90,8 +90,9 @@ class EtcFilesTest {
     @Test
     void everyKeyHasARow() throws Exception {
         for (String kind : READERS.keySet()) {
-            String refusal = outcome(kind, "no.such.key", REST.get(kind) + "no.such.key = x", StandardCharsets.UTF_8);
-            TreeSet<String> keys = new TreeSet<>(List.of(refusal.split("allowed: the keys ", 2)[1].split(", ")));
+            String error =
+                    outcome(kind, "no.such.key", BASE_CONTENT.get(kind) + "no.such.key = x", StandardCharsets.UTF_8);
+            TreeSet<String> keys = new TreeSet<>(List.of(error.split("allowed: the keys ", 2)[1].split(", ")));
             rows().stream().filter(row -> row.kind().equals(kind)).map(Row::key).forEach(keys::remove);
             assertThat(keys)
                     .as("keys of a " + kind + " without a row in spellings.txt")
@@ -100,7 +101,7 @@ class EtcFilesTest {
     }
 
     @Test
-    void editorsOfWindows() throws Exception {
+    void handlesWindowsEncodings() throws Exception {
         assertThat(outcome("node", "port", "\uFEFF# A node\r\nport = 7500\r\n", StandardCharsets.UTF_8))
                 .isEqualTo("7500");
         assertThat(outcome("node", "port", "\uFEFFport = 7500\r\n", StandardCharsets.UTF_8))
@@ -111,7 +112,7 @@ class EtcFilesTest {
                 .isEqualTo("/m\u00FCller");
     }
 
-    /** The value that is read, or the refusal. */
+    /** Returns the parsed value or the error message. */
     private String outcome(String kind, String key, String text, Charset charset) throws Exception {
         String[] reader = READERS.get(kind).split("#", 2);
         Method parse = Class.forName(reader[0]).getDeclaredMethod(reader[1], ConfigFile.class);
@@ -131,7 +132,7 @@ class EtcFilesTest {
         }
     }
 
-    /** A setting, or one of those for deliveries. */
+    /** Reads a record component of the settings or of their delivery settings. */
     private static Object component(Object settings, String name) throws ReflectiveOperationException {
         boolean own = Arrays.stream(settings.getClass().getRecordComponents())
                 .anyMatch(component -> component.getName().equals(name));
@@ -139,7 +140,7 @@ class EtcFilesTest {
         return owner.getClass().getMethod(name).invoke(owner);
     }
 
-    /** What File Install hands to Configuration Admin. */
+    /** The properties that File Install passes to Configuration Admin. */
     private static Map<String, Object> delivered(Path file) throws IOException {
         BundleContext context = (BundleContext) Proxy.newProxyInstance(
                 EtcFilesTest.class.getClassLoader(),

@@ -10,7 +10,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Finds synchronized blocks, which are instructions and so beyond ArchUnit. */
+/** Finds synchronized blocks. ArchUnit cannot, because they are bytecode instructions. */
 final class Monitors {
     private Monitors() {}
 

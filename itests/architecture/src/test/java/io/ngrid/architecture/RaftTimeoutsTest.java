@@ -14,7 +14,7 @@ class RaftTimeoutsTest {
     private static final Path ROOT = ConfigurationPageTest.root();
 
     @Test
-    void thePatchFitsTheClass() throws IOException {
+    void patchStillApplies() throws IOException {
         String[] hunks = Files.readString(ROOT.resolve("itests/simulation/raft-timeouts.patch"))
                 .split("(?m)^@@.*\n");
         String name = hunks[0].lines().findFirst().orElseThrow().replace("--- a/", "");

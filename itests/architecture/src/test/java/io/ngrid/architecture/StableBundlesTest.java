@@ -59,7 +59,7 @@ class StableBundlesTest {
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
         for (String source : sources.split(" ", -1)) {
             try (Stream<Path> files = Files.walk(BUNDLES.resolve(source))) {
-                // Editors and file managers leave files of their own.
+                // Skips files that editors and file managers create.
                 for (Path file : files.filter(
                                 path -> path.getFileName().toString().matches("[^.].*\\.(java|bnd|txt|xml|properties)"))
                         .sorted()

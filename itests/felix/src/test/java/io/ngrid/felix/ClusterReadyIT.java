@@ -97,7 +97,7 @@ class ClusterReadyIT {
     }
 
     private void awaitNode(String getter, String value) {
-        await(getter + " = " + value).atMost(Container.PATIENCE).until(() -> node(getter), value::equals);
+        await(getter + " = " + value).atMost(Container.TIMEOUT).until(() -> node(getter), value::equals);
     }
 
     /** The thread that registers the queue has by then also decided on ClusterReady, at least once. */
@@ -110,7 +110,7 @@ class ClusterReadyIT {
     }
 
     @Test
-    void comesWithTheFirstQuorumAndStaysUntilTheServicesStop() throws Exception {
+    void isRegisteredFromFirstQuorumUntilServicesStop() throws Exception {
         configureNode(2, Map.of());
         awaitNode("state", "FORMING");
         assertThat(container.has(READY)).isFalse();
@@ -156,7 +156,7 @@ class ClusterReadyIT {
             }
             quorumExpected = false;
             await("a leader that cannot commit writes")
-                    .atMost(Container.PATIENCE)
+                    .atMost(Container.TIMEOUT)
                     .until(() -> node("leader").matches(".*node-[12].*")
                             && node("canServe").equals("false"));
             restartServices();

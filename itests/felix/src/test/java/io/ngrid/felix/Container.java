@@ -39,9 +39,9 @@ import org.osgi.framework.wiring.FrameworkWiring;
 
 /** A bare Felix with Declarative Services, Configuration Admin, the JMX whiteboard and NGrid's bundles. */
 final class Container implements AutoCloseable {
-    static final Duration PATIENCE = Timeouts.HANG;
+    static final Duration TIMEOUT = Timeouts.HANG;
 
-    /** Symbolic names of what is installed from the class path. */
+    /** Prefixes of the symbolic names of the bundles to install from the class path. */
     private static final List<String> INSTALLED = List.of(
             "io.ngrid.",
             "org.apache.felix.scr",
@@ -130,10 +130,10 @@ final class Container implements AutoCloseable {
     private static void setStartLevel(Bundle bundle, int level) {
         BundleStartLevel startLevel = bundle.adapt(BundleStartLevel.class);
         startLevel.setStartLevel(level);
-        Awaitility.await().atMost(PATIENCE).until(() -> startLevel.getStartLevel() == level);
+        Awaitility.await().atMost(TIMEOUT).until(() -> startLevel.getStartLevel() == level);
     }
 
-    /** As {@code bundle:update} and {@code bundle:refresh}: new contents, and nobody keeps a class of the old. */
+    /** Updates and refreshes a bundle, so that no other bundle keeps its old classes. */
     void update(Bundle bundle, InputStream contents) throws Exception {
         bundle.update(contents);
         java.util.concurrent.CountDownLatch refreshed = new java.util.concurrent.CountDownLatch(1);
@@ -143,18 +143,21 @@ final class Container implements AutoCloseable {
             }
         };
         framework.adapt(FrameworkWiring.class).refreshBundles(List.of(bundle), listener);
-        if (!refreshed.await(PATIENCE.toSeconds(), java.util.concurrent.TimeUnit.SECONDS)) {
-            throw new AssertionError("not refreshed within " + PATIENCE);
+        if (!refreshed.await(TIMEOUT.toSeconds(), java.util.concurrent.TimeUnit.SECONDS)) {
+            throw new AssertionError("not refreshed within " + TIMEOUT);
         }
     }
 
-    /** Sets a configuration; a PID with a tilde is one of a factory. By reflection: its API lives in a bundle. */
+    /**
+     * Sets a configuration; a PID with a tilde is a factory configuration. Uses reflection, because the Configuration
+     * Admin API is loaded from a bundle.
+     */
     void configure(String pid, Map<String, String> values) throws Exception {
         Object configuration = configuration(pid);
         configuration.getClass().getMethod("update", Dictionary.class).invoke(configuration, new Hashtable<>(values));
     }
 
-    /** Deletes a configuration, as File Install does when its file is gone. */
+    /** Deletes a configuration, as File Install does when its file is deleted. */
     void unconfigure(String pid) throws Exception {
         Object configuration = configuration(pid);
         configuration.getClass().getMethod("delete").invoke(configuration);
@@ -175,7 +178,7 @@ final class Container implements AutoCloseable {
     /** Waits for a service. */
     ServiceReference<?> reference(String filter) {
         return Awaitility.await("service " + filter)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> find(filter), references -> references != null)[0];
     }
 
@@ -204,6 +207,6 @@ final class Container implements AutoCloseable {
     @Override
     public void close() throws BundleException, InterruptedException {
         framework.stop();
-        framework.waitForStop(PATIENCE.toMillis());
+        framework.waitForStop(TIMEOUT.toMillis());
     }
 }

@@ -64,7 +64,7 @@ class DrainIT {
         awaitJournal(step, WorkerBundle.DRAINED);
         for (String name : WorkerBundle.QUEUES) {
             await(step + ": nothing is in flight")
-                    .atMost(Container.PATIENCE)
+                    .atMost(Container.TIMEOUT)
                     .until(() -> queue(name).remainingCapacity() == CAPACITY);
         }
         awaitJournal(step, WorkerBundle.DRAINED);
@@ -72,7 +72,7 @@ class DrainIT {
 
     private void awaitJournal(String step, List<String> lines) {
         await(step)
-                .atMost(Container.PATIENCE)
+                .atMost(Container.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(Files.readAllLines(journal)).containsExactlyInAnyOrderElementsOf(lines));
     }
@@ -115,7 +115,7 @@ class DrainIT {
         assertDrains("changed", () -> configureNode("61s"));
         assertDrains("deleted", () -> {
             container.unconfigure("io.ngrid.node");
-            await().atMost(Container.PATIENCE).until(() -> !container.has("(objectClass=io.ngrid.api.NGridNode)"));
+            await().atMost(Container.TIMEOUT).until(() -> !container.has("(objectClass=io.ngrid.api.NGridNode)"));
             configureNode("60s");
         });
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.ServiceReference;
 
-/** Which configurations count, of those that File Install makes from the names of files. */
+/** Which of the configurations that File Install derives from file names take effect. */
 class EtcFilesIT {
     private static final String NODE = "(objectClass=io.ngrid.api.NGridNode)";
 
@@ -22,7 +22,7 @@ class EtcFilesIT {
     }
 
     @Test
-    void aCopyOfTheNodesFileDoesNothing() throws Exception {
+    void copyOfNodeFileIsIgnored() throws Exception {
         try (Container container = new Container(directory.resolve("cache"))) {
             container.configure("io.ngrid.node~old", node("old"));
             container.configure("io.ngrid.node", node("present"));
@@ -44,7 +44,7 @@ class EtcFilesIT {
     }
 
     @Test
-    void aQueuesFileNeedsNoNameOfItsOwn() throws Exception {
+    void queueFileNeedsNoSuffix() throws Exception {
         try (Container container = new Container(directory.resolve("cache"))) {
             container.configure("io.ngrid.queue~a", Map.of("name", "orders"));
             container.configure("io.ngrid.queue", Map.of("name", "plain"));

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.ServiceReference;
 
-/** Three frameworks in this JVM, a node in each; a consumer bundle in the second and in the third. */
+/** Three frameworks in this JVM, each with a node. The second and the third also have a consumer bundle. */
 class ThreeFrameworksIT {
-    private static final int FIRST_ENTRY = 64 + 56; // behind header and first record of a segment
+    private static final int FIRST_ENTRY = 64 + 56; // after the segment header and the first record
 
     @TempDir
     static Path directory;
@@ -77,7 +77,7 @@ class ThreeFrameworksIT {
             container.close();
         }
         Awaitility.await("threads of stopped nodes have ended")
-                .atMost(Container.PATIENCE)
+                .atMost(Container.TIMEOUT)
                 .until(ThreeFrameworksIT::ngridThreads, List::isEmpty);
     }
 
@@ -98,7 +98,7 @@ class ThreeFrameworksIT {
     }
 
     @Test
-    void everyNodeRegistersAServiceForAQueueThatOneFileNames() {
+    void everyNodeRegistersQueueDeclaredOnOneNode() {
         for (int number = 1; number <= 3; number++) {
             ServiceReference<?> queue = container(number).reference("(ngrid.queue=orders)");
             assertThat(queue.getProperty("ngrid.node")).isEqualTo("node-" + number);
@@ -109,7 +109,7 @@ class ThreeFrameworksIT {
     }
 
     @Test
-    void H11_aConsumersOwnClassGoesFromOneContainerToTheOther() {
+    void H11_consumerClassCrossesContainers() {
         assertThat(desk(2).apply("offer ann 3")).isEqualTo("true");
         assertThat(desk(3).apply("poll 20000")).isEqualTo("ann:3");
     }
@@ -119,7 +119,7 @@ class ThreeFrameworksIT {
         assertThat(desk(2).apply("offer ben 4")).isEqualTo("true");
         container(3).update(container(3).bundle("desk"), new ByteArrayInputStream(DeskBundle.jar()));
 
-        assertThat(desk(3).apply("activations")).isEqualTo("1"); // of the new class
+        assertThat(desk(3).apply("activations")).isEqualTo("1"); // a counter of the new class
         assertThat(desk(3).apply("poll 20000")).isEqualTo("ben:4");
         assertThat(desk(3).apply("offer ben 5")).isEqualTo("true");
         assertThat(desk(2).apply("poll 20000")).isEqualTo("ben:5");
@@ -137,7 +137,7 @@ class ThreeFrameworksIT {
         Thread caller = new Thread(poll, "caller");
         caller.setDaemon(true);
         caller.start();
-        Awaitility.await().atMost(Container.PATIENCE).until(() -> caller.getState() == Thread.State.TIMED_WAITING);
+        Awaitility.await().atMost(Container.TIMEOUT).until(() -> caller.getState() == Thread.State.TIMED_WAITING);
         container(2).update(node);
         node.start();
 
@@ -147,7 +147,7 @@ class ThreeFrameworksIT {
     }
 
     @Test
-    void H50_replacingAPartRestartsTheNodeAndNotTheConsumer() throws Exception {
+    void H50_bundleUpdateRestartsNodeButNotConsumer() throws Exception {
         Function<String, String> desk = desk(3);
         Bundle storage = container(3).bundle("io.ngrid.nqueue-storage");
         container(3).update(storage);
@@ -157,23 +157,23 @@ class ThreeFrameworksIT {
         assertThat(desk(2).apply("poll 20000")).isEqualTo("dan:1");
     }
 
-    /** [D2] Over a connection, as JConsole has it. */
+    /** [D2] Uses a remote JMX connection, as JConsole does. */
     @Test
-    @SuppressWarnings("BanJNDI") // to this JVM only
-    void H37_aCorruptNodeSaysOverJmxWhereAndWhatToDoAndIsFilledWhenThereIsALeader() throws Exception {
-        container(1).reference("(ngrid.queue=orders)"); // its log goes on behind its first entry
+    @SuppressWarnings("BanJNDI") // connects only to this JVM
+    void H37_corruptNodeReportsOverJmxAndRecoversFromLeader() throws Exception {
+        container(1).reference("(ngrid.queue=orders)"); // ensures that its log has more than one entry
         for (int number = 1; number <= 3; number++) {
             container(number).bundle("io.ngrid.node").stop();
         }
         Path log = directory.resolve("data-0/group-0/log/0000000000000001.log");
-        byte[] rotten = Files.readAllBytes(log);
-        rotten[FIRST_ENTRY + 10] ^= 1;
-        Files.write(log, rotten);
-        JMXConnectorServer served = JMXConnectorServerFactory.newJMXConnectorServer(
+        byte[] corrupted = Files.readAllBytes(log);
+        corrupted[FIRST_ENTRY + 10] ^= 1;
+        Files.write(log, corrupted);
+        JMXConnectorServer connectorServer = JMXConnectorServerFactory.newJMXConnectorServer(
                 new JMXServiceURL("rmi", "127.0.0.1", 0), null, ManagementFactory.getPlatformMBeanServer());
-        served.start();
+        connectorServer.start();
         container(1).bundle("io.ngrid.node").start();
-        try (JMXConnector connector = JMXConnectorFactory.connect(served.getAddress())) {
+        try (JMXConnector connector = JMXConnectorFactory.connect(connectorServer.getAddress())) {
             MBeanServerConnection server = connector.getMBeanServerConnection();
             awaitState(server, "DEGRADED");
             assertThat((String) server.getAttribute(new ObjectName("io.ngrid:type=Node,node=node-1"), "Reason"))
@@ -183,24 +183,24 @@ class ThreeFrameworksIT {
             container(3).bundle("io.ngrid.node").start();
             awaitState(server, "FOLLOWER");
         } finally {
-            served.stop();
+            connectorServer.stop();
         }
     }
 
     private static void awaitState(MBeanServerConnection server, String state) throws Exception {
         ObjectName node = new ObjectName("io.ngrid:type=Node,node=node-1");
         Awaitility.await(state)
-                .atMost(Container.PATIENCE)
+                .atMost(Container.TIMEOUT)
                 .ignoreException(InstanceNotFoundException.class)
                 .until(() -> server.getAttribute(node, "State"), state::equals);
     }
 
     @Test
-    void mBeansComeByTheWhiteboard() throws Exception {
+    void registersMBeansThroughWhiteboard() throws Exception {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         for (String node : List.of("node-1", "node-2", "node-3")) {
             ObjectName queue = new ObjectName("io.ngrid:type=Queue,node=" + node + ",name=orders");
-            Awaitility.await(queue.toString()).atMost(Container.PATIENCE).until(() -> server.isRegistered(queue));
+            Awaitility.await(queue.toString()).atMost(Container.TIMEOUT).until(() -> server.isRegistered(queue));
             assertThat(server.getAttribute(queue, "Codec")).isEqualTo("kryo");
             ObjectName self = new ObjectName("io.ngrid:type=Node,node=" + node);
             assertThat((String[]) server.getAttribute(self, "Voters")).containsExactly("node-1", "node-2", "node-3");

@@ -4,7 +4,7 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NGridNode;
 import io.ngrid.node.loop.lanes.Lanes;
 
-/** Starts nodes whose lanes are watched; no user needs that. */
+/** Gives tests access to the package-private way of starting a node on custom lanes. */
 public final class NodesOnLanes {
     private NodesOnLanes() {}
 

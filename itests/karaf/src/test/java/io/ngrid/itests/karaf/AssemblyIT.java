@@ -3,7 +3,7 @@ package io.ngrid.itests.karaf;
 import org.junit.runner.RunWith;
 import org.junit.runners.Suite;
 
-/** Our distribution, in one container: what starts a container takes longer than most of what is tested in it. */
+/** Tests of the distribution. They share one container, because booting it takes longer than most of them. */
 @RunWith(Suite.class)
 @Suite.SuiteClasses({
     BootCase.class,

@@ -16,12 +16,12 @@ import org.ops4j.pax.exam.spi.reactors.PerSuite;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
 
-/** Our distribution boots with NGrid in it. */
+/** The distribution boots with NGrid installed. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerSuite.class)
 public class BootCase extends KarafTestSupport {
     {
-        retry = new Retry(false); // a test that fails is not run again
+        retry = new Retry(false); // do not retry a failed test
     }
 
     @Override

@@ -24,14 +24,14 @@ import org.ops4j.pax.exam.spi.reactors.ExamReactorStrategy;
 import org.ops4j.pax.exam.spi.reactors.PerSuite;
 import org.osgi.framework.Bundle;
 
-/** A node's file with a mistake in it: one clear error, and a node again as soon as it is corrected. */
+/** An invalid node configuration gives one clear error, and the node starts as soon as it is corrected. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerSuite.class)
 public class ConfigurationCase extends KarafTestSupport {
     private NodeFile file;
 
     {
-        retry = new Retry(false); // a test that fails is not run again
+        retry = new Retry(false); // do not retry a failed test
     }
 
     @Override
@@ -51,7 +51,7 @@ public class ConfigurationCase extends KarafTestSupport {
     }
 
     @After
-    public void putBack() throws Exception {
+    public void restoreConfiguration() throws Exception {
         file.close();
         findBundleByName("io.ngrid.node").start();
         awaitWrites();
@@ -59,11 +59,11 @@ public class ConfigurationCase extends KarafTestSupport {
 
     private void awaitWrites() {
         await("a node that accepts writes")
-                .atMost(Containers.PATIENCE)
+                .atMost(Containers.TIMEOUT)
                 .until(() -> status("Writes").contains("accepted"));
     }
 
-    /** A line of the node's status; empty without one, and without a node. */
+    /** Returns a line of {@code ngrid:status}, or an empty string if there is no such line or no node. */
     private String status(String property) throws Exception {
         return bundleContext.getServiceReference(NGridNode.class) == null
                 ? ""
@@ -74,19 +74,19 @@ public class ConfigurationCase extends KarafTestSupport {
     }
 
     @Test
-    public void anUnknownKey() throws Exception {
+    public void rejectsUnknownKey() throws Exception {
         assertRefused(
                 Map.of("hearbeat", "50ms"),
                 "hearbeat = 50ms is not allowed; allowed: the keys cluster, node.id, host, port, peers, ");
     }
 
     @Test
-    public void aBadNumber() throws Exception {
+    public void rejectsInvalidNumber() throws Exception {
         assertRefused(Map.of("port", "74oo"), "port = 74oo is not allowed; allowed: a whole number from 0 to 65535");
     }
 
     @Test
-    public void aPeerWithoutAPort() throws Exception {
+    public void rejectsPeerWithoutPort() throws Exception {
         assertRefused(
                 Map.of("peers", "10.0.0.8"),
                 "peers = 10.0.0.8 is not allowed; allowed: host:port or id@host:port, separated by commas"
@@ -94,7 +94,7 @@ public class ConfigurationCase extends KarafTestSupport {
     }
 
     @Test
-    public void aPortThatIsTaken() throws Exception {
+    public void reportsPortInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = "" + taken.getLocalPort();
             assertRefused(
@@ -105,7 +105,7 @@ public class ConfigurationCase extends KarafTestSupport {
     }
 
     @Test
-    public void theDirectoryOfAnotherNodeThatHoldsData() throws Exception {
+    public void rejectsDataDirectoryOfAnotherNode() throws Exception {
         shell().succeed("ngrid:map-put default configuration kept");
 
         assertRefused(
@@ -118,39 +118,40 @@ public class ConfigurationCase extends KarafTestSupport {
     }
 
     @Test
-    public void aDirectoryThatCannotBeMade() throws Exception {
-        Path below = Files.createTempFile("ngrid", "file").resolve("data"); // nobody can make it, root neither
+    public void reportsDirectoryThatCannotBeCreated() throws Exception {
+        // below a regular file, so even root cannot create it
+        Path below = Files.createTempFile("ngrid", "file").resolve("data");
         assertRefused(
                 Map.of("data.directory", below.toString()),
                 "data.directory = " + below + " cannot be used: ",
                 "name another one");
     }
 
-    /** Neither of the two can know which one is wrong: both say so. */
+    /** Neither node can know which one is misconfigured, so both report the conflict. */
     @Test
-    public void twoNodesOfTheSameId() throws Exception {
+    public void reportsDuplicateNodeId() throws Exception {
         Map<String, String> two = OtherNode.settings();
         try (OtherNode other = new OtherNode(bundleContext, "node-1")) {
             LogTail log = new LogTail();
             file.edit(two);
 
-            await("status").atMost(Containers.PATIENCE).until(() -> saysThatTwoNodesHaveOneId(status("Reason")));
-            assertTrue(log.entries("WARN").stream().anyMatch(ConfigurationCase::saysThatTwoNodesHaveOneId));
+            await("status").atMost(Containers.TIMEOUT).until(() -> reportsDuplicateId(status("Reason")));
+            assertTrue(log.entries("WARN").stream().anyMatch(ConfigurationCase::reportsDuplicateId));
             assertEquals(List.of(), log.errors());
 
             file.edit(with(two, "node.id", "node-2"));
             await("status")
-                    .atMost(Containers.PATIENCE)
+                    .atMost(Containers.TIMEOUT)
                     .until(() -> status("Voters").contains("node-1, node-2"));
             awaitWrites();
         }
     }
 
-    /** The node that found it names itself first, and either may. */
-    private static boolean saysThatTwoNodesHaveOneId(String text) {
-        String sentence = "two nodes are called node-1: one at %s, the other at %s; give one of them another node.id";
-        return text.contains(sentence.formatted(OtherNode.HERE, OtherNode.THERE))
-                || text.contains(sentence.formatted(OtherNode.THERE, OtherNode.HERE));
+    /** Either node may detect the conflict, and it names itself first. */
+    private static boolean reportsDuplicateId(String text) {
+        String fragment = "two nodes are called node-1: one at %s, the other at %s; give one of them another node.id";
+        return text.contains(fragment.formatted(OtherNode.CONTAINER_ADDRESS, OtherNode.ADDRESS))
+                || text.contains(fragment.formatted(OtherNode.ADDRESS, OtherNode.CONTAINER_ADDRESS));
     }
 
     private static Map<String, String> with(Map<String, String> settings, String key, String value) {
@@ -159,39 +160,38 @@ public class ConfigurationCase extends KarafTestSupport {
         return more;
     }
 
-    /** The container starts with the mistake. */
-    private void assertRefused(Map<String, String> mistake, String... sentences) throws Exception {
+    /** Starts the node with invalid settings. */
+    private void assertRefused(Map<String, String> invalid, String... fragments) throws Exception {
         Bundle node = findBundleByName("io.ngrid.node");
         node.stop();
-        file.edit(mistake);
+        file.edit(invalid);
         LogTail log = new LogTail();
         node.start();
 
-        await("an error").atMost(Containers.PATIENCE).until(() -> !log.errors().isEmpty());
+        await("an error").atMost(Containers.TIMEOUT).until(() -> !log.errors().isEmpty());
         List<String> errors = log.errors();
         assertEquals(errors.toString(), 1, errors.size());
-        assertClear(errors.get(0), sentences);
-        assertClear(shell().fail("ngrid:status"), sentences);
+        assertClear(errors.get(0), fragments);
+        assertClear(shell().fail("ngrid:status"), fragments);
 
         file.restore();
         awaitWrites();
     }
 
-    private void assertClear(String error, String... sentences) {
+    private void assertClear(String error, String... fragments) {
         assertContains(NodeFile.FILE + ": ", error);
-        for (String sentence : sentences) {
-            assertContains(sentence, error);
+        for (String fragment : fragments) {
+            assertContains(fragment, error);
         }
     }
 
-    /** A running node is given the mistake. */
     @Test
-    public void aMistakeDoesNotStopARunningNode() throws Exception {
+    public void invalidUpdateDoesNotStopRunningNode() throws Exception {
         NGridNode before = getOsgiService(NGridNode.class);
         LogTail log = new LogTail();
         file.edit(Map.of("heartbeat", "fast"));
 
-        await().atMost(Containers.PATIENCE).until(() -> !log.errors().isEmpty());
+        await().atMost(Containers.TIMEOUT).until(() -> !log.errors().isEmpty());
         assertEquals(1, log.errors().size());
         assertClear(
                 log.errors().get(0),

@@ -21,12 +21,12 @@ import org.ops4j.pax.exam.spi.reactors.ExamReactorStrategy;
 import org.ops4j.pax.exam.spi.reactors.PerSuite;
 import org.osgi.framework.ServiceRegistration;
 
-/** A bundle with a queue injected: {@code DistributedQueue<Order>}, with an Order that only this bundle has. */
+/** A bundle with an injected {@code DistributedQueue<Order>}, where {@code Order} is private to that bundle. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerSuite.class)
 public class ConsumerCase extends KarafTestSupport {
     {
-        retry = new Retry(false); // a test that fails is not run again
+        retry = new Retry(false); // do not retry a failed test
     }
 
     @Override
@@ -36,7 +36,7 @@ public class ConsumerCase extends KarafTestSupport {
     }
 
     @Test
-    public void aConsumersOwnClassMakesTheRoundTrip() throws Exception {
+    public void roundTripsClassOfConsumerBundle() throws Exception {
         Function<String, String> desk = new OrderDesk(bundleContext).component();
 
         assertEquals("true", desk.apply("offer ann 3"));
@@ -58,7 +58,7 @@ public class ConsumerCase extends KarafTestSupport {
     }
 
     @Test
-    public void aListenerGetsTheElementsOfItsQueueUntilItsServiceGoes() throws Exception {
+    public void listenerReceivesElementsUntilUnregistered() throws Exception {
         Ssh shell = new Ssh(getSshPort());
         List<String> handled = new CopyOnWriteArrayList<>();
         QueueListener<String> listener = handled::add;
@@ -66,7 +66,7 @@ public class ConsumerCase extends KarafTestSupport {
                 QueueListener.class, listener, new Hashtable<>(Map.of("ngrid.queue", "parcels")));
         shell.succeed("ngrid:queue-create parcels");
         shell.succeed("ngrid:queue-offer parcels box");
-        await("the listener").atMost(Containers.PATIENCE).until(() -> handled.equals(List.of("box")));
+        await("the listener").atMost(Containers.TIMEOUT).until(() -> handled.equals(List.of("box")));
 
         service.unregister();
         shell.succeed("ngrid:queue-offer parcels bag");

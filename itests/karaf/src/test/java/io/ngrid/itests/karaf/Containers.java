@@ -23,20 +23,15 @@ import org.ops4j.pax.exam.OptionUtils;
 import org.ops4j.pax.exam.container.remote.options.RBCLookupTimeoutOption;
 import org.ops4j.pax.exam.karaf.options.KarafDistributionBaseConfigurationOption;
 
-/** The containers of the tests, as options in place of those of {@code KarafTestSupport}. */
+/** Pax Exam options for the test containers. They replace those of {@code KarafTestSupport}. */
 final class Containers {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final int BOOT_TIMEOUT_MILLIS = 300_000;
 
     private Containers() {}
 
-    /**
-     * Our distribution, as built by this reactor.
-     *
-     * @param inherited options of {@code KarafTestSupport}
-     * @return the options
-     */
+    /** The NGrid distribution that this build produced. */
     static Option[] assembly(Option[] inherited) {
         int[] ports = Ports.free(2);
         return OptionUtils.combine(
@@ -48,7 +43,7 @@ final class Containers {
                 editConfigurationFilePut("etc/config.properties", "felix.fileinstall.poll", "100"));
     }
 
-    /** The consumer bundle as a file; the container sees none of this class path. */
+    /** Writes the consumer bundle to a file, because the container cannot see this class path. */
     private static Path deskBundle() {
         try {
             return Files.write(Path.of("target", "desk.jar").toAbsolutePath(), DeskBundle.jar());
@@ -57,12 +52,7 @@ final class Containers {
         }
     }
 
-    /**
-     * Karaf as Apache ships it.
-     *
-     * @param inherited options of {@code KarafTestSupport}
-     * @return the options
-     */
+    /** A stock Apache Karaf. */
     static Option[] stockKaraf(Option[] inherited) {
         return OptionUtils.combine(
                 container("ngrid.karaf", inherited), configureConsole().ignoreRemoteShell());
@@ -81,7 +71,7 @@ final class Containers {
                         .unpackDirectory(new File("target/exam"))
                         .useDeployFolder(false),
                 waitForRBCFor(BOOT_TIMEOUT_MILLIS),
-                // Awaitility's; that of KarafTestSupport is too old for it.
+                // For Awaitility; the version in KarafTestSupport is too old.
                 mavenBundle("org.hamcrest", "hamcrest").versionAsInProject(),
                 vmOptions("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"),
                 editConfigurationFilePut("etc/io.ngrid.node.cfg", "port", "0"));

@@ -34,7 +34,7 @@ import org.ops4j.pax.exam.junit.PaxExam;
 import org.ops4j.pax.exam.spi.reactors.ExamReactorStrategy;
 import org.ops4j.pax.exam.spi.reactors.PerSuite;
 
-/** The MBeans as JConsole has them: over RMI, by a user of the container, with no class but the JDK's. */
+/** Accesses the MBeans as JConsole does: over RMI, with a container login, and with JDK classes only. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerSuite.class)
 public class JmxCase extends KarafTestSupport {
@@ -46,7 +46,7 @@ public class JmxCase extends KarafTestSupport {
     private MBeanServerConnection server;
 
     {
-        retry = new Retry(false); // a test that fails is not run again
+        retry = new Retry(false); // do not retry a failed test
     }
 
     @Override
@@ -70,7 +70,7 @@ public class JmxCase extends KarafTestSupport {
     }
 
     private void awaitRegistered(String name) {
-        await(name).atMost(Containers.PATIENCE).until(() -> server.isRegistered(new ObjectName(name)));
+        await(name).atMost(Containers.TIMEOUT).until(() -> server.isRegistered(new ObjectName(name)));
     }
 
     private Object get(String name, String attribute) throws Exception {
@@ -91,7 +91,7 @@ public class JmxCase extends KarafTestSupport {
     }
 
     @Test
-    public void theNodeIsThere() throws Exception {
+    public void exposesNodeAttributes() throws Exception {
         assertEquals("node-1", get(NODE, "Node"));
         assertEquals("LEADER", get(NODE, "State"));
         assertEquals("node-1", get(NODE, "Leader"));
@@ -118,34 +118,34 @@ public class JmxCase extends KarafTestSupport {
         MBeanInfo info = server.getMBeanInfo(name);
         assertEquals(name.toString(), "true", info.getDescriptor().getFieldValue("mxbean"));
         assertFalse(name.toString(), info.getDescription().startsWith("Information on"));
-        Set<String> asked = new TreeSet<>();
+        Set<String> declared = new TreeSet<>();
         for (MBeanAttributeInfo attribute : info.getAttributes()) {
-            asked.add(attribute.getName());
+            declared.add(attribute.getName());
             assertTrue(name + " " + attribute, attribute.getDescriptor().getFieldValue("openType") instanceof OpenType);
             assertFalse(name + " " + attribute, attribute.getDescription().startsWith("Attribute exposed"));
         }
-        Set<String> answered = new TreeSet<>();
+        Set<String> returned = new TreeSet<>();
         for (Attribute attribute :
-                server.getAttributes(name, asked.toArray(String[]::new)).asList()) {
-            answered.add(attribute.getName());
+                server.getAttributes(name, declared.toArray(String[]::new)).asList()) {
+            returned.add(attribute.getName());
         }
-        assertEquals(asked, answered);
+        assertEquals(declared, returned);
     }
 
-    /** A node that has a peer; with a directory of its own, as its own cluster of one holds data. */
+    /** The node needs a new data directory to join a peer, because its single-node cluster holds data. */
     @Test
-    public void aPeerIsThereWhileItIs() throws Exception {
+    public void registersPeerMBeanWhilePeerIsConfigured() throws Exception {
         String peer = "io.ngrid:type=Peer,node=node-1,peer=node-2";
         try (NodeFile file = new NodeFile(configurationAdmin);
                 OtherNode other = new OtherNode(bundleContext, "node-2")) {
             file.edit(OtherNode.settings());
             awaitRegistered(peer);
-            await().atMost(Containers.PATIENCE)
+            await().atMost(Containers.TIMEOUT)
                     .ignoreException(InstanceNotFoundException.class)
                     .until(() -> get(NODE, "WritesAllowed"), Boolean.TRUE::equals);
 
             assertEquals("node-2", get(peer, "Peer"));
-            assertEquals(OtherNode.THERE, get(peer, "Address"));
+            assertEquals(OtherNode.ADDRESS, get(peer, "Address"));
             assertEquals(true, get(peer, "Connected"));
             assertEquals(true, get(peer, "Voter"));
             assertEquals(1, get(NODE, "PeersConnected"));
@@ -153,21 +153,21 @@ public class JmxCase extends KarafTestSupport {
             assertReadAndDescribed(new ObjectName(peer));
 
             other.close();
-            await().atMost(Containers.PATIENCE).until(() -> get(peer, "Connected"), Boolean.FALSE::equals);
-            await().atMost(Containers.PATIENCE).until(() -> get(NODE, "WritesAllowed"), Boolean.FALSE::equals);
+            await().atMost(Containers.TIMEOUT).until(() -> get(peer, "Connected"), Boolean.FALSE::equals);
+            await().atMost(Containers.TIMEOUT).until(() -> get(NODE, "WritesAllowed"), Boolean.FALSE::equals);
         }
-        awaitGone(peer);
-        await().atMost(Containers.PATIENCE)
+        awaitUnregistered(peer);
+        await().atMost(Containers.TIMEOUT)
                 .ignoreException(InstanceNotFoundException.class) // while the node restarts
                 .until(() -> get(NODE, "WritesAllowed"), Boolean.TRUE::equals);
     }
 
-    private void awaitGone(String name) {
-        await(name).atMost(Containers.PATIENCE).until(() -> !server.isRegistered(new ObjectName(name)));
+    private void awaitUnregistered(String name) {
+        await(name).atMost(Containers.TIMEOUT).until(() -> !server.isRegistered(new ObjectName(name)));
     }
 
     @Test
-    public void anOperationSaysWhetherItReads() throws Exception {
+    public void operationsDeclareTheirImpact() throws Exception {
         for (MBeanOperationInfo operation :
                 server.getMBeanInfo(new ObjectName(QUEUE)).getOperations()) {
             boolean reads = List.of("browse", "peekText").contains(operation.getName());
@@ -179,14 +179,14 @@ public class JmxCase extends KarafTestSupport {
     }
 
     @Test
-    public void aTextGoesThroughAQueue() throws Exception {
+    public void offersAndPollsText() throws Exception {
         long offered = (long) get(QUEUE, "Offered");
         assertEquals(true, invoke(QUEUE, "offerText", "first"));
         assertEquals(true, invoke(QUEUE, "offerText", "second"));
 
         assertEquals("first", invoke(QUEUE, "peekText"));
         assertArrayEquals(new String[] {"second"}, (String[]) invoke(QUEUE, "browse", 1L, 10));
-        await().atMost(Containers.PATIENCE).until(() -> get(QUEUE, "Size"), Long.valueOf(2)::equals);
+        await().atMost(Containers.TIMEOUT).until(() -> get(QUEUE, "Size"), Long.valueOf(2)::equals);
         assertEquals(offered + 2, get(QUEUE, "Offered"));
         assertEquals("first", invoke(QUEUE, "pollText"));
         assertEquals("second", invoke(QUEUE, "pollText"));
@@ -194,7 +194,7 @@ public class JmxCase extends KarafTestSupport {
     }
 
     @Test
-    public void aTextGoesThroughAMap() throws Exception {
+    public void putsAndGetsText() throws Exception {
         assertNull(invoke(MAP, "putText", "jmx", "one"));
         assertEquals("one", invoke(MAP, "putText", "jmx", "two"));
         assertEquals("two", invoke(MAP, "getText", "jmx"));
@@ -210,7 +210,7 @@ public class JmxCase extends KarafTestSupport {
     }
 
     @Test
-    public void elementsOfAnotherCodecAreShownAndNotWritten() throws Exception {
+    public void otherCodecsAreReadOnly() throws Exception {
         Function<String, String> desk = new OrderDesk(bundleContext).component();
         String orders = "io.ngrid:type=Queue,node=node-1,name=orders";
         awaitRegistered(orders);
@@ -223,7 +223,7 @@ public class JmxCase extends KarafTestSupport {
     }
 
     @Test
-    public void theLeadershipOfANodeThatIsAloneStaysWhereItIs() throws Exception {
+    public void singleNodeKeepsLeadership() throws Exception {
         assertEquals("node-1 leads now, after 0 ms", invoke(NODE, "transferLeadership", "node-1"));
         RuntimeMBeanException refused =
                 assertThrows(RuntimeMBeanException.class, () -> invoke(NODE, "transferLeadership", ""));
@@ -231,7 +231,7 @@ public class JmxCase extends KarafTestSupport {
     }
 
     @Test
-    public void aViewerReadsAndChangesNothing() throws Exception {
+    public void viewerHasReadOnlyAccess() throws Exception {
         try (JMXConnector viewer = User.create("viewer").connect(getJmxServiceUrl())) {
             MBeanServerConnection limited = viewer.getMBeanServerConnection();
             assertEquals("default", limited.getAttribute(new ObjectName(QUEUE), "Name"));
@@ -246,7 +246,7 @@ public class JmxCase extends KarafTestSupport {
     }
 
     @Test
-    public void aStrangerIsNotLetIn() {
+    public void rejectsWrongPassword() {
         assertThrows(
                 SecurityException.class,
                 () -> new User("karaf", "wrong").connect(getJmxServiceUrl()).close());

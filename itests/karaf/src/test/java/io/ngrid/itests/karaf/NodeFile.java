@@ -19,7 +19,7 @@ import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.cm.ConfigurationListener;
 
-/** The file etc/io.ngrid.node.cfg of this container: edited by a test, and put back at its end. */
+/** Edits the container's etc/io.ngrid.node.cfg, and restores it on close. */
 final class NodeFile implements AutoCloseable {
     static final Path FILE = Path.of(System.getProperty("karaf.etc"), "io.ngrid.node.cfg");
 
@@ -33,11 +33,12 @@ final class NodeFile implements AutoCloseable {
         this.original = Files.readString(FILE);
     }
 
-    /** Changes or adds keys of the original; returns when the container has taken notice. */
+    /** Changes or adds keys, and waits until the container has applied them. */
     void edit(Map<String, String> changes) throws IOException {
         StringBuilder text = new StringBuilder(original);
         changes.forEach(
-                (key, value) -> text.append(key).append(" = ").append(value).append('\n')); // the last one counts
+                // the last value of a key takes precedence
+                (key, value) -> text.append(key).append(" = ").append(value).append('\n'));
         write(text.toString());
     }
 
@@ -46,13 +47,13 @@ final class NodeFile implements AutoCloseable {
     }
 
     /**
-     * After each update of the configuration, the container writes it back to its file. What a test wrote in the
-     * meantime would be lost; so a change ends with that write.
+     * After each update, Karaf writes the configuration back to its file, which would overwrite a concurrent edit. This
+     * method therefore waits for that write.
      */
     private void write(String text) throws IOException {
         Properties wanted = new Properties();
         wanted.load(new StringReader(text));
-        if (isKnown(wanted)) {
+        if (isApplied(wanted)) {
             return;
         }
         BlockingQueue<String> updated = new LinkedBlockingQueue<>();
@@ -62,31 +63,31 @@ final class NodeFile implements AutoCloseable {
         try {
             awaitEarlierEvents(updated);
             Files.writeString(FILE, text);
-            await("the container's notice of " + text)
-                    .atMost(Containers.PATIENCE)
-                    .until(() -> PID.equals(updated.poll()) && isKnown(wanted));
+            await("the configuration update to " + text)
+                    .atMost(Containers.TIMEOUT)
+                    .until(() -> PID.equals(updated.poll()) && isApplied(wanted));
             awaitEarlierEvents(updated);
         } finally {
             listener.unregister();
         }
     }
 
-    /** The container tells all listeners of one event before the next. */
+    /** Configuration Admin delivers an event to all listeners before it delivers the next. */
     private void awaitEarlierEvents(BlockingQueue<String> updated) throws IOException {
         Configuration next = admin.getConfiguration("io.ngrid.itests.next", null);
         next.update(new Hashtable<>(Map.of("time", System.nanoTime())));
         await("the next event")
-                .atMost(Containers.PATIENCE)
+                .atMost(Containers.TIMEOUT)
                 .until(() -> next.getPid().equals(updated.poll()));
     }
 
-    private boolean isKnown(Properties wanted) throws IOException {
-        Dictionary<String, Object> known = admin.getConfiguration(PID, null).getProperties();
-        return known != null
+    private boolean isApplied(Properties wanted) throws IOException {
+        Dictionary<String, Object> applied = admin.getConfiguration(PID, null).getProperties();
+        return applied != null
                 && wanted.stringPropertyNames().stream()
-                        .allMatch(key -> value(wanted, key).equals(known.get(key)))
-                // What is there besides, the container has added.
-                && Collections.list(known.keys()).stream()
+                        .allMatch(key -> value(wanted, key).equals(applied.get(key)))
+                // The container adds these keys.
+                && Collections.list(applied.keys()).stream()
                         .allMatch(key ->
                                 wanted.containsKey(key) || key.startsWith("service.") || key.startsWith("felix."));
     }

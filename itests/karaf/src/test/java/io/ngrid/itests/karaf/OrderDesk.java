@@ -9,16 +9,16 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 
 /**
- * The consumer bundle that {@code DeskBundle} makes, in this container, with the file of its queue. It is told what to do in
- * words: the tests share no class with it.
+ * Installs the consumer bundle of {@code DeskBundle} and declares its queue. The bundle takes commands as strings,
+ * because the tests share no class with it.
  */
 final class OrderDesk {
-    /** System property of the container: the bundle's file. */
+    /** The system property with the path of the bundle. */
     static final String JAR = "ngrid.desk";
 
     private final BundleContext context;
 
-    /** Installs it, if no test has done so before. */
+    /** Installs the bundle unless an earlier test has done so. */
     OrderDesk(BundleContext context) throws Exception {
         this.context = context;
         Path queue = Path.of(System.getProperty("karaf.etc"), "io.ngrid.queue-orders.cfg");
@@ -28,12 +28,12 @@ final class OrderDesk {
         context.installBundle("file:" + System.getProperty(JAR)).start();
     }
 
-    /** The component, as soon as it is there: it needs the queue's service. */
+    /** Waits for the component, which requires the queue's service. */
     @SuppressWarnings({"unchecked", "rawtypes"})
     Function<String, String> component() throws Exception {
         String filter = "(component.name=desk)";
         await("the desk")
-                .atMost(Containers.PATIENCE)
+                .atMost(Containers.TIMEOUT)
                 .until(() ->
                         !context.getServiceReferences(Function.class, filter).isEmpty());
         ServiceReference<Function> found =

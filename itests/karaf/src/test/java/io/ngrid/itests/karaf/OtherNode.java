@@ -13,18 +13,18 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.osgi.framework.BundleContext;
 
-/** A second node in the container's process, made of its bundles; no service of it is registered. */
+/** A second node in the container's JVM. It uses the installed bundles but registers no service. */
 final class OtherNode implements AutoCloseable {
-    /** System property of the container: two free ports. */
+    /** The system property with two free ports. */
     static final String PORTS = "ngrid.ports";
 
     private static final String[] PORT = System.getProperty(PORTS, ",").split(",", -1);
 
-    /** Address of the container's own node, as {@link #settings} has it. */
-    static final String HERE = "127.0.0.1:" + PORT[0];
+    /** The address of the container's node in {@link #settings}. */
+    static final String CONTAINER_ADDRESS = "127.0.0.1:" + PORT[0];
 
-    /** Address of this one. */
-    static final String THERE = "127.0.0.1:" + PORT[1];
+    /** The address of the second node. */
+    static final String ADDRESS = "127.0.0.1:" + PORT[1];
 
     private final NGridNode node;
 
@@ -32,24 +32,27 @@ final class OtherNode implements AutoCloseable {
         NGridConfig config = NGridConfig.builder()
                 .nodeId(id)
                 .port(Integer.parseInt(PORT[1]))
-                .peers(HERE, THERE)
+                .peers(CONTAINER_ADDRESS, ADDRESS)
                 .dataDirectory(emptyDirectory())
                 .build();
         node = NGridNodes.start(
                 config,
-                part(context, TransportFactory.class),
-                part(context, ElectionFactory.class),
-                part(context, ReplicationFactory.class),
-                part(context, StorageFactory.class));
+                service(context, TransportFactory.class),
+                service(context, ElectionFactory.class),
+                service(context, ReplicationFactory.class),
+                service(context, StorageFactory.class));
     }
 
-    /** What the container's node has to be told for a cluster of both: its own one-node cluster holds data. */
+    /**
+     * Settings with which the container's node joins this one. It needs a new directory, because its current one holds
+     * data.
+     */
     static Map<String, String> settings() throws IOException {
         return Map.of(
                 "port",
                 PORT[0],
                 "peers",
-                HERE + "," + THERE,
+                CONTAINER_ADDRESS + "," + ADDRESS,
                 "data.directory",
                 emptyDirectory().toString());
     }
@@ -58,7 +61,7 @@ final class OtherNode implements AutoCloseable {
         return Files.createTempDirectory("ngrid");
     }
 
-    private static <T> T part(BundleContext context, Class<T> type) {
+    private static <T> T service(BundleContext context, Class<T> type) {
         return context.getService(context.getServiceReference(type));
     }
 

@@ -32,12 +32,12 @@ import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.Version;
 
-/** A newer version of one of our bundles: no consumer restarts, and its calls wait. */
+/** Updating an NGrid bundle restarts no consumer. Calls wait until the node is available again. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerSuite.class)
 public class ReplacementCase extends KarafTestSupport {
     {
-        retry = new Retry(false); // a test that fails is not run again
+        retry = new Retry(false); // do not retry a failed test
     }
 
     @Override
@@ -85,16 +85,16 @@ public class ReplacementCase extends KarafTestSupport {
         replace("io.ngrid.shell");
     }
 
-    /** While one caller offers all the time, and another takes what comes. */
+    /** Updates a bundle while one thread offers continuously and another polls. */
     private void replace(String name) throws Exception {
         Bundle bundle = findBundleByName(name);
         Function<String, String> desk = new OrderDesk(bundleContext).component();
         String activations = desk.apply("activations");
-        AtomicBoolean over = new AtomicBoolean();
+        AtomicBoolean stopped = new AtomicBoolean();
         AtomicInteger taken = new AtomicInteger();
         FutureTask<Integer> offers = caller(() -> {
             int offered = 0;
-            while (!over.get()) {
+            while (!stopped.get()) {
                 offered++;
                 assertEquals("true", desk.apply("offer dan " + offered));
             }
@@ -107,9 +107,9 @@ public class ReplacementCase extends KarafTestSupport {
             }
             return taken.get();
         });
-        await().atMost(Containers.PATIENCE).until(() -> taken.get() > 0 || offers.isDone());
+        await().atMost(Containers.TIMEOUT).until(() -> taken.get() > 0 || offers.isDone());
 
-        CountDownLatch refreshed = new CountDownLatch(1); // the command does not wait for it
+        CountDownLatch refreshed = new CountDownLatch(1); // the command does not wait for the refresh
         bundleContext.addFrameworkListener(event -> {
             if (event.getType() == FrameworkEvent.PACKAGES_REFRESHED) {
                 refreshed.countDown();
@@ -120,8 +120,8 @@ public class ReplacementCase extends KarafTestSupport {
                 + upgrade(bundle, version).toUri());
         assertTrue("packages refreshed", refreshed.await(5, TimeUnit.MINUTES));
         int before = taken.get();
-        await().atMost(Containers.PATIENCE).until(() -> taken.get() > before || offers.isDone());
-        over.set(true);
+        await().atMost(Containers.TIMEOUT).until(() -> taken.get() > before || offers.isDone());
+        stopped.set(true);
 
         int offered = offers.get(5, TimeUnit.MINUTES);
         assertEquals(Integer.valueOf(offered), polls.get(5, TimeUnit.MINUTES));
@@ -144,7 +144,7 @@ public class ReplacementCase extends KarafTestSupport {
         return new Version(version.getMajor(), version.getMinor(), version.getMicro() + 1);
     }
 
-    /** The bundle's own jar with another version. */
+    /** Copies the bundle's jar with another version. */
     private static Path upgrade(Bundle bundle, Version version) throws IOException {
         Path upgrade =
                 Path.of(System.getProperty("karaf.data"), "tmp", bundle.getSymbolicName() + "-" + version + ".jar");
@@ -161,7 +161,7 @@ public class ReplacementCase extends KarafTestSupport {
         return upgrade;
     }
 
-    /** Where the system repository has mvn:group/artifact/version. */
+    /** The path of the bundle in Karaf's system repository. */
     private static Path installed(Bundle bundle) {
         String[] parts = bundle.getLocation().substring("mvn:".length()).split("/", -1);
         return Path.of(

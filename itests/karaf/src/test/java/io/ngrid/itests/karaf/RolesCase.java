@@ -48,7 +48,7 @@ public class RolesCase extends KarafTestSupport {
     private static final String STRING = String.class.getName();
 
     {
-        retry = new Retry(false); // a test that fails is not run again
+        retry = new Retry(false); // do not retry a failed test
     }
 
     @Override
@@ -177,7 +177,7 @@ public class RolesCase extends KarafTestSupport {
     }
 
     @Test
-    public void theLinesForStockKarafAreThoseOfTheDistribution() throws IOException {
+    public void documentedRulesMatchDistribution() throws IOException {
         Path sources = Path.of(System.getProperty(SOURCES));
         Map<String, Properties> documented = new TreeMap<>();
         Matcher block = DOCUMENTED_FILE.matcher(Files.readString(sources.resolve("docs/security.md")));

@@ -19,12 +19,12 @@ import org.ops4j.pax.exam.junit.PaxExam;
 import org.ops4j.pax.exam.spi.reactors.ExamReactorStrategy;
 import org.ops4j.pax.exam.spi.reactors.PerSuite;
 
-/** The commands of scope ngrid, over ssh. */
+/** Runs the ngrid commands over SSH. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerSuite.class)
 public class ShellCase extends KarafTestSupport {
     {
-        retry = new Retry(false); // a test that fails is not run again
+        retry = new Retry(false); // do not retry a failed test
     }
 
     @Override
@@ -37,7 +37,7 @@ public class ShellCase extends KarafTestSupport {
         return new Ssh(getSshPort());
     }
 
-    /** The cells of the row that begins with a word. */
+    /** Returns the cells of the row that starts with the given word. */
     private List<String> row(String command, String first) throws Exception {
         List<String> lines = shell().succeed(command);
         List<String> found = lines.stream()
@@ -77,11 +77,11 @@ public class ShellCase extends KarafTestSupport {
     }
 
     @Test
-    public void aTextGoesInAndOut() throws Exception {
+    public void offersBrowsesAndPollsText() throws Exception {
         assertEquals(List.of("offered"), shell().succeed("ngrid:queue-offer default 'first one'"));
         assertEquals(List.of("offered"), shell().succeed("ngrid:queue-offer default second"));
 
-        await().atMost(Containers.PATIENCE)
+        await().atMost(Containers.TIMEOUT)
                 .until(() -> row("ngrid:queue-list --no-format", "default").get(2), "2"::equals);
         assertEquals(List.of("0", "first one"), row("ngrid:queue-browse --no-format default", "0"));
         assertEquals(List.of("1", "second"), row("ngrid:queue-browse --offset 1 --max 1 default", "1"));
@@ -91,7 +91,7 @@ public class ShellCase extends KarafTestSupport {
     }
 
     @Test
-    public void aValueGoesInAndOut() throws Exception {
+    public void putsAndGetsValue() throws Exception {
         assertEquals(List.of("absent"), shell().succeed("ngrid:map-get default shell"));
         assertEquals(List.of("absent"), shell().succeed("ngrid:map-put default shell one"));
         assertEquals(List.of("one"), shell().succeed("ngrid:map-put default shell two"));
@@ -108,14 +108,14 @@ public class ShellCase extends KarafTestSupport {
     }
 
     @Test
-    public void theLeadershipOfANodeThatIsAloneStaysWhereItIs() throws Exception {
+    public void singleNodeKeepsLeadership() throws Exception {
         assertEquals(List.of("node-1 leads now, after 0 ms"), shell().succeed("ngrid:leader-transfer node-1"));
         assertError("ngrid:leader-transfer", "node-1 continues to lead: no other voter is connected");
         assertError("ngrid:leader-transfer node-9", "node-9 is no voter of this cluster; node-1 is");
     }
 
     @Test
-    public void H05_anUnknownNameIsOneLineWithTheWayOut() throws Exception {
+    public void H05_unknownNameErrorListsValidNames() throws Exception {
         assertError("ngrid:queue-offer nosuch x", "there is no queue named 'nosuch' here; there are: default");
         assertError("ngrid:queue-poll nosuch", "there is no queue named 'nosuch' here; there are: default");
         assertError("ngrid:queue-browse nosuch", "there is no queue named 'nosuch' here; there are: default");
@@ -124,7 +124,7 @@ public class ShellCase extends KarafTestSupport {
     }
 
     @Test
-    public void aBadArgumentIsOneLineThatNamesIt() throws Exception {
+    public void invalidArgumentErrorNamesArgument() throws Exception {
         assertError("ngrid:queue-offer default", "argument text is required");
         assertError("ngrid:queue-poll default extra", "too many arguments specified");
         assertError(
@@ -134,12 +134,12 @@ public class ShellCase extends KarafTestSupport {
         assertError("ngrid:queue-browse --offset -5 default", "offset = -5 is not allowed: 0 or more");
     }
 
-    private void assertError(String command, String sentence) throws Exception {
-        assertContains(sentence, shell().fail(command));
+    private void assertError(String command, String message) throws Exception {
+        assertContains(message, shell().fail(command));
     }
 
     @Test
-    public void theMembersOfAClusterOfOne() throws Exception {
+    public void membershipCommandsOnSingleNode() throws Exception {
         assertError("ngrid:node-promote node-1", "node-1 is a voter already");
         assertError("ngrid:node-promote node-2", "node-2 is not connected");
         assertError("ngrid:node-remove --force node-1", "node-1 is the only voter");
@@ -153,20 +153,20 @@ public class ShellCase extends KarafTestSupport {
     }
 
     @Test
-    public void aViewerLooksAndChangesNothing() {
+    public void viewerHasReadOnlyAccess() {
         RolePrincipal viewer = new RolePrincipal("viewer");
 
         await("the queue that comes with the feature")
-                .atMost(Containers.PATIENCE)
+                .atMost(Containers.TIMEOUT)
                 .until(() -> executeCommand("ngrid:queue-list", viewer).contains("default"));
         assertThrows(RuntimeException.class, () -> executeCommand("ngrid:queue-offer default x", viewer));
         assertThrows(RuntimeException.class, () -> executeCommand("ngrid:map-put default k v", viewer));
         assertThrows(RuntimeException.class, () -> executeCommand("ngrid:leader-transfer", viewer));
     }
 
-    /** It could take TLS away. */
+    /** A user who can edit the configuration could disable TLS. */
     @Test
-    public void onlyAnAdminChangesTheNodesFileAndMakesCertificates() throws Exception {
+    public void onlyAdminEditsConfigurationAndCreatesCertificates() throws Exception {
         RolePrincipal manager = new RolePrincipal("manager");
         for (String command : List.of(
                 "config:property-set -p io.ngrid.node insecure true",
@@ -175,15 +175,15 @@ public class ShellCase extends KarafTestSupport {
                 "config:install file:none io.ngrid.node.cfg",
                 "ngrid:tls-init none")) {
             RuntimeException refused = assertThrows(RuntimeException.class, () -> executeCommand(command, manager));
-            assertTrue(command + ": " + refused, isForWantOfARole(refused));
+            assertTrue(command + ": " + refused, isAuthorizationFailure(refused));
             String name = command.split(" ", 2)[0];
             assertTrue(
                     name, String.join("\n", shell().succeed(name + " --help")).contains(name.split(":")[1]));
         }
     }
 
-    /** Karaf does not even show a command of which no form is allowed. */
-    private static boolean isForWantOfARole(Throwable refused) {
+    /** Karaf hides a command if the user may not run any form of it. */
+    private static boolean isAuthorizationFailure(Throwable refused) {
         for (Throwable cause = refused; cause != null; cause = cause.getCause()) {
             if (cause instanceof SecurityException
                     || String.valueOf(cause.getMessage()).contains("redentials")

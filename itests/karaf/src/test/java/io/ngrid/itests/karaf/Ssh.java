@@ -12,28 +12,18 @@ import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
 import org.apache.sshd.client.session.ClientSession;
 
-/**
- * The container's shell as {@code bin/client} has it: over ssh, a session for each command.
- *
- * @param port the container's ssh port
- * @param user who logs in
- */
+/** Runs shell commands over SSH as {@code bin/client} does, with one session per command. */
 record Ssh(int port, User user) {
-    private static final Duration PATIENCE = Containers.PATIENCE;
+    private static final Duration TIMEOUT = Containers.TIMEOUT;
 
     /**
-     * One for all commands. A client that closes at once throws on a thread of its own if the server's last words come then, and
-     * a test that waits for something takes that for a failure of its own.
+     * Shared by all commands. A client that is closed while the server is still sending throws on a background thread,
+     * which Awaitility would report as a test failure.
      */
     private static final SshClient CLIENT = startClient();
 
-    /**
-     * What a command printed, without colours, on both of its outputs.
-     *
-     * @param lines its lines
-     * @param exit its exit status
-     */
-    private record Answer(List<String> lines, int exit) {}
+    /** Standard output and standard error without colours, and the exit status. */
+    private record Result(List<String> lines, int exit) {}
 
     Ssh(String port) {
         this(Integer.parseInt(port), User.ADMIN);
@@ -46,45 +36,45 @@ record Ssh(int port, User user) {
         return client;
     }
 
-    private Answer run(String command) throws IOException {
+    private Result run(String command) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ClientSession session =
-                CLIENT.connect(user.name(), "127.0.0.1", port).verify(PATIENCE).getSession()) {
+                CLIENT.connect(user.name(), "127.0.0.1", port).verify(TIMEOUT).getSession()) {
             session.addPasswordIdentity(user.password());
-            session.auth().verify(PATIENCE);
+            session.auth().verify(TIMEOUT);
             ChannelExec exec = session.createExecChannel(command);
             exec.setOut(out);
             exec.setErr(out);
-            exec.open().verify(PATIENCE);
-            if (exec.waitFor(EnumSet.of(ClientChannelEvent.CLOSED), PATIENCE).contains(ClientChannelEvent.TIMEOUT)) {
-                throw new AssertionError(command + " has not ended within " + PATIENCE + ": " + out);
+            exec.open().verify(TIMEOUT);
+            if (exec.waitFor(EnumSet.of(ClientChannelEvent.CLOSED), TIMEOUT).contains(ClientChannelEvent.TIMEOUT)) {
+                throw new AssertionError(command + " has not ended within " + TIMEOUT + ": " + out);
             }
             String text = out.toString(StandardCharsets.UTF_8).replaceAll("\\u001b\\[[0-9;]*m", "");
-            return new Answer(text.lines().toList(), exec.getExitStatus());
+            return new Result(text.lines().toList(), exec.getExitStatus());
         }
     }
 
-    /** Runs a command that is to succeed; returns its lines. */
+    /** Runs a command that must succeed, and returns its lines. */
     List<String> succeed(String command) throws IOException {
-        Answer answer = run(command);
-        if (answer.exit() != 0) {
-            throw new AssertionError(command + ": " + answer);
+        Result result = run(command);
+        if (result.exit() != 0) {
+            throw new AssertionError(command + ": " + result);
         }
-        return answer.lines();
+        return result.lines();
     }
 
-    /** Runs a command that may fail; returns what it printed. */
+    /** Runs a command that may fail, and returns its output. */
     String output(String command) throws IOException {
         return String.join("\n", run(command).lines());
     }
 
-    /** Runs a command that is to fail; returns the one line that it says. */
+    /** Runs a command that must fail, and returns its one-line error. */
     String fail(String command) throws IOException {
-        Answer answer = run(command);
-        boolean oneLine = answer.lines().size() == 1 && answer.lines().get(0).startsWith("Error executing command");
-        if (answer.exit() != 1 || !oneLine) {
-            throw new AssertionError(command + ": " + answer);
+        Result result = run(command);
+        boolean oneLine = result.lines().size() == 1 && result.lines().get(0).startsWith("Error executing command");
+        if (result.exit() != 1 || !oneLine) {
+            throw new AssertionError(command + ": " + result);
         }
-        return answer.lines().get(0);
+        return result.lines().get(0);
     }
 }

@@ -19,12 +19,12 @@ import org.ops4j.pax.exam.junit.PaxExam;
 import org.ops4j.pax.exam.spi.reactors.ExamReactorStrategy;
 import org.ops4j.pax.exam.spi.reactors.PerClass;
 
-/** NGrid leaves a Karaf as Apache ships it, and returns. What the KAR has to hold is tested with processes. */
+/** Installs and uninstalls NGrid repeatedly in a stock Karaf. The process tests check that the KAR is complete. */
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerClass.class)
 public class StockKarafIT extends KarafTestSupport {
     {
-        retry = new Retry(false); // a test that fails is not run again
+        retry = new Retry(false); // do not retry a failed test
     }
 
     @Override
@@ -35,21 +35,21 @@ public class StockKarafIT extends KarafTestSupport {
                 CoreOptions.systemProperty("ngrid.kar").value(System.getProperty("ngrid.kar")));
     }
 
-    /** Without a class of NGrid in this test: it would tie the test's bundle to what is uninstalled. */
+    /** Uses no NGrid class, which would wire the test bundle to the bundles that are uninstalled. */
     @Test
-    public void installingAgainAndAgainLeavesNoThreadBehind() throws Exception {
-        offerFeatures();
-        assertFeatureNotInstalled("ngrid"); // a KAR only offers
+    public void repeatedInstallationLeaksNoThreads() throws Exception {
+        installKar();
+        assertFeatureNotInstalled("ngrid"); // installing the KAR does not install its features
         for (int i = 0; i < 3; i++) {
             installAndAssertFeature("ngrid");
             await("a node")
-                    .atMost(Containers.PATIENCE)
+                    .atMost(Containers.TIMEOUT)
                     .until(() -> bundleContext.getServiceReference("io.ngrid.api.NGridNode") != null);
             assertFalse(threads().isEmpty());
 
             featureService.uninstallFeature("ngrid");
             assertNull(findBundleByName("io.ngrid.node"));
-            await("threads have ended").atMost(Containers.PATIENCE).until(StockKarafIT::threads, List::isEmpty);
+            await("threads have ended").atMost(Containers.TIMEOUT).until(StockKarafIT::threads, List::isEmpty);
         }
     }
 
@@ -60,7 +60,7 @@ public class StockKarafIT extends KarafTestSupport {
                 .toList();
     }
 
-    private void offerFeatures() throws Exception {
+    private void installKar() throws Exception {
         if (featureService.getFeature("ngrid") == null) {
             executeCommand(
                     "kar:install " + new File(System.getProperty("ngrid.kar")).toURI(), new RolePrincipal("admin"));

@@ -11,7 +11,7 @@ import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
 
-/** A bundle that uses the same libraries as NGrid. At each start it writes down which bundles provide them. */
+/** A bundle that uses the same libraries as NGrid. At each start it records which bundles provide them. */
 public final class Neighbour implements BundleActivator {
     public static final String FILE = "libraries.txt";
 

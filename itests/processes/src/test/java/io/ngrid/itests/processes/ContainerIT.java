@@ -212,7 +212,7 @@ class ContainerIT {
         installation.unprotect();
         new KarafInstance(home, home, "node-1", ports[0], ports[1], ports[2])
                 .edit("org.apache.karaf.shell.cfg", Map.of("hostKey", "${karaf.data}/host.key"));
-        Leftovers.delete(home.resolve("data"));
+        Cleanup.delete(home.resolve("data"));
         installation.protect();
         installation.writable(home);
         Map<String, String> variables =
@@ -255,7 +255,7 @@ class ContainerIT {
         }
     }
 
-    /** Changes a bundle but not its version, which is the change that Karaf's cache hides best. */
+    /** Changes a bundle but not its version, so Karaf's bundle cache would keep the old content. */
     private void renameShellBundle(String name) throws IOException {
         installation.unprotect();
         try (FileSystem jar = FileSystems.newFileSystem(artifact("ngrid-shell", ".jar"))) {

@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 final class DeliveryLoad {
     static final String JOBS = "jobs";
-    static final String DONE = "done" + DeliveryStock.UNLISTED;
+    static final String DONE = "done" + DeliveryFixture.UNLISTED;
     static final String TOTAL = "total";
     static final String RECENT = "recent";
 
@@ -41,14 +41,14 @@ final class DeliveryLoad {
     DeliveryLoad(NGridNode node) {
         this.node = node;
         jobs = queue(JOBS, DeliverySettings.UNSET.withMaxDeliveries(0));
-        done = node.queue(DONE, Stock.kryo(Wares.ALL));
+        done = node.queue(DONE, Format1Fixture.kryo(Wares.ALL));
         expiring = queue("expiring-" + node.id(), DeliverySettings.UNSET.withElementTtl(TTL));
         total = node.map(TOTAL, Codecs.string(), Codecs.string());
         recent = node.map(MapSettings.of(RECENT, "string", "string").withTtl(TTL), Codecs.string(), Codecs.string());
     }
 
     /** Starts the three threads, each with its ledger. */
-    void start(Work work, String submitted, String completed, String expired) throws IOException {
+    void start(Workload work, String submitted, String completed, String expired) throws IOException {
         work.loop(submitted, 50, this::submit);
         work.loop(completed, 0, (name, number) -> complete());
         work.loop(expired, 50, (name, number) -> expire(name));

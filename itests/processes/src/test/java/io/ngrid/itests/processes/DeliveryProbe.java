@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of a {@link DeliveryStock} that {@link Content} does not show, as sorted lines {@code ASPECT NAME DETAILS}. Attempts and
+ * The state of a {@link DeliveryFixture} that {@link ClusterDump} does not show, as sorted lines {@code ASPECT NAME DETAILS}. Attempts and
  * producer IDs can only be observed by using them, so a probe consumes the data and runs once per cluster.
  */
 final class DeliveryProbe {
@@ -34,11 +34,11 @@ final class DeliveryProbe {
         NodeStatus status = ((NodeView) node).statusNow();
         for (QueueSettings queue : node.queues()) {
             if (status.deadLetterQueues().stream().noneMatch(dead -> dead.name().equals(queue.name()))) {
-                probe.queue(queue, Content.view(status, queue.name()).deliveries());
+                probe.queue(queue, ClusterDump.view(status, queue.name()).deliveries());
             }
         }
         node.maps().forEach(probe::map);
-        for (String prefix : DeliveryStock.PREFIXES) {
+        for (String prefix : DeliveryFixture.PREFIXES) {
             probe.attempts(prefix + "-orders");
             probe.attempts(prefix + "-strict");
             probe.producers(prefix);
@@ -65,7 +65,7 @@ final class DeliveryProbe {
                 .held(name)
                 .forEach(held -> lines.add("in-flight " + name + " sequence=" + held.sequence() + " attempt="
                         + held.attempt() + " node=" + held.node()));
-        Content.open(node, queue)
+        ClusterDump.open(node, queue)
                 .deadLetters(0, 100)
                 .forEach(letter -> lines.add("dead-letter " + name + " attempts=" + letter.attempts() + " node="
                         + letter.node() + " reason=" + letter.reason()));
@@ -73,7 +73,7 @@ final class DeliveryProbe {
 
     /** A key that no longer encodes to its stored bytes shows as version 0. */
     private void map(MapSettings settings) {
-        DistributedMap<Object, Object> map = Content.open(node, settings);
+        DistributedMap<Object, Object> map = ClusterDump.open(node, settings);
         lines.add("settings " + settings.name() + " ttl=" + settings.ttl());
         lines.add("versions " + settings.name() + " "
                 + map.keySet().stream()
@@ -114,7 +114,7 @@ final class DeliveryProbe {
     }
 
     private static OperationId last(String producer) {
-        return new OperationId(producer, DeliveryStock.LAST_OPERATION);
+        return new OperationId(producer, DeliveryFixture.LAST_OPERATION);
     }
 
     private void deleted(String name, Runnable use) {

@@ -18,17 +18,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's demo, small: three Karaf processes, a leader killed, and a comparison that sees what is spoilt. */
+/** Runs the README's demo with few messages: three Karaf processes, a killed leader, and a check of the ledgers. */
 class DemoIT {
     private static final Path SCRIPT = Path.of("../../karaf-assembly/target/assembly/bin/ngrid-demo");
     private static final Pattern PASS = Pattern.compile(
             "demo: PASS offered=(\\d+) delivered=(\\d+) lost=0 duplicated=0 reordered=0 failover_ms=\\d+");
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // the nodes' logs are what explains a failure
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // keeps the nodes' logs after a failure
     Path directory;
 
     @Test
-    void losesDoublesAndReordersNothingAcrossAKilledLeader() throws IOException, InterruptedException {
+    void deliversExactlyOnceInOrderWhenLeaderIsKilled() throws IOException, InterruptedException {
         List<String> output = run(0, "--messages", "1000");
         Matcher last = PASS.matcher(output.get(output.size() - 1));
         assertThat(last.matches()).as("%s", output).isTrue();
@@ -37,20 +37,20 @@ class DemoIT {
 
     @Test
     @Tag("full")
-    void seesWhatIsSpoilt() throws IOException, InterruptedException {
+    void detectsInjectedFaults() throws IOException, InterruptedException {
         List<String> output =
                 run(1, "--messages", "200", "--plant", "lost", "--plant", "doubled", "--plant", "swapped");
         assertThat(output.get(output.size() - 1)).startsWith("demo: FAIL").contains("lost=1 duplicated=1 reordered=1");
     }
 
     @Test
-    void endsItsProcessesWhenItIsInterrupted() throws IOException, InterruptedException {
+    void stopsItsProcessesWhenInterrupted() throws IOException, InterruptedException {
         Process demo = start("--messages", "1000000");
         await().atMost(PlainCluster.LONG)
                 .until(() -> output().stream().anyMatch(line -> line.contains("3 of 3 nodes")));
         demo.destroy();
         assertThat(demo.waitFor(2, TimeUnit.MINUTES)).isTrue();
-        assertNothingLeft();
+        assertNoProcessRemains();
     }
 
     private List<String> run(int exit, String... options) throws IOException, InterruptedException {
@@ -58,11 +58,11 @@ class DemoIT {
         assertThat(demo.waitFor(9, TimeUnit.MINUTES)).isTrue();
         List<String> output = output();
         output.forEach(System.out::println);
-        if (demo.exitValue() != exit) { // it shows the ends of the nodes' logs there
+        if (demo.exitValue() != exit) { // the demo prints the tails of the nodes' logs there
             Files.readAllLines(directory.resolve("errors")).forEach(System.out::println);
         }
         assertThat(demo.exitValue()).as("%s", output).isEqualTo(exit);
-        assertNothingLeft();
+        assertNoProcessRemains();
         return output;
     }
 
@@ -84,7 +84,7 @@ class DemoIT {
         return Files.readAllLines(directory.resolve("output"));
     }
 
-    private void assertNothingLeft() {
+    private void assertNoProcessRemains() {
         assertThat(ProcessHandle.allProcesses()
                         .filter(process ->
                                 process.info().commandLine().orElse("").contains(nodes())))

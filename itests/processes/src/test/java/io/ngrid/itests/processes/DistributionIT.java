@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The distribution, unpacked and started by its own scripts, as an operator does. */
+/** The distribution, unpacked and started with its scripts as an operator would. */
 class DistributionIT {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final String COMMANDS = "These commands move it: ";
@@ -23,7 +23,10 @@ class DistributionIT {
 
     private KarafInstance karaf;
 
-    /** The first files named a directory that {@code karaf clean} deletes. The log says how to move the data. */
+    /**
+     * Early configuration files named a directory that {@code karaf clean} deletes. The log explains how to move the
+     * data.
+     */
     @Test
     void cleanKeepsTheDataOnceTheAdviceWasFollowed() throws IOException {
         karaf = karafs.unpacked();
@@ -81,7 +84,7 @@ class DistributionIT {
 
         assertThat(script("ngrid-verify")).contains("Reading " + data, "verify: OK");
         assertThat(script("ngrid-export")).contains("Reading " + data, "kept");
-        Leftovers.delete(data);
+        Cleanup.delete(data);
         assertThat(script("ngrid-restore", backup.toString())).contains("node-7");
         assertThat(data.resolve("identity")).exists();
 

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An old version that comes back too late: the cluster uses what it does not know. */
+/** An old release rejoins after the cluster has raised its feature level. */
 class FeatureLevelIT {
     private static final int OLD = 2;
 
@@ -19,7 +19,7 @@ class FeatureLevelIT {
     final PlainCluster cluster = PlainCluster.of(3, "upgrade.settle=0");
 
     @Test
-    void oldVersionIsRefusedOnceTheLevelHasRisenAndHarmsNothing() throws IOException {
+    void oldReleaseIsRejectedWithoutDamageAfterLevelIsRaised() throws IOException {
         cluster.unpack(Release.FORMAT_1, "closed");
         cluster.startAll();
         await().atMost(LONG).until(cluster::hasRaisedLevel);
@@ -27,9 +27,9 @@ class FeatureLevelIT {
         List<String> stored = leader.content(cluster.directory().resolve("stored"));
         assertThat(stored).isEqualTo(Files.readAllLines(Release.FORMAT_1.fixture("closed/content.txt")));
         leader.write("third");
-        assertThat(Content.maps(leader.content(cluster.directory().resolve("later"))))
+        assertThat(ClusterDump.maps(leader.content(cluster.directory().resolve("later"))))
                 .as("each key is found again")
-                .isEqualTo(Content.maps(stored));
+                .isEqualTo(ClusterDump.maps(stored));
         cluster.awaitEqualHashes();
 
         cluster.node(OLD).stop();
@@ -37,14 +37,13 @@ class FeatureLevelIT {
         cluster.assertRefusesDirectory(OLD, Release.FORMAT_1);
 
         Path aside = Files.move(data, cluster.directory().resolve("aside"));
-        cluster.unpack(
-                Release.FORMAT_1, "closed", OLD, data); // its old directory, as if that had been put back as well
-        PlainProcess back = cluster.start(OLD, Release.FORMAT_1);
-        String sentence = "knows 0 at most: upgrade node-2";
-        await().atMost(LONG).until(() -> cluster.logged(1, sentence) > 0 && cluster.logged(3, sentence) > 0);
-        assertThat(back.state().leader()).isEqualTo("-");
-        back.stop();
-        Leftovers.delete(data);
+        cluster.unpack(Release.FORMAT_1, "closed", OLD, data); // as if its old directory had been restored too
+        PlainProcess oldNode = cluster.start(OLD, Release.FORMAT_1);
+        String message = "knows 0 at most: upgrade node-2";
+        await().atMost(LONG).until(() -> cluster.logged(1, message) > 0 && cluster.logged(3, message) > 0);
+        assertThat(oldNode.state().leader()).isEqualTo("-");
+        oldNode.stop();
+        Cleanup.delete(data);
         Files.move(aside, data);
 
         cluster.start(OLD);

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What format 1 has stored is all there for this build; and what this build does with it, while the cluster's feature level is 0,
- * is all there for the old version, so that an upgrade can be taken back.
+ * This build reads everything that format 1 stored. While the feature level is 0, the old release also reads everything
+ * that this build writes, so an upgrade can be rolled back.
  */
 class Format1IT {
     @RegisterExtension
@@ -24,18 +24,19 @@ class Format1IT {
     final PlainCluster three = PlainCluster.of(3);
 
     @Test
-    void directoryOfAKilledNodeOpensWhole() throws IOException {
+    void opensDirectoryOfKilledNode() throws IOException {
         Replay.verified(one, Release.FORMAT_1, "killed", 1);
-        opensWhole(one, "killed", node -> {
+        assertOpensWithAllData(one, "killed", node -> {
             long old = checkpoint(node);
             node.write("pass");
-            await().atMost(LONG).until(() -> checkpoint(node) > old); // the old version is to begin with a new one
+            // the old release must start from a checkpoint of this build
+            await().atMost(LONG).until(() -> checkpoint(node) > old);
             node.write("third");
         });
     }
 
     @Test
-    void directoriesOfAClusterThatWasClosedOpenWhole() throws IOException {
+    void opensDirectoriesOfClosedCluster() throws IOException {
         for (int number = 1; number <= 3; number++) {
             GridState state =
                     Replay.verified(three, Release.FORMAT_1, "closed", number).checkpoint();
@@ -45,10 +46,11 @@ class Format1IT {
                     .filteredOn(session -> !session.results().isEmpty())
                     .hasSizeGreaterThan(1);
         }
-        opensWhole(three, "closed", node -> node.write("third"));
+        assertOpensWithAllData(three, "closed", node -> node.write("third"));
     }
 
-    private static void opensWhole(PlainCluster cluster, String stored, Consumer<PlainProcess> use) throws IOException {
+    private static void assertOpensWithAllData(PlainCluster cluster, String stored, Consumer<PlainProcess> use)
+            throws IOException {
         List<String> expected = Files.readAllLines(Release.FORMAT_1.fixture(stored + "/content.txt"));
         cluster.unpack(Release.FORMAT_1, stored);
         cluster.startAll();
@@ -56,7 +58,7 @@ class Format1IT {
         use.accept(cluster.awaitLeader(LONG));
         List<String> left = content(cluster);
         assertThat(left).isNotEqualTo(expected);
-        assertThat(Content.maps(left)).as("each key is found again").isEqualTo(Content.maps(expected));
+        assertThat(ClusterDump.maps(left)).as("each key is found again").isEqualTo(ClusterDump.maps(expected));
         for (PlainProcess node : cluster.nodes()) {
             node.stop();
         }
@@ -71,6 +73,6 @@ class Format1IT {
     }
 
     private static long checkpoint(PlainProcess node) {
-        return Long.parseLong(node.ask("checkpoint"));
+        return Long.parseLong(node.query("checkpoint"));
     }
 }

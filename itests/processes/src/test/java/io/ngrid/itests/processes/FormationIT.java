@@ -10,17 +10,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a cluster comes about, in processes of their own. */
+/** Initial cluster formation, with a process per node. */
 class FormationIT {
 
     @RegisterExtension
     final PlainCluster cluster = PlainCluster.withFastElections();
 
-    /** [M1] A majority is not enough to form; it is enough from then on. */
+    /** [M1] Formation requires all voters. Afterwards a majority is enough. */
     @Test
-    void formsWithAllThreeVotersAndNotBefore() {
+    void formsOnlyWithAllThreeVoters() {
         cluster.start(2);
-        cluster.start(3).tell("produce " + cluster.path("offered") + " 1 100 0 0");
+        cluster.start(3).send("produce " + cluster.path("offered") + " 1 100 0 0");
         await().atMost(LONG)
                 .until(() -> cluster.nodes().stream()
                         .allMatch(node -> node.last("state ").contains("FORMING")
@@ -37,14 +37,14 @@ class FormationIT {
                 .until(() -> cluster.ledger("offered").elements("end").size() == 1);
 
         cluster.node(1).kill();
-        cluster.node(2).tell("produce " + cluster.path("more") + " 1 100 0 0");
+        cluster.node(2).send("produce " + cluster.path("more") + " 1 100 0 0");
         await().atMost(LONG).until(() -> cluster.ledger("more").elements("ok").size() == 100);
     }
 
-    /** Killed with -9 as soon as it says that it is a member; nobody offers or asks anything until it is back. */
+    /** The voter gets SIGKILL as soon as it reports membership. The cluster stays idle until it has rejoined. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void H22_aVoterKilledRightAfterFormationComesBackIntoTheIdleCluster(int number) {
+    void H22_voterKilledRightAfterFormationRejoinsIdleCluster(int number) {
         cluster.startAll();
         PlainProcess killed = cluster.node(number);
         await().atMost(LONG)
@@ -53,11 +53,11 @@ class FormationIT {
                         && !killed.state().name().equals("FORMING"));
         killed.kill();
 
-        PlainProcess back = cluster.start(number);
+        PlainProcess restarted = cluster.start(number);
         PlainProcess leader = cluster.awaitLeader(LONG);
-        await().atMost(LONG).until(() -> back.ask("applied").equals(leader.ask("applied")));
+        await().atMost(LONG).until(() -> restarted.query("applied").equals(leader.query("applied")));
 
-        back.tell("produce " + cluster.path("offered") + " 1 100 0 0");
+        restarted.send("produce " + cluster.path("offered") + " 1 100 0 0");
         await().atMost(LONG)
                 .until(() -> cluster.ledger("offered").elements("ok").size() == 100);
     }

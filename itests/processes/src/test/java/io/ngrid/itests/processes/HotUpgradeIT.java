@@ -80,7 +80,7 @@ class HotUpgradeIT {
         for (int port : ports) {
             ShopContainer node = new ShopContainer(karafs.stock("node-" + (nodes.size() + 1)));
             node.configure(kar, Map.of("node.id", node.id(), "port", "" + port, "peers", peers));
-            // The test decides who leads, also on a slow machine.
+            // The test chooses the leader, even on a slow machine.
             node.karaf().edit("io.ngrid.node.cfg", Map.of("handback", "off", "election.timeout", "3s"));
             node.karaf().start();
             nodes.add(node);
@@ -181,9 +181,9 @@ class HotUpgradeIT {
     }
 
     private void assertRuns(ShopContainer node, Kar previous, Kar current) {
-        List<String> present = Kar.urls(current.features());
+        List<String> currentUrls = Kar.urls(current.features());
         List<String> replaced = Kar.urls(previous.features()).stream()
-                .filter(url -> !present.contains(url) && !isKryo(url))
+                .filter(url -> !currentUrls.contains(url) && !isKryo(url))
                 .toList();
         eventually().untilAsserted(() -> {
             Map<String, String> bundles = node.bundles();
@@ -191,7 +191,7 @@ class HotUpgradeIT {
                     .as("bundles on " + node.id())
                     .contains(shop, "mvn:io.ngrid/ngrid-node/" + current.version())
                     .doesNotContainAnyElementsOf(replaced);
-            bundles.keySet().removeIf(location -> !location.equals(shop) && !present.contains(location));
+            bundles.keySet().removeIf(location -> !location.equals(shop) && !currentUrls.contains(location));
             assertThat(bundles.values()).as("%s on %s", bundles, node.id()).containsOnly("Active");
         });
         node.awaitWork();
@@ -235,8 +235,8 @@ class HotUpgradeIT {
     private void restart(Kar old, Kar built) throws IOException {
         nodes.forEach(node -> node.karaf().kill());
         for (ShopContainer node : nodes) {
-            // From now on no call may fail, also on a slow machine.
-            // Not earlier, because ea0598a1 may wait this long when it stops a worker.
+            // From now on no call may fail, even on a slow machine. The timeout is not raised earlier, because ea0598a1
+            // may wait for all of it when it stops a worker.
             node.karaf().edit("io.ngrid.node.cfg", Map.of("operation.timeout", "5m"));
             node.karaf().start();
         }

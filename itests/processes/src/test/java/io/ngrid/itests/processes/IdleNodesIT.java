@@ -20,14 +20,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("full")
 class IdleNodesIT {
-    /** Ten heartbeats a second, sent to and received from two peers, leave a wide margin. A thread that spins does not. */
+    /** A wide margin above ten heartbeats per second to and from two peers, but far below a busy loop. */
     private static final double MAX_TURNS_PER_SECOND = 200;
 
     private static final Duration MEASURE = Duration.ofSeconds(20);
 
     /**
-     * A heartbeat comes seven times a second, and a JVM compiles well what has run thousands of times: with its usual
-     * settings that takes ten minutes, in which the same node costs twice as much.
+     * With default thresholds the JIT needs ten minutes to compile the heartbeat path, and until then an idle node uses
+     * twice the CPU.
      */
     private static final String COMPILED_AS_AFTER_TEN_MINUTES = "-XX:CompileThresholdScaling=0.03";
 
@@ -36,7 +36,7 @@ class IdleNodesIT {
 
     private record Cpu(long node, long process, long wall, long turns) {
         static Cpu of(PlainProcess node) {
-            long[] numbers = Arrays.stream(node.ask("cpu").split(" "))
+            long[] numbers = Arrays.stream(node.query("cpu").split(" "))
                     .limit(4)
                     .mapToLong(Long::parseLong)
                     .toArray();
@@ -56,23 +56,23 @@ class IdleNodesIT {
         }
     }
 
-    /** First the nodes work for a moment, so that their code is compiled and their log is not empty. */
+    /** A short load comes first, so that the code is compiled and the log is not empty. */
     @Test
     void H41_anIdleNodeRarelyWakesUp() {
         cluster.startAll();
         PlainProcess leader = cluster.awaitLeader(LONG);
         List<PlainProcess> followers = cluster.others(leader);
-        followers.get(0).tell("consume " + cluster.path("taken"));
-        followers.get(1).tell("produce " + cluster.path("offered") + " 4 2500 0 0");
+        followers.get(0).send("consume " + cluster.path("taken"));
+        followers.get(1).send("produce " + cluster.path("offered") + " 4 2500 0 0");
         await().atMost(LONG)
                 .until(() -> cluster.ledger("offered").elements("end").size() == 4);
         cluster.awaitDrained(followers.get(0));
-        cluster.nodes().forEach(node -> node.ask("finish"));
+        cluster.nodes().forEach(node -> node.query("finish"));
         cluster.awaitEqualHashes();
 
         Map<PlainProcess, Cpu> before = new LinkedHashMap<>();
         cluster.nodes().forEach(node -> before.put(node, Cpu.of(node)));
-        await().pollDelay(MEASURE).atMost(LONG).until(() -> cluster.agreed() == leader);
+        await().pollDelay(MEASURE).atMost(LONG).until(() -> cluster.agreedLeader() == leader);
 
         before.forEach((node, since) -> {
             Cpu now = Cpu.of(node);

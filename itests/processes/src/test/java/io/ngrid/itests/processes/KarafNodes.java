@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Karaf processes of a test; at its end all are killed, and their logs are shown if it failed. */
+/** The Karaf processes of a test. They are killed when the test ends, and their logs are printed if it failed. */
 final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
     private final List<KarafInstance> instances = new ArrayList<>();
     private Path directory = Path.of("");
@@ -40,21 +40,21 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         }
         if (context.getExecutionException().isPresent()) {
             for (KarafInstance instance : instances) {
-                Leftovers.show(instance.base().resolve("data/log/karaf.log"));
+                Cleanup.printTail(instance.base().resolve("data/log/karaf.log"));
             }
-            System.err.println("---- all of it is in " + directory);
+            System.err.println("---- all files are in " + directory);
         } else {
-            Leftovers.delete(directory);
+            Cleanup.delete(directory);
         }
         instances.clear();
-        Leftovers.assertNoProcess(directory);
+        Cleanup.assertNoProcess(directory);
     }
 
     Path directory() {
         return directory;
     }
 
-    /** Our distribution, three times. */
+    /** Three instances of the NGrid distribution. */
     KarafCluster assembly(String queue) throws IOException {
         KarafCluster cluster = new KarafCluster(
                 Path.of("../../karaf-assembly/target/assembly").toAbsolutePath().normalize(), directory);
@@ -63,7 +63,7 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
         return cluster;
     }
 
-    /** One that the test lays out itself. */
+    /** Registers an instance that the test has created. */
     KarafInstance add(KarafInstance instance) {
         instance.runOn(Path.of(System.getProperty("ngrid.karaf.java.home")));
         instances.add(instance);
@@ -98,7 +98,7 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
                         output -> output.contains("[org.apache.karaf.features.BootFinished]"));
     }
 
-    /** The distribution as its users get it: unpacked, with its own directories. */
+    /** Unpacks the distribution's archive, as a user would. */
     KarafInstance unpacked() throws IOException {
         Path home = Files.createDirectory(directory.resolve("karaf"));
         unpackDistribution(home);
@@ -150,19 +150,19 @@ final class KarafNodes implements BeforeEachCallback, AfterEachCallback {
     /** Returns the output of a shell command. Waits for a container that is still starting. */
     static String shell(KarafInstance instance, String command) {
         try {
-            String said = KarafShell.run(instance.sshPort(), command);
-            instance.mark(command + ": " + said);
-            return said;
+            String output = KarafShell.run(instance.sshPort(), command);
+            instance.mark(command + ": " + output);
+            return output;
         } catch (IOException e) {
             throw new UncheckedIOException(command, e);
         }
     }
 
-    /** What a command prints until it ends, errors included. */
+    /** Runs a command and returns its standard output and standard error. */
     static String run(ProcessBuilder command) throws IOException {
         Process process = command.redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.onExit().join();
-        return said;
+        return output;
     }
 }

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Three containers of our distribution, with the producer and the consumer of the examples in two of them: first the
- * leader is killed with -9, then all three at once, each time while elements are under way.
+ * Three containers of the distribution, two of which run the example producer and consumer. First the leader gets
+ * SIGKILL, then all three nodes simultaneously, each time with elements in flight.
  */
 class KarafNodesIT {
     private static final String QUEUE = "orders";
@@ -46,13 +46,13 @@ class KarafNodesIT {
         producer = followers.get(0);
         consumer = followers.get(1);
 
-        work("first", 1_000);
+        startLoad("first", 1_000);
         awaitOffered("first", THREADS * 1_000 / 3);
         leader.kill();
         leader.start();
         assertDelivered("first", 0);
 
-        work("second", 1_500);
+        startLoad("second", 1_500);
         awaitOffered("second", THREADS * 1_500 / 3);
         Signal.KILL.send(
                 cluster.instances().stream().mapToLong(KarafInstance::pid).toArray());
@@ -61,8 +61,10 @@ class KarafNodesIT {
         assertDelivered("second", 1);
     }
 
-    /** The examples' files, as a user edits them: first the consumer has its new ledger, then the producer begins. */
-    private void work(String name, int messages) throws IOException {
+    /**
+     * Edits the examples' configuration files. The producer starts only after the consumer has opened its new ledger.
+     */
+    private void startLoad(String name, int messages) throws IOException {
         consumer.edit(
                 "io.ngrid.example.consumer.cfg",
                 Map.of("queue.target", TARGET, "ledger", taken(name).toString()));
@@ -91,8 +93,8 @@ class KarafNodesIT {
     }
 
     /**
-     * All elements of each thread, once and in their order. A poll of unknown outcome may have cost one, and so may the poll
-     * under way in a consumer that was killed.
+     * Asserts that each thread's elements arrived once and in order. One element may be lost per poll with unknown
+     * outcome, and per poll in flight in a killed consumer.
      */
     private void assertDelivered(String name, int consumersKilled) {
         await().atMost(LONG).until(() -> read(offered(name)).elements("end").size() == THREADS);
@@ -100,7 +102,7 @@ class KarafNodesIT {
         for (KarafInstance instance : cluster.instances()) {
             await().atMost(LONG).until(() -> isDrained(instance));
         }
-        // The consumer may not have written the last element down yet.
+        // The consumer may not have recorded the last element yet.
         await().atMost(LONG).untilAsserted(() -> {
             Comparison soFar = Comparison.of(read(offered(name)), read(taken(name)));
             assertThat(soFar.lost()).isLessThanOrEqualTo(soFar.unknownPolls() + consumersKilled);

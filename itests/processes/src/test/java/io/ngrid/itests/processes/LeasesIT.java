@@ -15,39 +15,39 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Consumers that are killed with -9 between receiving an element and acknowledging it, together with the nodes that they run on. */
+/** Consumers and their nodes get SIGKILL between receiving an element and acknowledging it. */
 class LeasesIT {
-    /** Longer than the nodes need to come back, and the five seconds after that in which nothing ends [Q8]. */
+    /** Longer than a restart plus the five seconds after an election in which no lease expires [Q8]. */
     private static final int LEASE_MILLIS = 12_000;
 
-    private static final Duration STANDSTILL = Duration.ofSeconds(2);
+    private static final Duration DOWNTIME = Duration.ofSeconds(2);
     private static final int THREADS = 2;
 
     @RegisterExtension
     final PlainCluster cluster = PlainCluster.withFastElections();
 
-    private final List<String> quick = new ArrayList<>();
+    private final List<String> fast = new ArrayList<>();
     private final List<String> slow = new ArrayList<>();
 
-    /** An element that was handed out at a time. */
-    private record HandedOut(long millis, Handling.Receipt receipt) {
-        static HandedOut of(Ledger.Line line) {
-            return new HandedOut(line.millis(), Handling.Receipt.of(line.element()));
+    /** A delivery and its time. */
+    private record TimedReceipt(long millis, AckingConsumer.Receipt receipt) {
+        static TimedReceipt of(Ledger.Line line) {
+            return new TimedReceipt(line.millis(), AckingConsumer.Receipt.of(line.element()));
         }
     }
 
     /**
-     * Consumers on all nodes, of which a follower, the leader, and then all at once are killed. Leases stand still while no node runs;
-     * all processes share one monotonic clock.
+     * Consumers run on all nodes. A follower is killed, then the leader, then all nodes together. Leases are paused
+     * while no node runs. All processes share one monotonic clock.
      */
     @Test
-    void H29_eachElementIsAcknowledgedOnceThoughItsConsumersAreKilled() {
-        cluster.set("handback.delay=600000"); // each change of the leader is one more period in which no lease ends
+    void H29_eachElementIsAcknowledgedOnceDespiteKilledConsumers() {
+        cluster.set("handback.delay=600000"); // every leader change adds a period in which no lease expires
         cluster.startAll();
         PlainProcess leader = cluster.awaitLeader(LONG);
-        cluster.nodes().forEach(this::work);
+        cluster.nodes().forEach(this::startConsumers);
         PlainProcess producer = cluster.others(leader).get(0);
-        producer.tell("produce " + cluster.path("offered") + " " + THREADS + " 1000000 2 0");
+        producer.send("produce " + cluster.path("offered") + " " + THREADS + " 1000000 2 0");
         awaitWork();
         restart(cluster.others(leader).get(1));
         awaitWork();
@@ -55,64 +55,64 @@ class LeasesIT {
         awaitWork();
         Signal.KILL.send(cluster.nodes().stream().mapToLong(PlainProcess::pid).toArray());
         cluster.nodes().forEach(PlainProcess::kill);
-        long stopped = Work.millis();
+        long stopped = Workload.millis();
         List<String> acknowledged = cluster.ledger("offered").elements("ok");
-        await().pollDelay(STANDSTILL).until(() -> true);
+        await().pollDelay(DOWNTIME).until(() -> true);
         cluster.startAll();
-        cluster.nodes().forEach(this::handleAtOnce);
+        cluster.nodes().forEach(this::startFastConsumer);
         long[] counts = awaitAllHandled();
-        long begun = cluster.nodes().stream()
+        long restarted = cluster.nodes().stream()
                 .mapToLong(node -> Long.parseLong(node.last("begins ").split(" ")[1]))
                 .min()
                 .orElseThrow();
 
         System.out.println("consumers killed: offered=" + counts[0] + " again="
-                + handedOut(all()).stream()
+                + receipts(all()).stream()
                         .filter(one -> one.receipt().attempt() > 1)
                         .count()
-                + " took=" + (Work.millis() - begun) + " ms after a standstill of "
-                + (begun - stopped));
-        assertThat(slow).allSatisfy(this::assertInterrupted);
+                + " took=" + (Workload.millis() - restarted) + " ms after a downtime of "
+                + (restarted - stopped));
+        assertThat(slow).allSatisfy(this::assertRedelivered);
         assertThat(counts[0]).isBetween((long) acknowledged.size(), (long) acknowledged.size() + THREADS);
         assertThat(counts[1]).isEqualTo(counts[0]);
-        assertEachOnce(acknowledged);
-        assertNoneWithinLease(stopped, begun);
-        all().forEach(this::assertFirstOnesInOrder);
+        assertAcknowledgedOnce(acknowledged);
+        assertNoRedeliveryWithinLease(stopped, restarted);
+        all().forEach(this::assertFirstDeliveriesInOrder);
     }
 
-    /** Begins with a consumer that works for a moment, and with one that is in the middle of its work when it is killed. */
-    private void work(PlainProcess node) {
-        handleAtOnce(node);
+    /** Starts a fast consumer, and a slow one that is still working when its node is killed. */
+    private void startConsumers(PlainProcess node) {
+        startFastConsumer(node);
         handle(node, slow, "slow", 1, 3_600_000);
     }
 
-    private void handleAtOnce(PlainProcess node) {
-        handle(node, quick, "quick", 100, 20);
+    private void startFastConsumer(PlainProcess node) {
+        handle(node, fast, "quick", 100, 20);
     }
 
-    private void handle(PlainProcess node, List<String> files, String kind, int most, int workMillis) {
+    private void handle(PlainProcess node, List<String> files, String kind, int batchSize, int workMillis) {
         String file = kind + "-" + node.id() + "-" + files.size();
         files.add(file);
-        node.tell("handle " + cluster.path(file) + " " + most + " " + workMillis + " " + LEASE_MILLIS);
+        node.send("handle " + cluster.path(file) + " " + batchSize + " " + workMillis + " " + LEASE_MILLIS);
     }
 
     private void restart(PlainProcess node) {
         node.kill();
-        work(cluster.start(cluster.number(node)));
+        startConsumers(cluster.start(cluster.number(node)));
     }
 
-    /** Waits until each consumer has begun with an element. */
+    /** Waits until every consumer has received an element. */
     private void awaitWork() {
         await().atMost(LONG)
                 .until(() -> all().stream()
                         .noneMatch(file -> cluster.ledger(file).elements("got").isEmpty()));
     }
 
-    /** Waits until nothing is left in the queue, and returns how many elements were offered and acknowledged. */
+    /** Waits until the queue is empty, and returns the numbers of offered and acknowledged elements. */
     private long[] awaitAllHandled() {
         long[][] counts = new long[1][];
         await().atMost(LONG).pollInterval(Duration.ofMillis(200)).until(() -> {
-            counts[0] = Arrays.stream(cluster.node(1).ask("counts").split(" "))
+            counts[0] = Arrays.stream(cluster.node(1).query("counts").split(" "))
                     .mapToLong(Long::parseLong)
                     .toArray();
             return counts[0][0] > 0 && counts[0][2] == 0;
@@ -121,58 +121,58 @@ class LeasesIT {
     }
 
     private List<String> all() {
-        List<String> all = new ArrayList<>(quick);
+        List<String> all = new ArrayList<>(fast);
         all.addAll(slow);
         return all;
     }
 
-    private List<HandedOut> handedOut(List<String> files) {
+    private List<TimedReceipt> receipts(List<String> files) {
         return cluster.ledger(files.toArray(String[]::new)).lines().stream()
                 .filter(line -> line.event().equals("got"))
-                .map(HandedOut::of)
+                .map(TimedReceipt::of)
                 .toList();
     }
 
-    /** A consumer died with an element, and another one got that again. */
-    private void assertInterrupted(String file) {
-        List<HandedOut> got = handedOut(List.of(file));
+    /** Asserts that the element held by a killed consumer was redelivered. */
+    private void assertRedelivered(String file) {
+        List<TimedReceipt> got = receipts(List.of(file));
         String last = got.get(got.size() - 1).receipt().element();
         assertThat(cluster.ledger(file).elements("acking")).doesNotContain(last);
-        assertThat(handedOut(all()))
+        assertThat(receipts(all()))
                 .filteredOn(one -> one.receipt().element().equals(last))
                 .hasSizeGreaterThan(1);
     }
 
-    /** By what the consumers were told; one that was killed in the middle of an acknowledgement was told nothing. */
-    private void assertEachOnce(List<String> offered) {
+    /** Checks the results that the consumers saw. A consumer that was killed during an acknowledgement saw none. */
+    private void assertAcknowledgedOnce(List<String> offered) {
         Ledger ledger = cluster.ledger(all().toArray(String[]::new));
         List<String> acked = ledger.elements("acked");
         List<String> acking = new ArrayList<>(ledger.elements("acking"));
         assertThat(acked).doesNotHaveDuplicates();
         assertThat(acking).containsAll(offered);
         acking.removeAll(acked);
-        ledger.elements("stale").forEach(acking::remove); // a lease can end on a busy machine
+        ledger.elements("stale").forEach(acking::remove); // a lease can expire on a busy machine
         assertThat(acking).doesNotHaveDuplicates();
     }
 
-    private void assertNoneWithinLease(long stopped, long begun) {
-        Map<String, List<HandedOut>> byElement = handedOut(all()).stream()
-                .sorted(Comparator.comparingLong(HandedOut::millis))
+    private void assertNoRedeliveryWithinLease(long stopped, long restarted) {
+        Map<String, List<TimedReceipt>> byElement = receipts(all()).stream()
+                .sorted(Comparator.comparingLong(TimedReceipt::millis))
                 .collect(Collectors.groupingBy(one -> one.receipt().element()));
         byElement.values().forEach(times -> {
             for (int i = 1; i < times.size(); i++) {
-                long asked = times.get(i - 1).receipt().asked();
+                long asked = times.get(i - 1).receipt().requestedMillis();
                 long again = times.get(i).millis();
-                long standstill = asked < stopped && again > begun ? begun - stopped : 0;
-                assertThat(again - asked - standstill)
+                long downtime = asked < stopped && again > restarted ? restarted - stopped : 0;
+                assertThat(again - asked - downtime)
                         .as("milliseconds between %s and %s", times.get(i - 1), times.get(i))
                         .isGreaterThanOrEqualTo(LEASE_MILLIS);
             }
         });
     }
 
-    private void assertFirstOnesInOrder(String file) {
-        Map<String, List<Long>> byProducer = handedOut(List.of(file)).stream()
+    private void assertFirstDeliveriesInOrder(String file) {
+        Map<String, List<Long>> byProducer = receipts(List.of(file)).stream()
                 .filter(one -> one.receipt().attempt() == 1)
                 .map(one -> one.receipt().element())
                 .collect(Collectors.groupingBy(

@@ -26,10 +26,10 @@ import java.util.Arrays;
 final class Level5Commands {
     private Level5Commands() {}
 
-    static void run(NGridNode node, Work work, String[] command) throws IOException, InterruptedException {
+    static void run(NGridNode node, Workload work, String[] command) throws IOException, InterruptedException {
         NodeView view = (NodeView) node;
         switch (command[0]) {
-            case "stock" -> new DeliveryStock(node, command[1]).write();
+            case "stock" -> new DeliveryFixture(node, command[1]).write();
             case "probe" -> Files.write(Path.of(command[1]), DeliveryProbe.of(node));
             case "backup" -> view.backup(Path.of(command[1]), System.err::println);
             case "export" -> export(Path.of(command[1]), Path.of(command[2]));
@@ -38,7 +38,7 @@ final class Level5Commands {
             case "jobs" -> new DeliveryLoad(node).start(work, command[1], command[2], command[3]);
             default -> throw new IllegalArgumentException(Arrays.toString(command));
         }
-        PlainNode.tell(String.join(" ", command));
+        PlainNode.print(String.join(" ", command));
     }
 
     private static void export(Path backup, Path file) throws IOException {

@@ -1,8 +1,8 @@
 package io.ngrid.itests.processes;
 
 import static io.ngrid.itests.processes.PlainCluster.LONG;
+import static io.ngrid.itests.processes.Release.CURRENT;
 import static io.ngrid.itests.processes.Release.LEVEL_5;
-import static io.ngrid.itests.processes.Release.PRESENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NodeId;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** This build reads the data directory, the backup and the export that {@link Release#LEVEL_5} made of the {@link DeliveryStock}. */
+/** This build reads the data directory, the backup and the export that {@link Release#LEVEL_5} made of the {@link DeliveryFixture}. */
 class Level5IT {
     /** More than the log time that passes while the fixture is written and a test runs. */
     private static final Duration TOLERANCE = Duration.ofMinutes(10);
@@ -43,57 +43,57 @@ class Level5IT {
     }
 
     @Test
-    void directoryOpensWholeAtLevel5() throws IOException {
+    void directoryKeepsAllDataAtLevel5() throws IOException {
         one.unpack(LEVEL_5, "killed");
-        start(PRESENT);
+        start(CURRENT);
         one.awaitLevel(LEVEL_5.level());
 
-        assertWhole();
+        assertAllData();
     }
 
     @Test
     void releaseOpensTheDirectoryAgainUntilTheLevelRises() throws IOException {
         one.unpack(LEVEL_5, "killed");
-        start(PRESENT);
+        start(CURRENT);
         assertThat(content()).isEqualTo(recorded("content.txt"));
         one.checkpoint(1);
         one.node(1).stop();
         start(LEVEL_5);
 
-        assertWhole();
+        assertAllData();
     }
 
     @Test
-    void directoryStaysWholeWhenTheLevelRises() throws IOException {
+    void directoryKeepsAllDataWhenLevelIsRaised() throws IOException {
         one.unpack(LEVEL_5, "killed");
         one.set("upgrade.settle=0");
-        start(PRESENT);
-        one.awaitLevel(PRESENT.level());
+        start(CURRENT);
+        one.awaitLevel(CURRENT.level());
         assertThat(content()).isEqualTo(recorded("content.txt"));
         one.node(1).kill();
         one.assertRefusesDirectory(1, LEVEL_5);
-        assertThat(one.logged("belongs to a cluster at feature level " + PRESENT.level()))
+        assertThat(one.logged("belongs to a cluster at feature level " + CURRENT.level()))
                 .isPositive();
 
-        start(PRESENT); // replays the old entries in a directory of the new level
+        start(CURRENT); // replays the old entries in a directory of the new level
         one.checkpoint(1);
         one.node(1).stop();
-        start(PRESENT);
+        start(CURRENT);
 
-        assertWhole();
+        assertAllData();
     }
 
     @Test
     void backupRestoresOffline() throws IOException {
         NGridBackups.restore(backup(), new NodeId("node-1"), one.directory().resolve("node-1"), file -> {});
-        start(PRESENT);
+        start(CURRENT);
 
-        assertWhole();
+        assertAllData();
     }
 
     @Test
     void backupRestoresOnline() throws IOException {
-        start(PRESENT).ask("restore " + backup());
+        start(CURRENT).query("restore " + backup());
 
         assertElementsAndEntries();
         assertTimers(state());
@@ -107,22 +107,22 @@ class Level5IT {
     /** An export of this release has no delivery state, so every element arrives ready. */
     @Test
     void exportImports() throws IOException {
-        start(PRESENT)
-                .ask("import "
+        start(CURRENT)
+                .query("import "
                         + Files.copy(
                                 LEVEL_5.fixture("export.jsonl"), one.directory().resolve("export")));
 
         List<String> content = assertElementsAndEntries();
-        for (String prefix : DeliveryStock.PREFIXES) {
-            assertThat(Content.elements(content, prefix + "-orders"))
+        for (String prefix : DeliveryFixture.PREFIXES) {
+            assertThat(ClusterDump.elements(content, prefix + "-orders"))
                     .isEqualTo(texts(
                             "redriven", "in flight", "waiting for a retry", "delayed", "released", "retried", "ready"));
-            assertThat(Content.elements(content, prefix + "-strict"))
+            assertThat(ClusterDump.elements(content, prefix + "-strict"))
                     .isEqualTo(texts("waiting for a retry", "blocked by the retry"));
         }
     }
 
-    private void assertWhole() throws IOException {
+    private void assertAllData() throws IOException {
         assertThat(content()).isEqualTo(recorded("content.txt"));
         assertTimers(state());
         assertThat(probe()).containsExactlyElementsOf(recorded("probe.txt"));
@@ -133,22 +133,22 @@ class Level5IT {
         List<String> expected = recorded("content.txt");
         List<String> content = content();
         GridState state = state();
-        assertThat(Content.maps(content)).isEqualTo(Content.maps(expected));
+        assertThat(ClusterDump.maps(content)).isEqualTo(ClusterDump.maps(expected));
         assertThat(queueSettings(content)).containsAll(queueSettings(expected));
-        for (String prefix : DeliveryStock.PREFIXES) {
+        for (String prefix : DeliveryFixture.PREFIXES) {
             for (String name :
                     List.of("-expired", "-failed", "-listed", "-newest", "-produced", "-recreated", "-unlisted")) {
-                assertThat(Content.elements(content, prefix + name))
+                assertThat(ClusterDump.elements(content, prefix + name))
                         .as(prefix + name)
-                        .isEqualTo(Content.elements(expected, prefix + name));
+                        .isEqualTo(ClusterDump.elements(expected, prefix + name));
             }
-            assertThat(Content.elements(content, prefix + "-orders"))
+            assertThat(ClusterDump.elements(content, prefix + "-orders"))
                     .containsSubsequence(texts("redriven", "in flight", "released", "retried", "ready"));
             assertThat(List.of("-orders", "-strict", "-delayed"))
                     .map(name -> state.queues().get(prefix + name).get().present())
                     .as("elements, ready or not")
                     .containsExactly(7L, 2L, 1L);
-            assertThat(Content.elements(content, prefix + "-orders.dlq"))
+            assertThat(ClusterDump.elements(content, prefix + "-orders.dlq"))
                     .isEqualTo(texts("rejected", "out of attempts"));
         }
         return content;
@@ -156,18 +156,18 @@ class Level5IT {
 
     /** Every retry wait, delay and TTL ends when it was due. */
     private static void assertTimers(GridState state) {
-        for (String prefix : DeliveryStock.PREFIXES) {
+        for (String prefix : DeliveryFixture.PREFIXES) {
             ToLongFunction<GridState> orders = later -> later.readyCount(prefix + "-orders");
             ToLongFunction<GridState> sessions =
                     later -> later.maps().get(prefix + "-sessions").get().size();
-            assertChange(state, DeliveryStock.RETRY_WAIT, orders, 5, 6);
-            assertChange(state, DeliveryStock.DELAY, orders, 6, 7);
-            assertChange(state, DeliveryStock.ELEMENT_TTL, orders, 7, 1); // a redriven element never expires
-            assertChange(state, DeliveryStock.MAP_TTL, sessions, 2, 1);
-            assertChange(state, DeliveryStock.ENTRY_TTL, sessions, 1, 0);
+            assertChange(state, DeliveryFixture.RETRY_WAIT, orders, 5, 6);
+            assertChange(state, DeliveryFixture.DELAY, orders, 6, 7);
+            assertChange(state, DeliveryFixture.ELEMENT_TTL, orders, 7, 1); // a redriven element never expires
+            assertChange(state, DeliveryFixture.MAP_TTL, sessions, 2, 1);
+            assertChange(state, DeliveryFixture.ENTRY_TTL, sessions, 1, 0);
             assertChange(
                     state,
-                    DeliveryStock.ENTRY_TTL,
+                    DeliveryFixture.ENTRY_TTL,
                     later -> later.maps().get(prefix + "-prices").get().size(),
                     3,
                     2);
@@ -211,7 +211,7 @@ class Level5IT {
     }
 
     private List<String> probe() throws IOException {
-        return Files.readAllLines(Path.of(one.node(1).ask("probe " + one.path("probe"))));
+        return Files.readAllLines(Path.of(one.node(1).query("probe " + one.path("probe"))));
     }
 
     /** The state of the running node, read from a backup because the node locks its directory. */
@@ -240,6 +240,6 @@ class Level5IT {
     }
 
     private static List<String> texts(String... elements) {
-        return Stream.of(elements).map(Content::text).toList();
+        return Stream.of(elements).map(ClusterDump::text).toList();
     }
 }

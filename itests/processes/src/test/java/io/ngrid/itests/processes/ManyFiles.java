@@ -93,7 +93,7 @@ public final class ManyFiles {
         done("exported");
     }
 
-    /** A restored log begins behind its checkpoint, so the second node needs a snapshot. */
+    /** A restored log starts after its checkpoint, so the second node needs a snapshot. */
     private void restoreAndSendSnapshot() {
         NGridBackups.restore(
                 directory.resolve("backup"), new NodeId("node-1"), directory.resolve("restored"), line -> {});

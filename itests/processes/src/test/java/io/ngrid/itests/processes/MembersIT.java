@@ -13,21 +13,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Nodes are added and removed, W changes, and disks are replaced [M2] to [M5], while callers on all nodes go on. Each of these is also
- * done with the leader killed in the middle. The callers on a node end before it is stopped, killed or removed; no other one may
- * notice anything, apart from a pause when a leader dies.
+ * Adds and removes nodes, changes W and replaces disks [M2] to [M5] under load on all nodes. Each change is repeated
+ * with the leader killed halfway. The load on a node stops before that node is stopped, killed or removed. No other
+ * call may fail; calls may only pause during a failover.
  */
 class MembersIT {
 
-    /** What an operator does again a little later. */
-    private static final List<String> NOT_YET = List.of(
+    /** Rejections after which an operator would retry. */
+    private static final List<String> RETRYABLE = List.of(
             "is not connected",
             "has not everything yet",
             "another change is under way",
             "leads: do it there",
             "has no leader now");
 
-    /** The answers when it is done, also by a former leader. */
+    /** Responses that mean the change is complete, possibly by a previous leader. */
     private static final List<String> DONE = List.of("changed ", "is a voter already");
 
     private static final String CHANGING = "state=changing_members";
@@ -35,35 +35,35 @@ class MembersIT {
     @RegisterExtension
     final PlainCluster cluster = PlainCluster.of(
                     5, "election.timeout=3000", "handback.delay=3600000", "replace.after=300")
-            .knowing(1, 1, 2, 3)
-            .knowing(2, 1, 2, 3)
-            .knowing(3, 1, 2, 3)
-            .knowing(4, 1)
-            .knowing(5, 2);
+            .withPeers(1, 1, 2, 3)
+            .withPeers(2, 1, 2, 3)
+            .withPeers(3, 1, 2, 3)
+            .withPeers(4, 1)
+            .withPeers(5, 2);
 
-    private final Callers callers = new Callers(cluster);
+    private final ClientLoad load = new ClientLoad(cluster);
     private final List<String> pauses = new ArrayList<>();
 
-    /** So long the test itself had stopped most nodes in this step. */
+    /** How long the test suspended a majority during the current step. */
     private long stoppedMillis;
 
     @Test
-    void callersSeeNothingOfChangesOfTheMembers() throws IOException {
+    void noCallFailsDuringMembershipChanges() throws IOException {
         for (int number = 1; number <= 3; number++) {
             cluster.start(number);
         }
         cluster.awaitLeader(LONG);
-        cluster.nodes().forEach(callers::begin);
-        callers.awaitProgress();
+        cluster.nodes().forEach(load::start);
+        load.awaitProgress();
 
         changeThreeNodes();
         growToFive();
         changeFiveNodes();
         shrinkToThree();
 
-        callers.endAll();
+        load.stopAll();
         cluster.awaitEqualHashes();
-        Comparison comparison = callers.assertWhole(
+        Comparison comparison = load.assertConsistent(
                 cluster.awaitLeader(LONG).content(cluster.directory().resolve("left")));
         System.out.println("members: " + comparison.offered() + " elements, slowest calls in ms: " + pauses);
         assertThat(comparison.unknownOffers() + comparison.unknownPolls()).isZero();
@@ -72,10 +72,10 @@ class MembersIT {
     private void changeThreeNodes() throws IOException {
         change("quorum 3");
         change("quorum 2");
-        done("W");
+        checkStep("W");
         for (int number = 1; number <= 3; number++) {
             replaceDisk(number);
-            done("disk of node-" + number);
+            checkStep("disk of node-" + number);
         }
     }
 
@@ -83,48 +83,48 @@ class MembersIT {
         cluster.set("replace.after=3600000"); // so that the leader can be killed in the middle of a replacement
         join(4);
         change("promote node-4");
-        done("node-4 added");
+        checkStep("node-4 added");
         join(5);
         killLeaderDuring("promote node-5");
-        done("node-5 added, leader killed");
+        checkStep("node-5 added, leader killed");
     }
 
     private void changeFiveNodes() throws IOException {
         killLeaderDuring("quorum 3");
-        done("W = 3, leader killed");
+        checkStep("W = 3, leader killed");
         killLeaderDuring("quorum 2");
-        done("W = 2, leader killed");
-        change("quorum 0"); // with 5 voters and W = 2 only one may be away, and now two will be
-        change("transfer node-5"); // which was started with a long replace.after
+        checkStep("W = 2, leader killed");
+        change("quorum 0"); // five voters with W = 2 tolerate one absent voter, and two will be absent
+        change("transfer node-5"); // it was started with a long replace.after
         PlainProcess follower = cluster.others(cluster.awaitLeader(LONG)).get(0);
         erase(follower);
         join(cluster.number(follower));
         killLeaderDuring("promote " + follower.id());
-        done("disk of " + follower.id() + ", leader killed");
+        checkStep("disk of " + follower.id() + ", leader killed");
     }
 
     private void shrinkToThree() throws IOException {
         PlainProcess removed = cluster.others(cluster.awaitLeader(LONG)).get(0);
-        callers.end(List.of(removed));
+        load.stop(List.of(removed));
         cluster.forget(removed);
         killLeaderDuring("remove " + removed.id());
         assertRemoved(removed);
-        done(removed.id() + " removed, leader killed");
+        checkStep(removed.id() + " removed, leader killed");
         PlainProcess leader = cluster.awaitLeader(LONG);
-        callers.end(List.of(leader));
+        load.stop(List.of(leader));
         String answer = leader.change("remove " + leader.id());
         assertThat(answer).startsWith("changed " + leader.id() + " is removed");
         cluster.forget(leader);
         assertRemoved(leader);
-        done("leader removed");
+        checkStep("leader removed");
     }
 
-    /** All callers make progress, and none has failed. The slowest call is printed at the end. */
-    private void done(String step) {
-        callers.awaitProgress();
-        callers.assertNoFailedCall();
+    /** Asserts that all clients make progress and no call has failed. Records the slowest call for the final report. */
+    private void checkStep(String step) {
+        load.awaitProgress();
+        load.assertNoFailedCall();
         long slowest = cluster.nodes().stream()
-                .mapToLong(node -> Long.parseLong(node.ask("slowest")))
+                .mapToLong(node -> Long.parseLong(node.query("slowest")))
                 .max()
                 .orElseThrow();
         pauses.add(step + " " + slowest + (stoppedMillis == 0 ? "" : " (stopped for " + stoppedMillis + ")"));
@@ -132,11 +132,11 @@ class MembersIT {
         stoppedMillis = 0;
     }
 
-    /** Does what an operator does, at the leader, and returns the answer. */
+    /** Requests a change at the leader, retries as an operator would, and returns the response. */
     private String change(String change) {
         return await().atMost(LONG).until(() -> cluster.awaitLeader(LONG).change(change), answer -> {
             boolean isDone = DONE.stream().anyMatch(answer::contains);
-            assertThat(isDone || NOT_YET.stream().anyMatch(answer::contains))
+            assertThat(isDone || RETRYABLE.stream().anyMatch(answer::contains))
                     .as(answer)
                     .isTrue();
             return isDone;
@@ -146,8 +146,8 @@ class MembersIT {
     private void join(int number) {
         PlainProcess node = cluster.start(number);
         cluster.awaitLeader(LONG);
-        callers.begin(node);
-        callers.awaitProgress();
+        load.start(node);
+        load.awaitProgress();
     }
 
     private void replaceDisk(int number) throws IOException {
@@ -156,14 +156,14 @@ class MembersIT {
         erase(cluster.node(number));
         join(number);
         await().atMost(LONG).until(() -> cluster.logged(replacing) > before);
-        change("quorum 2"); // as it is: done when no other change is under way
+        change("quorum 2"); // no change, so it succeeds once no other change is in progress
     }
 
     private void erase(PlainProcess node) throws IOException {
-        callers.end(List.of(node));
+        load.stop(List.of(node));
         cluster.forget(node);
         node.stop();
-        Leftovers.delete(cluster.directory().resolve(node.id()));
+        Cleanup.delete(cluster.directory().resolve(node.id()));
     }
 
     private void assertRemoved(PlainProcess node) throws IOException {
@@ -173,12 +173,12 @@ class MembersIT {
     }
 
     /**
-     * Kills the leader when one other node has the change in its log. The rest is stopped meanwhile, so that it cannot be complete:
-     * the next leader finds it, and has to end it.
+     * Kills the leader when exactly one other node has the change in its log. The remaining nodes are suspended, so the
+     * change cannot commit and the next leader must complete it.
      */
     private void killLeaderDuring(String change) throws IOException {
         PlainProcess leader = cluster.awaitLeader(LONG);
-        callers.end(List.of(leader));
+        load.stop(List.of(leader));
         PlainProcess witness = cluster.others(leader).stream()
                 .filter(node -> !change.endsWith(node.id()))
                 .findFirst()
@@ -189,7 +189,7 @@ class MembersIT {
                 .toArray();
         long before = cluster.logged(CHANGING);
         await().atMost(LONG).until(() -> {
-            stoppedMillis = -Work.millis();
+            stoppedMillis = -Workload.millis();
             Signal.STOP.send(stopped);
             if (hasBegun(leader, change)) {
                 return true;
@@ -201,7 +201,7 @@ class MembersIT {
         cluster.forget(leader);
         leader.kill();
         Signal.CONT.send(stopped);
-        stoppedMillis += Work.millis();
+        stoppedMillis += Workload.millis();
 
         String again = change(change);
         assertThat(cluster.logged(CHANGING)).as("changes begun, then " + again).isEqualTo(before + 1);
@@ -211,14 +211,14 @@ class MembersIT {
     private boolean hasBegun(PlainProcess leader, String change) throws IOException {
         long begun = cluster.logged(CHANGING);
         long refused = leader.count("refused ");
-        leader.tell(change);
+        leader.send(change);
         await().atMost(LONG)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> cluster.logged(CHANGING) > begun || leader.count("refused ") > refused);
         return cluster.logged(CHANGING) > begun;
     }
 
-    /** Waits for a status that a node makes from now on, and that says that it has an entry; returns its last one. */
+    /** Waits for a new status whose log reaches the index, and returns the last index. */
     private static long awaitLog(PlainProcess node, long index) {
         long now = Log.of(node).uptime();
         await().atMost(LONG).pollInterval(Duration.ofMillis(10)).until(() -> {
@@ -230,7 +230,7 @@ class MembersIT {
 
     private record Log(long index, long uptime) {
         static Log of(PlainProcess node) {
-            String[] words = node.ask("log").split(" ", 2);
+            String[] words = node.query("log").split(" ", 2);
             return new Log(Long.parseLong(words[0]), Long.parseLong(words[1]));
         }
     }

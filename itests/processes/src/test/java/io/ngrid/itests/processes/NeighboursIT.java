@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** NGrid beside a feature that has other versions of its libraries, in a stock Karaf, on data that ea0598a1 has written. */
+/** NGrid and a feature with other versions of its libraries share a stock Karaf. The data was written by ea0598a1. */
 class NeighboursIT {
     /** Maven copies the neighbours' libraries here. */
     private static final Path LIBRARIES = Path.of("target/neighbours").toAbsolutePath();

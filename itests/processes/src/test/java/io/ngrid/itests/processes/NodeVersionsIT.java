@@ -14,12 +14,12 @@ class NodeVersionsIT {
     final PlainCluster cluster = new PlainCluster();
 
     @Test
-    void aPeerIsShownWithItsVersionOrAsUnknownOrAsNotConnected() throws IOException {
+    void showsPeerVersionOrUnknownOrDisconnected() throws IOException {
         cluster.start(1, Release.FORMAT_1);
-        PlainProcess middle = cluster.start(2, Release.PRESENT); // has an old peer with a lower and with a higher ID
+        PlainProcess middle = cluster.start(2, Release.CURRENT); // has an old peer with a lower and with a higher ID
         cluster.start(3, Release.LEVEL_5);
         cluster.awaitLeader(LONG);
-        String version = middle.ask("versions").split(" ", -1)[0];
+        String version = middle.query("versions").split(" ", -1)[0];
         assertThat(version).matches("\\d+\\.\\d+\\.\\d+.*");
         assertThat(cluster.logged(2, "started node=node-2 version=" + version)).isOne();
         awaitVersions(middle, version + " node-1=unknown node-3=unknown");
@@ -27,7 +27,7 @@ class NodeVersionsIT {
         cluster.node(1).stop();
         awaitVersions(middle, version + " node-1= node-3=unknown");
 
-        PlainProcess upgraded = cluster.start(1, Release.PRESENT);
+        PlainProcess upgraded = cluster.start(1, Release.CURRENT);
         awaitVersions(middle, version + " node-1=" + version + " node-3=unknown");
         awaitVersions(upgraded, version + " node-2=" + version + " node-3=unknown");
 
@@ -37,6 +37,6 @@ class NodeVersionsIT {
 
     private static void awaitVersions(PlainProcess node, String expected) {
         await().atMost(LONG)
-                .untilAsserted(() -> assertThat(node.ask("versions")).isEqualTo(expected));
+                .untilAsserted(() -> assertThat(node.query("versions")).isEqualTo(expected));
     }
 }

@@ -35,7 +35,7 @@ class OpenFilesIT {
                         "-XX:TieredStopAtLevel=1",
                         "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                         "-cp",
-                        Release.PRESENT.classPath(),
+                        Release.CURRENT.classPath(),
                         ManyFiles.class.getName(),
                         directory.toString(),
                         String.valueOf(QUEUES))

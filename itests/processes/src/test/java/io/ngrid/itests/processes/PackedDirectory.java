@@ -14,8 +14,9 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A data directory in a zip file that leaves out what is zero, which is most of it. An entry has the file's length, then pieces:
- * offset, length, bytes; the last one has the offset -1. Unpacked files have holes, so that 100 MB are there in no time.
+ * Stores a data directory in a zip file without its blocks of zeros, which are most of it. An entry holds the file's
+ * length followed by extents of offset, length and bytes; offset -1 ends it. Unpacked files are sparse, so unpacking is
+ * fast.
  */
 final class PackedDirectory {
     private static final int BLOCK = 4096;
@@ -34,14 +35,14 @@ final class PackedDirectory {
                 packed.putNextEntry(new ZipEntry(directory.relativize(file).toString()));
                 try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
                     out.writeLong(in.length());
-                    writePieces(in, out);
+                    writeExtents(in, out);
                 }
                 packed.closeEntry();
             }
         }
     }
 
-    private static void writePieces(RandomAccessFile in, DataOutputStream out) throws IOException {
+    private static void writeExtents(RandomAccessFile in, DataOutputStream out) throws IOException {
         byte[] zeros = new byte[BLOCK];
         byte[] block = new byte[BLOCK];
         for (long offset = 0; offset < in.length(); offset += BLOCK) {
@@ -65,10 +66,10 @@ final class PackedDirectory {
                 try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
                     out.setLength(in.readLong());
                     for (long offset = in.readLong(); offset != END; offset = in.readLong()) {
-                        byte[] piece = new byte[in.readInt()];
-                        in.readFully(piece);
+                        byte[] extent = new byte[in.readInt()];
+                        in.readFully(extent);
                         out.seek(offset);
-                        out.write(piece);
+                        out.write(extent);
                     }
                 }
             }

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Plain-Java nodes in processes of their own, three if nothing else is said, on real disks. A test starts, stops and kills them; at its end all are
- * killed, and their logs are shown if it failed.
+ * Plain-Java nodes in separate processes on real disks, three by default. They are killed when the test ends, and their
+ * logs are printed if it failed.
  */
 final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
     static final Duration LONG = Timeouts.HANG.multipliedBy(2);
@@ -42,9 +42,9 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
     private final int size;
     private final List<String> jvmOptions;
     private final Map<Integer, List<String>> launchers = new TreeMap<>();
-    private final Map<Integer, int[]> known = new TreeMap<>();
+    private final Map<Integer, int[]> configuredPeers = new TreeMap<>();
     private final Map<Integer, Path> parents = new TreeMap<>();
-    private final List<Path> elsewhere = new ArrayList<>();
+    private final List<Path> externalDirectories = new ArrayList<>();
     private final Map<Integer, PlainProcess> nodes = new TreeMap<>();
     private final List<PlainProcess> started = new ArrayList<>();
     private Path directory = Path.of("");
@@ -63,7 +63,7 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         this.jvmOptions = new ArrayList<>(jvmOptions);
     }
 
-    /** Another number of nodes, with some settings that {@link PlainNode} reads: {@code election.timeout=300}. */
+    /** Creates a cluster with settings that {@link PlainNode} reads, such as {@code election.timeout=300}. */
     static PlainCluster of(int size, String... settings) {
         return new PlainCluster(
                 size,
@@ -79,24 +79,24 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         return of(NODES, "election.timeout=" + Timeouts.SHORT_ELECTION.toMillis());
     }
 
-    /** Another setting for the nodes that are started from now on. */
+    /** Adds a setting for the nodes that are started from now on. */
     void set(String setting) {
         jvmOptions.add("-Dplain." + setting);
     }
 
-    /** A node is to run on one of the processors only, counted from 0 (Linux). */
+    /** Pins a node to one processor, counted from 0. Linux only. */
     PlainCluster pinned(int number, int processor) {
         launchers.put(number, List.of("taskset", "--cpu-list", String.valueOf(processor)));
         return this;
     }
 
-    /** A node is to have the addresses of these in its peers, not those of all. */
-    PlainCluster knowing(int number, int... others) {
-        known.put(number, others);
+    /** Configures only the given nodes as a node's peers. */
+    PlainCluster withPeers(int number, int... others) {
+        configuredPeers.put(number, others);
         return this;
     }
 
-    /** A node is to have its files in a directory of its own there, as on another disk. */
+    /** Places a node's data directory under another parent, for example on another disk. */
     PlainCluster placed(int number, Path parent) {
         parents.put(number, parent);
         return this;
@@ -107,9 +107,9 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         directory = Files.createTempDirectory("plain-");
         ports = Ports.free(size);
         for (Map.Entry<Integer, Path> placed : parents.entrySet()) {
-            Path own = Files.createTempDirectory(placed.getValue(), "plain-");
-            elsewhere.add(own);
-            Files.createSymbolicLink(directory.resolve("node-" + placed.getKey()), own);
+            Path external = Files.createTempDirectory(placed.getValue(), "plain-");
+            externalDirectories.add(external);
+            Files.createSymbolicLink(directory.resolve("node-" + placed.getKey()), external);
         }
     }
 
@@ -118,29 +118,29 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         started.forEach(PlainProcess::kill);
         if (context.getExecutionException().isPresent()) {
             for (int number : nodes.keySet()) {
-                Leftovers.show(directory.resolve("node-" + number + ".log"));
+                Cleanup.printTail(directory.resolve("node-" + number + ".log"));
             }
-            System.err.println("---- all of it is in " + directory);
+            System.err.println("---- all files are in " + directory);
         } else {
-            Leftovers.delete(directory);
+            Cleanup.delete(directory);
         }
         nodes.clear();
         started.clear();
-        for (Path own : elsewhere) {
-            Leftovers.delete(own);
+        for (Path external : externalDirectories) {
+            Cleanup.delete(external);
         }
-        elsewhere.clear();
-        Leftovers.assertNoProcess(directory);
+        externalDirectories.clear();
+        Cleanup.assertNoProcess(directory);
     }
 
-    /** Starts a node, again if it was killed. */
+    /** Starts or restarts a node. */
     PlainProcess start(int number) {
-        return start(number, Release.PRESENT);
+        return start(number, Release.CURRENT);
     }
 
     PlainProcess start(int number, Release release) {
         int[] all = IntStream.rangeClosed(1, size).toArray();
-        String peers = Arrays.stream(known.getOrDefault(number, all))
+        String peers = Arrays.stream(configuredPeers.getOrDefault(number, all))
                 .mapToObj(other -> "127.0.0.1:" + ports[other - 1])
                 .collect(Collectors.joining(","));
         try {
@@ -161,14 +161,14 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
     }
 
     void startAll() {
-        startAll(Release.PRESENT);
+        startAll(Release.CURRENT);
     }
 
     void startAll(Release release) {
         IntStream.rangeClosed(1, size).forEach(number -> start(number, release));
     }
 
-    /** A node that ends does not count as one of the nodes until it is started again. */
+    /** Excludes a node from {@link #nodes} until it is restarted. */
     void forget(PlainProcess node) {
         nodes.values().remove(node);
     }
@@ -185,32 +185,31 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         return Integer.parseInt(node.id().substring("node-".length()));
     }
 
-    /** The nodes other than one. */
     List<PlainProcess> others(PlainProcess node) {
         return nodes.values().stream().filter(other -> other != node).toList();
     }
 
-    /** Waits until all nodes that were started agree who leads, and returns it. */
+    /** Waits until all started nodes agree on a leader, and returns it. */
     PlainProcess awaitLeader(Duration atMost) {
-        return await().atMost(atMost).pollInterval(Duration.ofMillis(20)).until(this::agreed, Objects::nonNull);
+        return await().atMost(atMost).pollInterval(Duration.ofMillis(20)).until(this::agreedLeader, Objects::nonNull);
     }
 
-    /** Waits until all nodes that were started agree that this one leads, and returns it. */
+    /** Waits until all started nodes agree that the given node is the leader, and returns it. */
     PlainProcess awaitLeader(int number) {
-        return await().atMost(LONG).until(this::agreed, leader -> leader == node(number));
+        return await().atMost(LONG).until(this::agreedLeader, leader -> leader == node(number));
     }
 
     /** The leader on which all nodes agree, or null. */
-    PlainProcess agreed() {
+    PlainProcess agreedLeader() {
         List<PlainProcess.State> states =
                 nodes.values().stream().map(PlainProcess::state).toList();
         PlainProcess leader = nodes.values().stream()
-                .filter(node -> node.state().leads())
+                .filter(node -> node.state().isLeader())
                 .findFirst()
                 .orElse(null);
         boolean one = leader != null
                 && states.stream()
-                        .allMatch(state -> (state.leads() || state.follows())
+                        .allMatch(state -> (state.isLeader() || state.isFollower())
                                 && state.leader().equals(leader.id())
                                 && state.epoch() == leader.state().epoch());
         return one ? leader : null;
@@ -229,7 +228,7 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
     /** Forces a checkpoint on a node by taking a backup, and returns the backup. */
     Path checkpoint(int number) throws IOException {
         Path backup = Files.createTempDirectory(directory, "checkpoint-").resolve("backup");
-        node(number).ask("backup " + backup);
+        node(number).query("backup " + backup);
         return backup;
     }
 
@@ -254,41 +253,41 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         return sums;
     }
 
-    /** Gives all nodes the directories that an old release wrote. */
+    /** Unpacks the directories that an old release wrote, for all nodes. */
     void unpack(Release release, String stored) throws IOException {
         for (int number = 1; number <= size; number++) {
             unpack(release, stored, number, directory.resolve("node-" + number));
         }
     }
 
-    /** Puts a node's directory of an old release anywhere. */
+    /** Unpacks one node's directory into the target. */
     void unpack(Release release, String stored, int number, Path target) throws IOException {
         PackedDirectory.unpack(release.fixture(stored + "/node-" + number + ".zip"), target);
     }
 
-    /** Waits until all nodes have applied the same and came to the same state, and returns its index and hash. */
+    /** Waits until all nodes report the same applied index and state hash, and returns them. */
     String awaitEqualHashes() {
         Set<String> hashes = new HashSet<>();
         await().atMost(LONG).pollInterval(Duration.ofMillis(50)).until(() -> {
             hashes.clear();
-            nodes.values().forEach(node -> hashes.add(node.ask("hash")));
+            nodes.values().forEach(node -> hashes.add(node.query("hash")));
             return hashes.size() == 1;
         });
         return hashes.iterator().next();
     }
 
-    /** Lines with such a part in a node's log, of all its starts. */
-    long logged(int number, String part) throws IOException {
+    /** Counts the lines that contain the text in a node's log, across restarts. */
+    long logged(int number, String text) throws IOException {
         try (Stream<String> lines = Files.lines(directory.resolve("node-" + number + ".log"))) {
-            return lines.filter(line -> line.contains(part)).count();
+            return lines.filter(line -> line.contains(text)).count();
         }
     }
 
-    /** The same in the logs of all nodes that ever ran. */
-    long logged(String part) throws IOException {
+    /** Counts the lines that contain the text in the logs of all nodes. */
+    long logged(String text) throws IOException {
         long lines = 0;
         for (int number = 1; number <= size; number++) {
-            lines += Files.exists(directory.resolve("node-" + number + ".log")) ? logged(number, part) : 0;
+            lines += Files.exists(directory.resolve("node-" + number + ".log")) ? logged(number, text) : 0;
         }
         return lines;
     }
@@ -305,7 +304,7 @@ final class PlainCluster implements BeforeEachCallback, AfterEachCallback {
         return directory;
     }
 
-    /** What several ledgers say, in the order of time. */
+    /** Merges several ledgers by time. */
     Ledger ledger(String... files) {
         List<Ledger.Line> lines = new ArrayList<>();
         try {

@@ -25,42 +25,42 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A node in a process of its own, without OSGi; ends when its standard input does. Arguments: ID, port, peers, directory; the
- * other settings are system properties, see {@link #config}. It may run on an old {@link Release}: what only later ones have is
- * touched only when it is asked for. It says on its standard output when the node begins, and how its state changes. Lines of its
- * input:
+ * Runs a node without OSGi in a separate process, until standard input is closed. The arguments are ID, port, peers and
+ * directory; other settings are system properties, see {@link #config}. It may run on an old {@link Release}, so
+ * classes of later releases are loaded only by the commands that need them. It prints its start and each state change
+ * to standard output, and reads these commands:
  *
  * <pre>
- * produce LEDGER THREADS COUNT PAUSE PADDING  offers so many elements a thread, milliseconds apart;
- *                                             their names begin with the ledger's
- * consume LEDGER                              takes elements; says EMPTY when there was none for a second
- * handle LEDGER MOST WORK LEASE               receives so many elements at once at most, works on them for milliseconds, and
- *                                             acknowledges them; see Handling
- * counts                                      says "counts OFFERED ACKNOWLEDGED LEFT" of the queue
+ * produce LEDGER THREADS COUNT PAUSE PADDING  offers COUNT elements per thread, PAUSE milliseconds apart;
+ *                                             element names start with the ledger's name
+ * consume LEDGER                              polls elements; prints EMPTY after a second without one
+ * handle LEDGER BATCH WORK LEASE              receives up to BATCH elements, works for WORK milliseconds
+ *                                             and acknowledges them; see AckingConsumer
+ * counts                                      prints "counts OFFERED ACKNOWLEDGED REMAINING" for the queue
  * put LEDGER                                  puts 1, 2, 3 ... under one key of a map
- * count LEDGER                                the same, under a key that has the ledger's name
- * fill COUNT                                  puts so many other entries into the map, and says FILLED
- * get LEDGER                                  reads that key, with the time at which each read began
- * answered                                    says "answered COUNT", the calls done of these, without those of fill
- * slowest                                     says "slowest MILLIS", of the calls that ended since it was asked last
+ * count LEDGER                                likewise, with the ledger's name as the key
+ * fill COUNT                                  puts COUNT other entries into the map, then prints FILLED
+ * get LEDGER                                  reads the key of put, and records when each read started
+ * answered                                    prints "answered COUNT": completed calls, excluding fill
+ * slowest                                     prints "slowest MILLIS": the slowest call since the last query
  * promote NODE, remove NODE, quorum W, transfer NODE
- *                                             does what operators ask of a leader, and says "changed ..." or "refused ..."
- * log                                         says "log INDEX UPTIME", the last entry, and how old the node was then
- * stop                                        ends all these after the call under way
- * finish                                      does so, and says "finish COUNT" when their ledgers are complete
- * write STEP                                  does a step of the Stock, and says "written STEP"
- * content FILE                                writes the Content into a file, and says "content FILE"
- * checkpoint                                  says "checkpoint INDEX", that of the last one
- * hash                                        says "hash INDEX HASH", of the state applied
- * applied                                     says "applied INDEX commit INDEX"
- * heap                                        collects garbage and says "heap BYTES"
- * stops                                       says "stops ..." of its apply lane, see WatchedLanes.Report
- * cpu                                         says "cpu NODE PROCESS WALL TURNS": three times in nanoseconds, and the turns of all lanes
+ *                                             runs the operation and prints "changed ..." or "refused ..."
+ * log                                         prints "log INDEX UPTIME": the last index and the uptime
+ * stop                                        stops all load after the calls in flight
+ * finish                                      likewise, and prints "finish COUNT" when the ledgers are complete
+ * write STEP                                  runs a step of Format1Fixture and prints "written STEP"
+ * content FILE                                writes the ClusterDump to a file and prints "content FILE"
+ * checkpoint                                  prints "checkpoint INDEX" for the latest checkpoint
+ * hash                                        prints "hash INDEX HASH" for the applied state
+ * applied                                     prints "applied INDEX commit INDEX"
+ * heap                                        collects garbage and prints "heap BYTES"
+ * stops                                       prints the pauses of the apply lane; see InstrumentedLanes.Report
+ * cpu                                         prints "cpu NODE PROCESS WALL TURNS": nanoseconds and lane wake-ups
  * level                                       prints "level LEVEL", the feature level of the cluster
  * versions                                    prints "versions OWN PEER=VERSION ..."; not in an old release
  * </pre>
  *
- * The ledgers are as the demo's. {@link Level5Commands} has more commands.
+ * <p>Ledgers have the demo's format. {@link Level5Commands} has more commands.
  */
 public final class PlainNode {
     private static final String QUEUE = "orders";
@@ -68,26 +68,26 @@ public final class PlainNode {
     private final NGridNode node;
     private final Supplier<String> stops;
     private final LongSupplier turns;
-    private final Work work;
+    private final Workload work;
 
     private PlainNode(Started started) {
         this.node = started.node;
         this.stops = started.stops;
         this.turns = started.turns;
-        this.work = new Work(
+        this.work = new Workload(
                 () -> node.queue(QUEUE, Codecs.string()), () -> node.map("numbers", Codecs.string(), Codecs.string()));
     }
 
-    /** A node, and the figures of its {@link WatchedLanes}. */
+    /** A node and the metrics of its {@link InstrumentedLanes}. */
     private record Started(NGridNode node, Supplier<String> stops, LongSupplier turns) {}
 
-    /** Apart from the rest, because a JVM that runs an old release does not find the classes that are named here. */
-    private static final class Watched {
-        private Watched() {}
+    /** A separate class, because an old release lacks the classes that it refers to. */
+    private static final class Instrumented {
+        private Instrumented() {}
 
         static Started start(NGridConfig config) {
-            WatchedLanes lanes = new WatchedLanes(new ThreadLanes(config.nodeId()));
-            return new Started(NodesOnLanes.start(config, lanes), lanes::stops, lanes::turns);
+            InstrumentedLanes lanes = new InstrumentedLanes(new ThreadLanes(config.nodeId()));
+            return new Started(NodesOnLanes.start(config, lanes), lanes::pauses, lanes::turns);
         }
     }
 
@@ -95,29 +95,29 @@ public final class PlainNode {
      * Runs the node.
      *
      * @param args see above
-     * @throws IOException if a ledger cannot be written, or the input not be read
+     * @throws IOException if a ledger cannot be written or the input cannot be read
      * @throws InterruptedException if a command is interrupted
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         NGridConfig config = config(args);
-        say("begins " + Work.millis());
-        Started started = Release.running() == Release.PRESENT
-                ? Watched.start(config)
+        print("begins " + Workload.millis());
+        Started started = Release.running() == Release.CURRENT
+                ? Instrumented.start(config)
                 : new Started(NGridNodes.start(config), () -> "", () -> 0);
         NGridNode node = started.node;
-        node.addListener(changed -> say("state " + changed.state() + " "
+        node.addListener(changed -> print("state " + changed.state() + " "
                 + changed.leader().map(Object::toString).orElse("-") + " " + changed.epoch() + " " + changed.reason()));
         PlainNode plain = new PlainNode(started);
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
-            plain.obey(line.split(" "));
+            plain.execute(line.split(" "));
         }
-        node.close(); // under the callers' hands
+        node.close(); // deliberately with calls in flight
         plain.work.finish();
         System.exit(0);
     }
 
-    /** The times are system properties, in milliseconds. By default no timeout expires because a process runs late. */
+    /** Durations are system properties in milliseconds. The defaults are long enough for a slow machine. */
     private static NGridConfig config(String[] args) {
         int electionMillis = Integer.getInteger("plain.election.timeout", 20_000);
         NGridConfig.Builder config = NGridConfig.builder()
@@ -136,14 +136,14 @@ public final class PlainNode {
                     .replaceAfter(Duration.ofMillis(Integer.getInteger("plain.replace.after", 300_000)));
         }
         if (System.getProperty("plain.tls") != null) {
-            Protected.add(config, Path.of(System.getProperty("plain.tls"), args[0]));
+            TlsSetup.add(config, Path.of(System.getProperty("plain.tls"), args[0]));
         }
         return config.build();
     }
 
-    /** Apart from the rest, as {@link Watched} is. */
-    private static final class Protected {
-        private Protected() {}
+    /** A separate class for the same reason as {@link Watched}. */
+    private static final class TlsSetup {
+        private TlsSetup() {}
 
         static void add(NGridConfig.Builder config, Path files) {
             config.tlsCertificate(files.resolve("certificate.pem"))
@@ -153,7 +153,7 @@ public final class PlainNode {
         }
     }
 
-    private void obey(String[] command) throws IOException, InterruptedException {
+    private void execute(String[] command) throws IOException, InterruptedException {
         switch (command[0]) {
             case "produce" ->
                 work.produce(
@@ -169,53 +169,53 @@ public final class PlainNode {
                         Integer.parseInt(command[2]),
                         Integer.parseInt(command[3]),
                         Integer.parseInt(command[4]));
-            case "counts" -> say("counts " + Handling.counts(node, QUEUE));
+            case "counts" -> print("counts " + AckingConsumer.counts(node, QUEUE));
             case "put" -> work.put(command[1]);
             case "count" -> work.count(command[1]);
             case "fill" -> work.fill(Integer.parseInt(command[1]));
             case "get" -> work.get(command[1]);
-            case "versions" -> say("versions " + StatusFigures.versions(node));
-            case "answered" -> say("answered " + work.answered());
-            case "slowest" -> say("slowest " + work.slowest());
+            case "versions" -> print("versions " + StatusFields.versions(node));
+            case "answered" -> print("answered " + work.answered());
+            case "slowest" -> print("slowest " + work.slowest());
             case "promote" -> change(view -> view.promote(new NodeId(command[1])));
             case "remove" -> change(view -> view.remove(new NodeId(command[1])));
             case "quorum" -> change(view -> view.replicationQuorum(Integer.parseInt(command[1])));
             case "transfer" ->
                 change(view -> view.transferLeadership(new NodeId(command[1])).toString());
-            case "log" -> say("log " + figure("log.lastIndex") + " " + figure("activity.uptimeMillis"));
+            case "log" -> print("log " + figure("log.lastIndex") + " " + figure("activity.uptimeMillis"));
             case "stop" -> work.stop();
             case "finish" -> {
                 work.finish();
-                say("finish " + work.answered());
+                print("finish " + work.answered());
             }
             case "write" -> {
-                new Stock(node).write(command[1]);
-                say("written " + command[1]);
+                new Format1Fixture(node).write(command[1]);
+                print("written " + command[1]);
             }
             case "content" -> {
-                Files.write(Path.of(command[1]), Content.of(node));
-                say("content " + command[1]);
+                Files.write(Path.of(command[1]), ClusterDump.of(node));
+                print("content " + command[1]);
             }
-            case "checkpoint" -> say("checkpoint " + figure("applied.checkpointIndex"));
-            case "applied" -> say("applied " + figure("applied.index") + " commit " + figure("log.commitIndex"));
-            case "hash" -> say(hash());
-            case "storage" -> say("storage " + figure("disk.note"));
-            case "heap" -> say("heap " + heap());
-            case "stops" -> say("stops " + stops.get());
-            case "cpu" -> say(cpu());
-            case "level" -> say("level " + figure("featureLevel"));
+            case "checkpoint" -> print("checkpoint " + figure("applied.checkpointIndex"));
+            case "applied" -> print("applied " + figure("applied.index") + " commit " + figure("log.commitIndex"));
+            case "hash" -> print(hash());
+            case "storage" -> print("storage " + figure("disk.note"));
+            case "heap" -> print("heap " + heap());
+            case "stops" -> print("stops " + stops.get());
+            case "cpu" -> print(cpu());
+            case "level" -> print("level " + figure("featureLevel"));
             default -> Level5Commands.run(node, work, command);
         }
     }
 
-    /** In a thread of its own, since other commands may come before the change is complete. */
+    /** Runs on a separate thread, because other commands may arrive before the change completes. */
     private void change(Function<NodeView, String> change) {
         Thread thread = new Thread(
                 () -> {
                     try {
-                        say("changed " + change.apply((NodeView) node));
+                        print("changed " + change.apply((NodeView) node));
                     } catch (IllegalStateException | NGridException e) {
-                        say("refused " + e.getMessage());
+                        print("refused " + e.getMessage());
                     }
                 },
                 "change");
@@ -224,11 +224,11 @@ public final class PlainNode {
     }
 
     private String figure(String name) {
-        return StatusFigures.of(node).text(name);
+        return StatusFields.of(node).text(name);
     }
 
     private String hash() {
-        StatusFigures figures = StatusFigures.of(node);
+        StatusFields figures = StatusFields.of(node);
         return "hash " + figures.text("applied.index") + " " + figures.text("applied.hash");
     }
 
@@ -238,7 +238,7 @@ public final class PlainNode {
         return usage.getUsed();
     }
 
-    /** The node's threads are the Java threads named after it; the process's time has the JVM's own as well. */
+    /** The node's CPU time is that of the threads named after it. The process's time includes the JVM's threads. */
     private String cpu() {
         var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -261,12 +261,8 @@ public final class PlainNode {
         return "cpu " + own + " " + system.getProcessCpuTime() + " " + wall + " " + turns.getAsLong() + each;
     }
 
-    private static synchronized void say(String line) {
+    /** Prints a line for the test to read. */
+    static synchronized void print(String line) {
         System.out.println(line);
-    }
-
-    /** Says something to the test. */
-    static void tell(String line) {
-        say(line);
     }
 }

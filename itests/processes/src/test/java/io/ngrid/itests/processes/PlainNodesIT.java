@@ -8,14 +8,14 @@ import io.ngrid.demo.Comparison;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three plain-Java nodes in processes of their own, killed with -9 while they work. */
+/** Three plain-Java nodes in separate processes, killed with SIGKILL under load. */
 class PlainNodesIT {
     private static final int THREADS = 4;
 
     @RegisterExtension
     final PlainCluster cluster = PlainCluster.withFastElections();
 
-    /** H31, and the main job: offers on a follower, the leader killed under load and restarted. */
+    /** [H31] A follower offers while the leader is killed and restarted. */
     @Test
     void H31_leaderKilledUnderLoadAndRestarted() {
         int each = 1_500;
@@ -23,8 +23,8 @@ class PlainNodesIT {
         PlainProcess leader = cluster.awaitLeader(LONG);
         PlainProcess consumer = cluster.others(leader).get(0);
         PlainProcess producer = cluster.others(leader).get(1);
-        consumer.tell("consume " + cluster.path("taken"));
-        producer.tell("produce " + cluster.path("offered") + " " + THREADS + " " + each + " 0 0");
+        consumer.send("consume " + cluster.path("taken"));
+        producer.send("produce " + cluster.path("offered") + " " + THREADS + " " + each + " 0 0");
         await().atMost(LONG).until(() -> cluster.ledger("offered").lines().size() > THREADS * each / 3);
         leader.kill();
         cluster.start(cluster.number(leader));

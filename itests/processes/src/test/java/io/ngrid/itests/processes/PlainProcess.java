@@ -15,17 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A {@link PlainNode} in its process, on the JVM that runs the tests. */
+/** A {@link PlainNode} process. It uses the JDK that runs the tests. */
 final class PlainProcess {
-    /** What a node last said of itself; {@code leader} is "-" if it knows none. */
+    /** The last state that a node reported; {@code leader} is "-" if it knows no leader. */
     record State(String name, String leader, long epoch) {
         static final State NONE = new State("", "-", 0);
 
-        boolean leads() {
+        boolean isLeader() {
             return name.equals("LEADER");
         }
 
-        boolean follows() {
+        boolean isFollower() {
             return name.equals("FOLLOWER");
         }
     }
@@ -92,11 +92,11 @@ final class PlainProcess {
         return process.isAlive();
     }
 
-    /** The last line that begins so, empty if none does. */
-    String last(String beginning) {
+    /** Returns the last line with this prefix, or an empty string. */
+    String last(String prefix) {
         synchronized (output) {
             for (int i = output.size() - 1; i >= 0; i--) {
-                if (output.get(i).startsWith(beginning)) {
+                if (output.get(i).startsWith(prefix)) {
                     return output.get(i);
                 }
             }
@@ -109,19 +109,19 @@ final class PlainProcess {
         return words.length < 4 ? State.NONE : new State(words[1], words[2], Long.parseLong(words[3]));
     }
 
-    /** Whether it says that it is being sent a snapshot. */
+    /** Whether the node reports that it is receiving a snapshot. */
     boolean isReceiving() {
-        return ask("storage").contains("receiving");
+        return query("storage").contains("receiving");
     }
 
-    long count(String beginning) {
+    long count(String prefix) {
         synchronized (output) {
-            return output.stream().filter(line -> line.startsWith(beginning)).count();
+            return output.stream().filter(line -> line.startsWith(prefix)).count();
         }
     }
 
-    /** Gives it a line of input. */
-    void tell(String line) {
+    /** Sends a command without waiting for a response. */
+    void send(String line) {
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
@@ -131,14 +131,14 @@ final class PlainProcess {
     }
 
     int level() {
-        return Integer.parseInt(ask("level"));
+        return Integer.parseInt(query("level"));
     }
 
     /** Sends a command, waits for a line that starts with the same word, and returns the rest of that line. */
-    String ask(String command) {
+    String query(String command) {
         String word = command.split(" ", 2)[0];
         long before = count(word + " ");
-        tell(command);
+        send(command);
         await().atMost(PlainCluster.LONG)
                 .pollInterval(Duration.ofMillis(20))
                 .failFast(id + " ended during: " + command, () -> !isAlive())
@@ -146,10 +146,13 @@ final class PlainProcess {
         return last(word + " ").substring(word.length() + 1);
     }
 
-    /** Has it, which should lead, do what operators ask, and returns "changed ..." or "refused ...". */
+    /**
+     * Requests an administrative change from this node, which should be the leader. Returns "changed ..." or "refused
+     * ...".
+     */
     String change(String change) {
         long before = count("changed ") + count("refused ");
-        tell(change);
+        send(change);
         await().atMost(PlainCluster.LONG)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> count("changed ") + count("refused ") > before);
@@ -161,32 +164,32 @@ final class PlainProcess {
         }
     }
 
-    /** Has it do a step of the {@link Stock}. */
+    /** Runs a step of the {@link Format1Fixture}. */
     void write(String step) {
         long before = count("written ");
-        tell("write " + step);
+        send("write " + step);
         await().atMost(PlainCluster.LONG).pollInterval(Duration.ofMillis(20)).until(() -> count("written ") > before);
     }
 
-    /** Has it write its {@link Content} into a file, and reads that. */
+    /** Dumps the node's {@link ClusterDump} to a file and returns its lines. */
     List<String> content(Path file) throws IOException {
-        ask("content " + file);
+        query("content " + file);
         return Files.readAllLines(file);
     }
 
-    /** Closes its input: the node closes, and the process ends. */
+    /** Closes standard input, which closes the node and ends the process. */
     void stop() throws IOException {
         process.getOutputStream().close();
-        awaitEnd();
+        awaitExit();
     }
 
-    /** kill -9, also of one that is stopped. */
+    /** Sends SIGKILL, which also ends a suspended process. */
     void kill() {
         process.destroyForcibly();
-        awaitEnd();
+        awaitExit();
     }
 
-    private void awaitEnd() {
+    private void awaitExit() {
         try {
             if (!process.waitFor(PlainCluster.LONG.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();

@@ -23,13 +23,13 @@ class PromisedApiIT {
 
     @Test
     void thisBuildIsBinaryCompatibleWithEa0598a1() throws IOException {
-        assertThat(breaks(jars(Release.LEVEL_5), present(), PROMISED)).isEmpty();
+        assertThat(breaks(jars(Release.LEVEL_5), current(), PROMISED)).isEmpty();
     }
 
     /** In d84c0a2, NodeStatus served only NGrid's own bundles. Its components were regrouped before NodeView was documented. */
     @Test
     void thisBuildIsBinaryCompatibleWithD84c0a2() throws IOException {
-        assertThat(breaks(jars(Release.FORMAT_1), present(), "(?!.*\\.NodeStatus\\b)" + PROMISED))
+        assertThat(breaks(jars(Release.FORMAT_1), current(), "(?!.*\\.NodeStatus\\b)" + PROMISED))
                 .isEmpty();
     }
 
@@ -67,7 +67,7 @@ class PromisedApiIT {
         }
     }
 
-    private static List<Path> present() throws IOException {
+    private static List<Path> current() throws IOException {
         List<Path> jars = new ArrayList<>();
         for (String artifact : RepositoryIT.bundles()) {
             jars.add(RepositoryIT.jar(artifact));

@@ -60,13 +60,13 @@ final class ReadOnlyInstallation implements BeforeEachCallback, AfterEachCallbac
         system("chmod", "-R", "u+w", directory.toString());
         if (context.getExecutionException().isPresent()) {
             for (Run run : runs) {
-                Leftovers.show(run.log());
+                Cleanup.printTail(run.log());
             }
             System.err.println("---- all files are in " + directory);
         } else {
-            Leftovers.delete(directory);
+            Cleanup.delete(directory);
         }
-        Leftovers.assertNoProcess(directory);
+        Cleanup.assertNoProcess(directory);
     }
 
     Path directory() {

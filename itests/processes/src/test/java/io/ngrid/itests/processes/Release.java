@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 
 /** A version of NGrid that a {@link PlainNode} runs on. */
 enum Release {
-    /** What this build has made. */
-    PRESENT("", FeatureLevel.LATEST),
-    /** Commit d84c0a2, the first whose files and messages later ones understand. */
+    /** This build. */
+    CURRENT("", FeatureLevel.LATEST),
+    /** Commit d84c0a2, the oldest release whose files and messages are still supported. */
     FORMAT_1("format-1-d84c0a2", 0),
     /** Commit ea0598a1, the first with deliveries, backups and exports. */
     LEVEL_5("level-5-ea0598a1", 5);
@@ -41,20 +41,20 @@ enum Release {
     }
 
     /**
-     * The class path of its processes. An old release has the test classes and the third-party jars of this build, and its
-     * own jars in the place of NGrid's.
+     * The class path of its processes. An old release uses the test classes and third-party jars of this build, with
+     * its own NGrid jars.
      */
     String classPath() {
-        String present = System.getProperty("java.class.path");
-        if (this == PRESENT) {
-            return present;
+        String current = System.getProperty("java.class.path");
+        if (this == CURRENT) {
+            return current;
         }
-        Stream<String> others = Arrays.stream(present.split(File.pathSeparator)).filter(Release::isNoBundle);
+        Stream<String> others = Arrays.stream(current.split(File.pathSeparator)).filter(Release::isTestOrLibrary);
         return Stream.concat(jars(), others).collect(Collectors.joining(File.pathSeparator));
     }
 
     /** The test classes are a directory, as are the bundles' classes where an IDE runs the tests. */
-    private static boolean isNoBundle(String element) {
+    private static boolean isTestOrLibrary(String element) {
         Path path = Path.of(element);
         return Files.exists(path.resolve(Release.class.getName().replace('.', '/') + ".class"))
                 || (!Files.isDirectory(path) && !path.getFileName().toString().matches("ngrid-(?!testkit).*"));

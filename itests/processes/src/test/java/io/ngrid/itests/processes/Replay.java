@@ -22,16 +22,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The states that the entries of a node's log come to, as this build applies them.
+ * The states that this build reaches by applying a node's log.
  *
- * @param checkpoint the state of the checkpoint
- * @param hashes what {@code StateHash} was after each entry that the log still has, by index
- * @param last the state at the log's end
+ * @param checkpoint the state in the checkpoint
+ * @param hashes the {@code StateHash} after each retained entry, by index
+ * @param last the state at the end of the log
  */
 record Replay(GridState checkpoint, SortedMap<Long, String> hashes, GridState last) {
     private static final int PAGE_BYTES = 1 << 20;
 
-    /** Opens the directory of a node that is not running; that counts as a start. */
+    /** Opens the directory of a stopped node. The storage records this as a start. */
     static Replay of(Path directory, String node) throws IOException {
         StorageFactory factory =
                 ServiceLoader.load(StorageFactory.class).findFirst().orElseThrow();

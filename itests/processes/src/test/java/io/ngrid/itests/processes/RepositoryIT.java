@@ -43,7 +43,7 @@ class RepositoryIT {
     }
 
     @Test
-    void hasEverythingThatTheFeaturesName() throws IOException {
+    void containsAllArtifactsOfTheFeatures() throws IOException {
         try (JarFile kar = new JarFile(System.getProperty("ngrid.kar"))) {
             assertThat(kar.stream()
                             .map(entry -> entry.getName())

@@ -9,47 +9,49 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Three nodes of an old version get the present one, one after the other, while callers on all of them go on. */
+/** Upgrades three nodes from an old release to this build, one at a time and under load. */
 class RollingUpgradeIT {
-    /** It has the highest ID, so it is handed the leadership as soon as it is back. */
+    /** It has the highest ID, so leadership is transferred to it as soon as it rejoins. */
     private static final int LEADER = 3;
 
     @RegisterExtension
     final PlainCluster cluster = PlainCluster.of(3, "handback.delay=300", "upgrade.settle=0");
 
-    private final Callers callers = new Callers(cluster);
+    private final ClientLoad load = new ClientLoad(cluster);
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PRESENT")
-    void callersSeeNothingOfAnUpgradeThatIsTakenBackOnTheWay(Release old) throws IOException {
+    void noCallFailsDuringUpgradeAndRollback(Release old) throws IOException {
         boolean hasDeliveries = old.level() >= FeatureLevel.DELIVERIES;
         if (hasDeliveries) {
-            callers.addJobs();
+            load.addJobs();
         }
         cluster.startAll(old);
         cluster.awaitLeader(LEADER);
-        cluster.nodes().forEach(callers::begin);
-        callers.awaitProgress();
+        cluster.nodes().forEach(load::start);
+        load.awaitProgress();
 
-        replace(LEADER, Release.PRESENT); // a new leader of old followers
-        replace(1, Release.PRESENT);
+        replace(LEADER, Release.CURRENT); // new leader, old followers
+        replace(1, Release.CURRENT);
         cluster.checkpoint(LEADER); // the old version has to start from a checkpoint of the new one
-        replace(LEADER, old); // taken back: an old leader, one follower of each version
-        replace(2, Release.PRESENT); // an old leader of new followers
-        assertThat(cluster.hasRaisedLevel()).as("beside an old node").isFalse();
-        replace(LEADER, Release.PRESENT);
-        cluster.awaitLevel(Release.PRESENT.level());
+        replace(LEADER, old); // rollback: an old leader and one follower of each release
+        replace(2, Release.CURRENT); // old leader, new followers
+        assertThat(cluster.hasRaisedLevel())
+                .as("level raised despite an old node")
+                .isFalse();
+        replace(LEADER, Release.CURRENT);
+        cluster.awaitLevel(Release.CURRENT.level());
         assertThat(cluster.hasRaisedLevel()).isTrue();
-        callers.awaitProgress();
+        load.awaitProgress();
 
         assertHealthy();
-        callers.endAll();
+        load.stopAll();
         if (hasDeliveries) {
-            callers.assertJobsWhole(cluster.node(1));
+            load.assertJobsConsistent(cluster.node(1));
         }
         cluster.awaitEqualHashes();
-        Comparison comparison =
-                callers.assertWhole(cluster.node(1).content(cluster.directory().resolve("left")));
+        Comparison comparison = load.assertConsistent(
+                cluster.node(1).content(cluster.directory().resolve("left")));
         System.out.println("rolling upgrade from " + old + ": " + comparison.offered() + " elements, longest gap "
                 + comparison.failoverMillis() + " ms, unknown offers=" + comparison.unknownOffers() + " unknown polls="
                 + comparison.unknownPolls());
@@ -60,13 +62,13 @@ class RollingUpgradeIT {
         cluster.node(number).stop();
         PlainProcess node = cluster.start(number, release);
         cluster.awaitLeader(LEADER);
-        callers.begin(node);
-        callers.awaitProgress();
+        load.start(node);
+        load.awaitProgress();
     }
 
     /** Nodes compare their state hashes, so one that applies an entry differently becomes degraded. */
     private void assertHealthy() throws IOException {
         assertThat(cluster.logged("state=degraded")).as("degraded nodes").isZero();
-        callers.assertNoFailedCall();
+        load.assertNoFailedCall();
     }
 }

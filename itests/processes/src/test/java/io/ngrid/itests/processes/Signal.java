@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Signals that Java does not send, and one signal to several processes at once. */
+/** Sends signals that Java cannot send, or one signal to several processes simultaneously. */
 enum Signal {
     KILL,
     STOP,

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Three Karafs as Apache ships them, which reach no Maven repository: {@code feature:install ngrid} from the KAR first, then
- * a user's bundle, and the files that make one cluster of them later.
+ * Three stock Karafs without access to a Maven repository. Each installs NGrid from the KAR, and editing the
+ * configuration then joins them into one cluster.
  */
 class StockKarafsIT {
     private static final int NODES = 3;
@@ -33,11 +33,11 @@ class StockKarafsIT {
     private int[] ports = new int[0];
 
     /**
-     * Each is a cluster of one at first, named node-1 like the others. Only because they share a machine, each gets a port
-     * of its own before the next one is installed. Nothing is deleted by hand.
+     * Each starts as a single-node cluster named node-1. They share a machine, so each is moved to another port before
+     * the next is installed. No file is deleted manually.
      */
     @Test
-    void clustersOfOneBecomeOneClusterWhenTheirFilesSaySo() throws IOException {
+    void singleNodeClustersMergeAfterConfigurationChange() throws IOException {
         ports = Ports.free(NODES);
         for (int i = 0; i < NODES; i++) {
             instances.add(karafs.stock("node-" + (i + 1)));
@@ -53,11 +53,11 @@ class StockKarafsIT {
             KarafNodes.awaitBoot(instance);
             assertThat(KarafNodes.shell(instance, install)).isBlank();
             instance.edit(FILE, Map.of("port", "" + ports[i]));
-            String alone = "127.0.0.1:" + ports[i];
+            String address = "127.0.0.1:" + ports[i];
             await().atMost(LONG)
                     .until(
                             () -> KarafNodes.shell(instance, "ngrid:status"),
-                            said -> said.contains("LEADER") && said.contains(alone));
+                            output -> output.contains("LEADER") && output.contains(address));
         }
 
         String peers = Arrays.stream(ports, 0, NODES)
@@ -79,14 +79,14 @@ class StockKarafsIT {
         probes.forEach(NodeProbe::close);
 
         for (KarafInstance instance :
-                instances) { // each one's file asks for it, and the new cluster has to be asked anew
+                instances) { // every node's file declares the queue, so it must be created again in the new cluster
             await().atMost(LONG)
                     .until(() -> KarafNodes.shell(instance, "ngrid:queue-list").contains("default"));
         }
         KarafNodes.shell(instances.get(0), "ngrid:queue-offer default from-the-first");
         assertThat(KarafNodes.shell(instances.get(2), "ngrid:queue-poll default"))
                 .contains("from-the-first");
-        // Not before: what it puts into its queue would keep the node in its cluster of one.
+        // Not earlier: a node with data in its queue would stay in its single-node cluster.
         assertThat(KarafNodes.shell(instances.get(0), "bundle:install -s file:" + greeter))
                 .contains("Hello from the queue");
         assertThat(instances.get(0).base().resolve("etc/org.apache.karaf.command.acl.ngrid.cfg"))

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A leader that stands still as if its machine were frozen, and goes on as if nothing had been. */
+/** A leader is suspended with SIGSTOP, as if its machine froze, and later resumed. */
 class StoppedLeaderIT {
     private static final long ELECTION_TIMEOUT_MILLIS = Timeouts.SHORT_ELECTION.toMillis();
     private static final double[] TIMEOUTS = {0.5, 1, 2, 5};
@@ -22,9 +22,9 @@ class StoppedLeaderIT {
     final PlainCluster cluster = PlainCluster.withFastElections();
 
     /**
-     * Every node offers and reads all the time, the stopped leader too as soon as it goes on: it does not know yet that it
-     * leads no more. One node puts rising numbers into a map, so that a read is stale if it is lower than what had been
-     * acknowledged before the read began; all processes share one monotonic clock.
+     * Every node offers and reads continuously, including the resumed leader, which does not yet know that it was
+     * deposed. One node puts increasing numbers into a map. A read is stale if it returns less than the number
+     * acknowledged before the read started. All processes share one monotonic clock.
      */
     @Test
     void H30_leaderStoppedAndContinuedUnderLoad() {
@@ -32,25 +32,25 @@ class StoppedLeaderIT {
         cluster.awaitLeader(LONG);
         for (int number = 1; number <= PlainCluster.NODES; number++) {
             PlainProcess node = cluster.node(number);
-            node.tell("produce " + cluster.path("offered-" + number) + " 2 1000000 2 0");
-            node.tell("get " + cluster.path("read-" + number));
+            node.send("produce " + cluster.path("offered-" + number) + " 2 1000000 2 0");
+            node.send("get " + cluster.path("read-" + number));
         }
-        cluster.node(1).tell("put " + cluster.path("put"));
-        cluster.node(2).tell("consume " + cluster.path("taken"));
+        cluster.node(1).send("put " + cluster.path("put"));
+        cluster.node(2).send("consume " + cluster.path("taken"));
         for (double timeouts : TIMEOUTS) {
-            awaitProgress(Work.millis());
+            awaitProgress(Workload.millis());
             stopLeaderFor(timeouts);
         }
         await().atMost(LONG)
                 .until(() -> cluster.ledger("put").elements("ok").size() > 100
                         && cluster.ledger("read-1").lines().size() > 100);
-        cluster.nodes().forEach(node -> node.tell("stop"));
+        cluster.nodes().forEach(node -> node.send("stop"));
         String[] ledgers = {"offered-1", "offered-2", "offered-3"};
         await().atMost(LONG)
                 .until(() -> cluster.ledger(ledgers).elements("end").size() == 2 * PlainCluster.NODES
                         && !cluster.ledger("taken").elements("end").isEmpty());
         PlainProcess consumer = restarted(2);
-        consumer.tell("consume " + cluster.path("rest"));
+        consumer.send("consume " + cluster.path("rest"));
         cluster.awaitDrained(consumer);
 
         Comparison comparison = Comparison.of(cluster.ledger(ledgers), cluster.ledger("taken", "rest"));
@@ -68,26 +68,28 @@ class StoppedLeaderIT {
         PlainProcess leader = cluster.awaitLeader(LONG);
         long millis = Math.round(timeouts * ELECTION_TIMEOUT_MILLIS);
         Signal.STOP.send(leader.pid());
-        long stopped = Work.millis();
+        long stopped = Workload.millis();
         await().pollDelay(Duration.ofMillis(millis)).atMost(LONG).until(() -> true);
-        if (timeouts >= 2) { // another node is elected meanwhile, and serves
+        if (timeouts >= 2) { // another node must be elected and serve requests
             await().atMost(LONG)
                     .until(() -> cluster.others(leader).stream()
-                            .anyMatch(node -> node.state().leads()));
-            long elected = Work.millis();
+                            .anyMatch(node -> node.state().isLeader()));
+            long elected = Workload.millis();
             await().atMost(LONG)
                     .until(() -> cluster.ledger("offered-1", "offered-2", "offered-3").lines().stream()
                             .anyMatch(line -> line.event().equals("ok") && line.millis() > elected));
         }
         Signal.CONT.send(leader.pid());
-        long continued = Work.millis();
+        long continued = Workload.millis();
         awaitProgress(continued);
         cluster.awaitLeader(LONG);
         System.out.println("leader " + leader.id() + " stopped for " + (continued - stopped) + " ms, all are back "
-                + (Work.millis() - continued) + " ms after it went on");
+                + (Workload.millis() - continued) + " ms after it was resumed");
     }
 
-    /** Every node has a write acknowledged and a read answered that it began after a time. */
+    /**
+     * Waits until every node has had a write acknowledged and has started and completed a read since the given time.
+     */
     private void awaitProgress(long sinceMillis) {
         await().atMost(LONG).pollInterval(Duration.ofMillis(50)).until(() -> {
             for (int number = 1; number <= PlainCluster.NODES; number++) {
@@ -123,7 +125,8 @@ class StoppedLeaderIT {
         for (int number = 1; number <= PlainCluster.NODES; number++) {
             int next = 0;
             long acknowledged = 0;
-            for (Ledger.Line line : cluster.ledger("read-" + number).lines()) { // in the order in which they began
+            // in the order in which the reads started
+            for (Ledger.Line line : cluster.ledger("read-" + number).lines()) {
                 Read read = Read.of(line);
                 while (next < puts.size() && puts.get(next).millis() < read.began()) {
                     acknowledged = Long.parseLong(puts.get(next++).element());
@@ -138,7 +141,7 @@ class StoppedLeaderIT {
         return stale;
     }
 
-    /** Its work has been stopped for good; a new process takes the rest. */
+    /** A stopped workload cannot be resumed, so a new process consumes the rest. */
     private PlainProcess restarted(int number) {
         cluster.node(number).kill();
         return cluster.start(number);

@@ -13,7 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A running cluster changes to TLS, and then to another authority, while callers work: no call fails. */
+/**
+ * A running cluster switches to TLS and then to another certificate authority, under load and without a failed call.
+ */
 class TlsIT {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 
@@ -36,9 +38,9 @@ class TlsIT {
     }
 
     private static void finishAfterMoreCalls(PlainProcess caller) {
-        long answered = Long.parseLong(caller.ask("answered"));
-        await().atMost(LONG).until(() -> Long.parseLong(caller.ask("answered")) > answered + 100);
-        caller.ask("finish");
+        long answered = Long.parseLong(caller.query("answered"));
+        await().atMost(LONG).until(() -> Long.parseLong(caller.query("answered")) > answered + 100);
+        caller.query("finish");
     }
 
     private void awaitLoaded(long times) {
@@ -52,7 +54,7 @@ class TlsIT {
         cluster.startAll();
         cluster.awaitLeader(LONG);
         PlainProcess caller = cluster.node(2);
-        caller.tell("count " + cluster.path("counted"));
+        caller.send("count " + cluster.path("counted"));
 
         cluster.set("tls=" + certificates);
         cluster.set("insecure=true");
@@ -61,7 +63,7 @@ class TlsIT {
         caller.stop();
         caller = cluster.start(2);
         cluster.awaitLeader(LONG);
-        caller.tell("count " + cluster.path("counted-2"));
+        caller.send("count " + cluster.path("counted-2"));
         cluster.set("insecure=false");
         restartAll(caller);
 

@@ -32,7 +32,7 @@ final class UserProject {
                 "--batch-mode",
                 "--strict-checksums",
                 "-Dngrid.repository=" + REPOSITORY,
-                // So that the test needs no network, and leaves the user's repository alone.
+                // The test needs no network and does not modify the user's repository.
                 "--offline",
                 "-Daether.offline.protocols=file",
                 "-Dmaven.repo.local=" + directory.resolve("repository"),

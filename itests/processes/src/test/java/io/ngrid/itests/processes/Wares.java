@@ -38,14 +38,14 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Objects of many classes for the codec {@code kryo}. Stored elements have them: neither classes nor fields change, and a new
- * class goes to the end of its list.
+ * Sample objects for the {@code kryo} codec. The fixtures contain them, so classes and fields must not change, and a
+ * new class goes at the end of its list.
  */
 final class Wares {
-    /** The classes that a queue begins with. */
+    /** The initial class list of a queue. */
     static final List<Class<?>> FIRST = List.of(Colour.class, Line.class, Line[].class, Order.class);
 
-    /** The classes that it has later. */
+    /** The extended class list. */
     static final List<Class<?>> ALL = List.of(
             Colour.class, Line.class, Line[].class, Order.class, Box.class, GiftBox.class, GiftBox.Ribbon.class);
 
@@ -74,7 +74,7 @@ final class Wares {
             UUID id, Instant at, List<Line> lines, Map<String, Line> byName, Optional<String> note, Line[] extra) {}
 
     /** Has fields of all primitive types. */
-    @SuppressWarnings("unused") // by reflection only
+    @SuppressWarnings("unused") // read by reflection
     static class Box {
         private boolean open = true;
         private byte floor = -1;
@@ -94,8 +94,8 @@ final class Wares {
         }
     }
 
-    /** Has fields of its own and of its superclass. */
-    @SuppressWarnings("unused") // by reflection only
+    /** Has both declared and inherited fields. */
+    @SuppressWarnings("unused") // read by reflection
     static final class GiftBox extends Box {
         private final Ribbon ribbon;
         private final Set<Colour> colours = new TreeSet<>(List.of(Colour.GREEN, Colour.RED));
@@ -109,7 +109,7 @@ final class Wares {
         record Ribbon(Duration holds, List<List<Integer>> knots) {}
     }
 
-    /** Objects of {@link #FIRST} and of the JDK. */
+    /** Instances of {@link #FIRST} and of JDK classes. */
     static List<Object> first() {
         Line line = new Line("pear", 3, new BigDecimal("12.50"), Colour.GREEN);
         Line none = new Line("", 0, BigDecimal.ZERO, null);
@@ -132,7 +132,7 @@ final class Wares {
         return objects;
     }
 
-    /** Objects of the classes that came later. */
+    /** Instances of the classes that {@link #ALL} adds. */
     static List<Object> later() {
         Box small = new Box("small", null);
         return List.of(
@@ -141,7 +141,7 @@ final class Wares {
                 new GiftBox.Ribbon(Duration.ZERO, new ArrayList<>()));
     }
 
-    /** Objects that are keys of a map: no hash-ordered collection is in them, so equal ones have equal bytes. */
+    /** Map keys. They contain no hash-ordered collection, so equal keys have equal bytes. */
     static List<Object> keys() {
         List<Object> keys = new ArrayList<>(later());
         keys.add(new Line("pear", 3, new BigDecimal("12.50"), Colour.GREEN));

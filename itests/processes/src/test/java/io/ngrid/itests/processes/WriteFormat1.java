@@ -18,8 +18,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Writes the stored data directories anew, by the jars of format 1. No test: the build runs it only if it is named, as the README
- * beside those directories says. It takes three minutes, because checkpoints are due every 30 seconds.
+ * Writes the format 1 fixtures with the jars of that release. Not a test: their README has the command. It takes three
+ * minutes, because checkpoints are taken every 30 seconds.
  */
 @EnabledIfSystemProperty(named = "ngrid.fixtures", matches = "write")
 class WriteFormat1 {
@@ -28,11 +28,11 @@ class WriteFormat1 {
     @RegisterExtension
     final PlainCluster one = PlainCluster.of(1);
 
-    /** Sessions of nodes that stay away end soon, so that there are some that have ended. */
+    /** A short session timeout, so that the fixture contains ended sessions. */
     @RegisterExtension
     final PlainCluster three = PlainCluster.of(3, "election.timeout=2000", "session.timeout=20000");
 
-    /** One node, killed twice: its log goes on behind its checkpoint and ends in the middle of the work. */
+    /** One node, killed under load, so that its log continues after the checkpoint. */
     @Test
     void killed() throws IOException {
         started(one).write("first");
@@ -43,11 +43,11 @@ class WriteFormat1 {
         one.node(1).stop();
         PlainProcess node = started(one);
         node.write("third");
-        List<String> hashes = new ArrayList<>(List.of(node.ask("hash")));
-        node.tell("produce " + one.path("offered") + " 4 1000000 0 0");
-        node.tell("put " + one.path("put"));
+        List<String> hashes = new ArrayList<>(List.of(node.query("hash")));
+        node.send("produce " + one.path("offered") + " 4 1000000 0 0");
+        node.send("put " + one.path("put"));
         await().atMost(LONG).until(() -> one.ledger("offered").lines().size() > 500);
-        hashes.add(node.ask("hash"));
+        hashes.add(node.query("hash"));
         node.kill();
 
         Path target = Files.createDirectories(TARGET.resolve("killed"));
@@ -59,7 +59,7 @@ class WriteFormat1 {
         assertHas(content, Wares.later());
     }
 
-    /** Three nodes, closed one after the other. The session of one has ended, that of another has results since long ago. */
+    /** Three nodes, closed one after another. One session has ended, and another retains old results. */
     @Test
     void closed() throws IOException {
         three.startAll(Release.FORMAT_1);
@@ -71,14 +71,14 @@ class WriteFormat1 {
         Signal.STOP.send(three.node(2).pid());
         await().pollDelay(Duration.ofSeconds(30))
                 .atMost(LONG)
-                .until(() -> true); // nothing tells that its session has ended
+                .until(() -> true); // the old release does not report the end of a session
         Signal.CONT.send(three.node(2).pid());
         three.awaitLeader(LONG);
         awaitCheckpoint(three);
         three.node(1).write("third");
 
         Path target = Files.createDirectories(TARGET.resolve("closed"));
-        List<String> content = three.agreed().content(target.resolve("content.txt"));
+        List<String> content = three.agreedLeader().content(target.resolve("content.txt"));
         assertHas(content, Wares.first());
         assertHas(content, Wares.later());
         Files.write(target.resolve("hashes.txt"), List.of(three.awaitEqualHashes()));
@@ -99,22 +99,24 @@ class WriteFormat1 {
         return cluster.awaitLeader(LONG);
     }
 
-    /** All nodes have one that holds all that has been applied. */
+    /** Waits until every node has a checkpoint that covers all applied entries. */
     private static void awaitCheckpoint(PlainCluster cluster) {
         for (PlainProcess node : cluster.nodes()) {
             long applied = appliedBy(node);
-            await().atMost(LONG).until(() -> Long.parseLong(node.ask("checkpoint")) >= applied);
+            await().atMost(LONG).until(() -> Long.parseLong(node.query("checkpoint")) >= applied);
         }
     }
 
     private static long appliedBy(PlainProcess node) {
-        return Long.parseLong(node.ask("applied").split(" ", 2)[0]);
+        return Long.parseLong(node.query("applied").split(" ", 2)[0]);
     }
 
-    /** What the old version gives back is what went in. */
+    /** Asserts that the old release returns the objects that were written. */
     private static void assertHas(List<String> content, List<?> objects) {
         Set<String> lines = new HashSet<>(content);
-        assertThat(objects.stream().map(object -> "  " + Content.text(object)).filter(line -> !lines.contains(line)))
+        assertThat(objects.stream()
+                        .map(object -> "  " + ClusterDump.text(object))
+                        .filter(line -> !lines.contains(line)))
                 .isEmpty();
     }
 }

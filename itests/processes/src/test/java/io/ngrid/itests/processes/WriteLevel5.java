@@ -22,10 +22,10 @@ class WriteLevel5 {
     @Test
     void write() throws IOException {
         PlainProcess node = started();
-        node.ask("stock " + DeliveryStock.CHECKPOINT);
+        node.query("stock " + DeliveryFixture.CHECKPOINT);
         one.checkpoint(1);
         String first = hashOfWholeLog(node);
-        node.ask("stock " + DeliveryStock.TAIL);
+        node.query("stock " + DeliveryFixture.TAIL);
         String last = hashOfWholeLog(node);
         node.kill();
 
@@ -37,20 +37,20 @@ class WriteLevel5 {
         assertThat(Replay.of(copy, "node-1").checkpoint().queues().keySet())
                 .as("no periodic checkpoint has covered the tail")
                 .isNotEmpty()
-                .allMatch(name -> name.startsWith(DeliveryStock.CHECKPOINT));
+                .allMatch(name -> name.startsWith(DeliveryFixture.CHECKPOINT));
 
         node = started();
         node.content(killed.resolve("content.txt"));
-        node.ask("backup " + one.path("backup"));
+        node.query("backup " + one.path("backup"));
         PackedDirectory.pack(one.directory().resolve("backup"), TARGET.resolve("backup.zip"));
-        node.ask("export " + one.path("backup") + " " + TARGET.resolve("export.jsonl"));
-        node.ask("probe " + killed.resolve("probe.txt"));
+        node.query("export " + one.path("backup") + " " + TARGET.resolve("export.jsonl"));
+        node.query("probe " + killed.resolve("probe.txt"));
     }
 
     /** Reading the content waits until the published status covers the whole log. */
     private String hashOfWholeLog(PlainProcess node) throws IOException {
         node.content(one.directory().resolve("content"));
-        return node.ask("hash");
+        return node.query("hash");
     }
 
     private PlainProcess started() {

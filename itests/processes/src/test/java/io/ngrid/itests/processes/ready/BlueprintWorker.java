@@ -3,7 +3,7 @@ package io.ngrid.itests.processes.ready;
 import io.ngrid.api.DistributedMap;
 import io.ngrid.api.QueueListener;
 
-/** A worker that Blueprint registers. It writes what it sees to a map. */
+/** A worker that Blueprint registers. It records its context class loader in a map. */
 public class BlueprintWorker implements QueueListener<Parcel> {
     private DistributedMap<String, String> seen;
 

@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
 
-/** One nested class for each thing that a core must not do. */
+/** One nested class for each operation that a core must not use. */
 @SuppressWarnings("all")
 public final class Impure {
     private Impure() {}

@@ -5,14 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/**
- * What a core may do: use time and randomness that it is given.
- *
- * @param nowNanos the time
- * @param timeout a length of time
- * @param random numbers
- * @param body bytes
- */
+/** A valid core, which receives time and randomness as parameters. */
 public record Pure(long nowNanos, Duration timeout, RandomGenerator random, ByteBuffer body) {
     enum Step {
         ONE,

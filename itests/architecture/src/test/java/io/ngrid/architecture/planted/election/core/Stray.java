@@ -1,6 +1,6 @@
 package io.ngrid.architecture.planted.election.core;
 
-/** A core that sees the other one. */
+/** A core that depends on the other core. */
 public final class Stray {
     private Stray() {}
 

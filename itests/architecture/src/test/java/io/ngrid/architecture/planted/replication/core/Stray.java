@@ -1,12 +1,12 @@
 package io.ngrid.architecture.planted.replication.core;
 
-import io.ngrid.architecture.planted.replication.NosyReplication;
+import io.ngrid.architecture.planted.replication.InvalidReplication;
 
-/** A core that sees the component around it, and the clock. */
+/** A core that depends on its component and on the clock. */
 public final class Stray {
     private Stray() {}
 
-    static boolean isLate(NosyReplication component, long deadlineMillis) {
+    static boolean isLate(InvalidReplication component, long deadlineMillis) {
         return component != null && System.currentTimeMillis() > deadlineMillis;
     }
 }

@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Callers that never rest, on several nodes of a cluster: each node has one that offers, one that polls and one that puts. */
-final class Callers {
+/** Continuous client load on several nodes: each node runs one thread that offers, one that polls and one that puts. */
+final class ClientLoad {
     private static final String FAILED_CALL = "io.ngrid.api.";
     private static final List<String> JOB_LEDGERS = List.of("submitted", "completed", "expired");
 
-    /** A node from a start to its end, and the names of its callers' ledgers. */
-    private record Life(PlainProcess node, String suffix) {
+    /** One process lifetime of a node, and the names of its ledgers. */
+    private record Run(PlainProcess node, String suffix) {
         String offered() {
             return "offered" + suffix;
         }
@@ -38,51 +38,51 @@ final class Callers {
     }
 
     private final PlainCluster cluster;
-    private final List<Life> lives = new ArrayList<>();
-    private final Set<PlainProcess> ended = new HashSet<>();
+    private final List<Run> runs = new ArrayList<>();
+    private final Set<PlainProcess> stopped = new HashSet<>();
     private boolean jobs;
 
-    Callers(PlainCluster cluster) {
+    ClientLoad(PlainCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** Adds a {@link DeliveryLoad} on each node. Call it before {@link #begin}. */
+    /** Adds a {@link DeliveryLoad} on each node. Call it before {@link #start}. */
     void addJobs() {
         jobs = true;
     }
 
-    /** Begins on a node; after each of its starts once. */
-    void begin(PlainProcess node) {
-        String suffix = "-" + node.id() + "-" + lives.size();
-        Life life = new Life(node, suffix);
-        lives.add(life);
-        node.tell("produce " + cluster.path(life.offered()) + " 1 1000000 2 0");
-        node.tell("consume " + cluster.path(life.taken()));
-        node.tell("count " + cluster.path(life.counted()));
+    /** Starts the load on a node. Call it once after each start of the node. */
+    void start(PlainProcess node) {
+        String suffix = "-" + node.id() + "-" + runs.size();
+        Run run = new Run(node, suffix);
+        runs.add(run);
+        node.send("produce " + cluster.path(run.offered()) + " 1 1000000 2 0");
+        node.send("consume " + cluster.path(run.taken()));
+        node.send("count " + cluster.path(run.counted()));
         if (jobs) {
-            node.ask("jobs " + jobLedgers(life).map(cluster::path).collect(Collectors.joining(" ")));
+            node.query("jobs " + jobLedgers(run).map(cluster::path).collect(Collectors.joining(" ")));
         }
     }
 
-    private Stream<String> jobLedgers(Life life) {
-        return jobs ? JOB_LEDGERS.stream().map(kind -> kind + life.suffix()) : Stream.empty();
+    private Stream<String> jobLedgers(Run run) {
+        return jobs ? JOB_LEDGERS.stream().map(kind -> kind + run.suffix()) : Stream.empty();
     }
 
-    /** Ends those on some nodes after their calls under way, and waits for it. */
-    void end(Collection<PlainProcess> nodes) {
-        nodes.forEach(node -> node.tell("stop"));
-        nodes.forEach(node -> node.ask("finish"));
-        ended.addAll(nodes);
+    /** Stops the load on the given nodes and waits for their calls in flight. */
+    void stop(Collection<PlainProcess> nodes) {
+        nodes.forEach(node -> node.send("stop"));
+        nodes.forEach(node -> node.query("finish"));
+        stopped.addAll(nodes);
     }
 
-    /** Ends all, once they have done enough for {@link #assertWhole} to mean something. */
-    void endAll() {
-        String[] taken = lives.stream().map(Life::taken).toArray(String[]::new);
+    /** Stops the load on all nodes, once there are enough operations for {@link #assertConsistent} to be meaningful. */
+    void stopAll() {
+        String[] taken = runs.stream().map(Run::taken).toArray(String[]::new);
         await().atMost(LONG).until(() -> cluster.ledger(taken).elements("ok").size() > 100);
-        end(running().map(Life::node).toList());
+        stop(running().map(Run::node).toList());
     }
 
-    /** Waits until each has done something new. */
+    /** Waits until every thread has completed another call. */
     void awaitProgress() {
         Map<Path, Long> before = ledgerSizes();
         await().atMost(LONG).until(() -> {
@@ -93,39 +93,38 @@ final class Callers {
 
     private Map<Path, Long> ledgerSizes() {
         return running()
-                .flatMap(life ->
-                        Stream.concat(Stream.of(life.offered(), life.taken(), life.counted()), jobLedgers(life)))
+                .flatMap(run -> Stream.concat(Stream.of(run.offered(), run.taken(), run.counted()), jobLedgers(run)))
                 .map(ledger -> cluster.directory().resolve(ledger))
                 .collect(Collectors.toMap(
                         ledger -> ledger, ledger -> ledger.toFile().length()));
     }
 
-    private Stream<Life> running() {
-        return lives.stream().filter(life -> life.node().isAlive() && !ended.contains(life.node()));
+    private Stream<Run> running() {
+        return runs.stream().filter(run -> run.node().isAlive() && !stopped.contains(run.node()));
     }
 
-    /** A node that is being stopped ends its callers' calls; no other one does. */
+    /** Calls may fail only on a node that is being stopped. */
     void assertNoFailedCall() {
-        assertThat(lives)
-                .filteredOn(life -> life.node().isAlive())
-                .allSatisfy(life -> assertThat(life.node().last(FAILED_CALL))
-                        .as(life.offered())
+        assertThat(runs)
+                .filteredOn(run -> run.node().isAlive())
+                .allSatisfy(run -> assertThat(run.node().last(FAILED_CALL))
+                        .as(run.offered())
                         .isEmpty());
     }
 
     /**
-     * Nothing was doubled, reordered for a consumer, or lost but by a poll of unknown outcome; {@code left} is the {@link Content}
-     * that nobody took.
+     * Asserts that no element was duplicated, reordered for a consumer, or lost except by a poll with unknown outcome.
+     * {@code left} is the {@link ClusterDump} that remains in the cluster.
      */
-    Comparison assertWhole(List<String> left) {
-        Ledger offered = cluster.ledger(lives.stream().map(Life::offered).toArray(String[]::new));
+    Comparison assertConsistent(List<String> left) {
+        Ledger offered = cluster.ledger(runs.stream().map(Run::offered).toArray(String[]::new));
         List<Ledger.Line> taken = new ArrayList<>();
-        for (Life life : lives) {
-            Ledger one = cluster.ledger(life.taken());
-            assertThat(Comparison.of(offered, one).reordered()).as(life.taken()).isZero();
+        for (Run run : runs) {
+            Ledger one = cluster.ledger(run.taken());
+            assertThat(Comparison.of(offered, one).reordered()).as(run.taken()).isZero();
             taken.addAll(one.lines());
 
-            assertThat(left).containsAnyElementsOf(lastCounts(life));
+            assertThat(left).containsAnyElementsOf(lastCounts(run));
         }
         left.stream()
                 .filter(line -> line.startsWith("  String offered") && !line.contains(" = "))
@@ -133,13 +132,13 @@ final class Callers {
         Comparison comparison = Comparison.of(offered, new Ledger(taken));
         assertThat(comparison.duplicated()).isZero();
         assertThat(comparison.lost())
-                .isLessThanOrEqualTo(comparison.unknownPolls()); // of nodes that were being stopped
+                .isLessThanOrEqualTo(comparison.unknownPolls()); // polls on nodes that were being stopped
         assertThat(comparison.delivered()).isGreaterThan(100);
         return comparison;
     }
 
     /** Every job is either still queued or was done and counted exactly once. Waits for the last leases, delays and TTLs to end. */
-    void assertJobsWhole(PlainProcess node) throws IOException {
+    void assertJobsConsistent(PlainProcess node) throws IOException {
         List<String> submitted = jobs("submitted", "ok");
         Path file = cluster.directory().resolve("jobs");
         await().atMost(LONG)
@@ -150,8 +149,8 @@ final class Callers {
                         .containsAll(submitted));
 
         List<String> content = node.content(file);
-        List<String> done = Content.elements(content, DeliveryLoad.DONE);
-        assertThat(Stream.concat(done.stream(), Content.elements(content, DeliveryLoad.JOBS).stream()))
+        List<String> done = ClusterDump.elements(content, DeliveryLoad.DONE);
+        assertThat(Stream.concat(done.stream(), ClusterDump.elements(content, DeliveryLoad.JOBS).stream()))
                 .doesNotHaveDuplicates()
                 .containsAll(submitted)
                 .isSubsetOf(Stream.concat(submitted.stream(), jobs("submitted", "unknown").stream())
@@ -162,16 +161,16 @@ final class Callers {
 
     private List<String> jobs(String kind, String event) {
         Ledger all =
-                cluster.ledger(lives.stream().map(life -> kind + life.suffix()).toArray(String[]::new));
-        return all.elements(event).stream().map(Content::text).toList();
+                cluster.ledger(runs.stream().map(run -> kind + run.suffix()).toArray(String[]::new));
+        return all.elements(event).stream().map(ClusterDump::text).toList();
     }
 
-    /** What may stand in the map: the last number that was acknowledged, or a later one of unknown outcome. */
-    private List<String> lastCounts(Life life) {
-        Ledger ledger = cluster.ledger(life.counted());
+    /** The valid values of the map entry: the last acknowledged number, or a later one with unknown outcome. */
+    private List<String> lastCounts(Run run) {
+        Ledger ledger = cluster.ledger(run.counted());
         List<String> acknowledged = ledger.elements("ok");
         return Stream.concat(Stream.of(acknowledged.get(acknowledged.size() - 1)), ledger.elements("unknown").stream())
-                .map(number -> "  String " + life.counted() + " = String " + number)
+                .map(number -> "  String " + run.counted() + " = String " + number)
                 .toList();
     }
 }

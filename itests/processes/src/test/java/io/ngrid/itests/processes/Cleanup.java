@@ -10,13 +10,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a test may leave behind: nothing, or the logs if it failed. */
-final class Leftovers {
+/** Cleanup after a test: files are deleted, and logs are printed if it failed. */
+final class Cleanup {
     private static final int LINES = 40;
 
-    private Leftovers() {}
+    private Cleanup() {}
 
-    /** No process of ours has the directory in its command line. */
+    /** Asserts that no process has the directory in its command line. */
     static void assertNoProcess(Path directory) {
         assertThat(ProcessHandle.allProcesses()
                         .filter(process ->
@@ -25,8 +25,8 @@ final class Leftovers {
                 .isEmpty();
     }
 
-    /** Shows the end of a file on the standard error. */
-    static void show(Path file) throws IOException {
+    /** Prints the tail of a file to standard error. */
+    static void printTail(Path file) throws IOException {
         if (Files.exists(file)) {
             List<String> lines = Files.readAllLines(file);
             System.err.println("---- last lines of " + file);

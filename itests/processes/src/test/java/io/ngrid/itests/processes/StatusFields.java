@@ -6,8 +6,8 @@ import io.ngrid.spi.view.NodeView;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Figures of a node's status by name, because an old release has them all in one record, and some under other names. */
-final class StatusFigures {
+/** Reads status fields by name, because an old release has them all in one record, some under other names. */
+final class StatusFields {
     private static final Map<String, String> IN_FORMAT_1 = Map.of(
             "log.lastIndex", "lastIndex",
             "log.commitIndex", "commitIndex",
@@ -19,13 +19,12 @@ final class StatusFigures {
 
     private final Object status;
 
-    private StatusFigures(Object status) {
+    private StatusFields(Object status) {
         this.status = status;
     }
 
-    /** The status as it is now. */
-    static StatusFigures of(NGridNode node) {
-        return new StatusFigures(((NodeView) node).status());
+    static StatusFields of(NGridNode node) {
+        return new StatusFields(((NodeView) node).status());
     }
 
     /** The node's own version, followed by {@code id=version} for each peer. Older releases report none. */
@@ -37,7 +36,7 @@ final class StatusFigures {
                         .collect(Collectors.joining());
     }
 
-    /** The text of one, such as {@code log.lastIndex}. */
+    /** Returns a field such as {@code log.lastIndex} as text. */
     String text(String name) {
         boolean isOld = Release.running() == Release.FORMAT_1;
         Object value = status;

@@ -30,16 +30,16 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * All that a node's callers can find in its cluster, as lines of text: settings and figures of queues and maps, and each element
- * and entry. Two versions that find the same write the same.
+ * Dumps everything that a client can read from the cluster as lines of text: the settings and counters of queues and
+ * maps, and every element and entry. Equal state gives equal text in every release.
  */
-final class Content {
+final class ClusterDump {
     private static final int PAGE = 1_000;
-    private static final int MOST_BYTES_SHOWN = 64;
+    private static final int MAX_BYTES_SHOWN = 64;
 
-    private Content() {}
+    private ClusterDump() {}
 
-    /** The queues and maps in the order of their names, once this node has applied all of its log. */
+    /** Dumps the queues and maps sorted by name, after this node has applied its whole log. */
     static List<String> of(NGridNode node) {
         awaitAllApplied(node);
         List<String> lines = new ArrayList<>();
@@ -52,7 +52,7 @@ final class Content {
         return lines;
     }
 
-    /** The lines of the maps alone. */
+    /** Returns only the lines of the maps. */
     static List<String> maps(List<String> content) {
         return content.stream().dropWhile(line -> !line.startsWith("map ")).toList();
     }
@@ -67,11 +67,11 @@ final class Content {
                 .toList();
     }
 
-    /** What a node says of itself may be a second old, so it has to say it anew. */
+    /** The published status may be a second old, so this waits for a newer one. */
     private static void awaitAllApplied(NGridNode node) {
-        long before = StatusFigures.of(node).number("activity.uptimeMillis");
+        long before = StatusFields.of(node).number("activity.uptimeMillis");
         await().atMost(Timeouts.HANG).pollInterval(Duration.ofMillis(10)).until(() -> {
-            StatusFigures figures = StatusFigures.of(node);
+            StatusFields figures = StatusFields.of(node);
             return figures.number("activity.uptimeMillis") > before
                     && figures.number("applied.index") == figures.number("log.lastIndex");
         });
@@ -121,13 +121,13 @@ final class Content {
                 codec(settings.name(), settings.valueCodec(), settings.valueClasses()));
     }
 
-    @SuppressWarnings("unchecked") // the settings say what was stored
+    @SuppressWarnings("unchecked") // the settings determine the element type
     private static Codec<Object> codec(String owner, String name, List<String> recorded) {
-        List<String> classes = owner.contains(DeliveryStock.UNLISTED) ? Stock.names(Wares.ALL) : recorded;
+        List<String> classes = owner.contains(DeliveryFixture.UNLISTED) ? Format1Fixture.names(Wares.ALL) : recorded;
         Codec<?> codec = switch (name) {
             case "string" -> Codecs.string();
             case "bytes" -> Codecs.bytes();
-            default -> Codecs.kryo(Content.class.getClassLoader(), classes(classes));
+            default -> Codecs.kryo(ClusterDump.class.getClassLoader(), classes(classes));
         };
         return (Codec<Object>) codec;
     }
@@ -136,7 +136,7 @@ final class Content {
         return names.stream()
                 .map(name -> {
                     try {
-                        return Class.forName(name, false, Content.class.getClassLoader());
+                        return Class.forName(name, false, ClusterDump.class.getClassLoader());
                     } catch (ClassNotFoundException e) {
                         throw new IllegalStateException(e);
                     }
@@ -150,11 +150,11 @@ final class Content {
                 .toList();
     }
 
-    /** An object with all that is in it. Equal collections have equal texts, whatever their classes. */
+    /** A deep text representation. Equal collections have equal texts, regardless of their classes. */
     static String text(Object object) {
         if (object == null) {
             return "null";
-        } else if (object instanceof byte[] bytes && bytes.length > MOST_BYTES_SHOWN) {
+        } else if (object instanceof byte[] bytes && bytes.length > MAX_BYTES_SHOWN) {
             CRC32 crc = new CRC32();
             crc.update(bytes);
             return bytes.length + " bytes with CRC " + crc.getValue();
@@ -163,7 +163,7 @@ final class Content {
                     + joined(java.util.stream.IntStream.range(0, Array.getLength(object))
                             .mapToObj(i -> Array.get(object, i)));
         } else if (object instanceof java.util.Set<?> set) {
-            return "Set" + set.stream().map(Content::text).sorted().toList();
+            return "Set" + set.stream().map(ClusterDump::text).sorted().toList();
         } else if (object instanceof Collection<?> collection) {
             return "Collection" + joined(collection.stream());
         } else if (object instanceof Map<?, ?> map) {
@@ -181,7 +181,7 @@ final class Content {
     }
 
     private static String joined(Stream<?> elements) {
-        return elements.map(Content::text).collect(Collectors.joining(", ", "[", "]"));
+        return elements.map(ClusterDump::text).collect(Collectors.joining(", ", "[", "]"));
     }
 
     private static Map<String, String> fields(Object object) {

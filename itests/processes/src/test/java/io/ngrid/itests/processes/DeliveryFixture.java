@@ -23,7 +23,7 @@ import java.util.List;
  * The data of the {@link Release#LEVEL_5} fixtures: every setting and every element state. It is written twice, before and after the
  * checkpoint, with a different name prefix each time. The text of an element names its state.
  */
-final class DeliveryStock {
+final class DeliveryFixture {
     static final String CHECKPOINT = "checkpoint";
     static final String TAIL = "tail";
     static final List<String> PREFIXES = List.of(CHECKPOINT, TAIL);
@@ -45,7 +45,7 @@ final class DeliveryStock {
     private final NGridNode node;
     private final String prefix;
 
-    DeliveryStock(NGridNode node, String prefix) {
+    DeliveryFixture(NGridNode node, String prefix) {
         this.node = node;
         this.prefix = prefix;
     }
@@ -165,8 +165,8 @@ final class DeliveryStock {
     }
 
     private void kryo() {
-        Codec<Object> codec = Stock.kryo(Wares.ALL);
-        List<String> classes = Stock.names(Wares.ALL);
+        Codec<Object> codec = Format1Fixture.kryo(Wares.ALL);
+        List<String> classes = Format1Fixture.names(Wares.ALL);
         String listed = prefix + "-listed";
         DistributedQueue<Object> queue =
                 node.queue(QueueSettings.of(listed, "kryo").withClasses(classes), codec);
@@ -192,7 +192,7 @@ final class DeliveryStock {
     }
 
     private NodeStatus.DeliveryView counts(DistributedQueue<?> queue) {
-        return Content.view(((NodeView) node).statusNow(), queue.name()).deliveries();
+        return ClusterDump.view(((NodeView) node).statusNow(), queue.name()).deliveries();
     }
 
     /** Offers an element to a queue that has no ready element, and receives it. */

@@ -21,13 +21,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The rules of the house as code. They are written for a base package, so that the same rule judges the real classes and
- * the planted violators.
+ * The architecture rules. They take a base package, so that the same rule checks the product and the deliberate
+ * violations in the package {@code planted}.
  *
- * @param base package above the modules' packages
+ * @param base the parent of the modules' packages
  */
-record HouseRules(String base) {
-    /** For each module, named by its package, the modules that it may see. */
+record ArchitectureRules(String base) {
+    /** The modules that each module may depend on, by package name. */
     static final Map<String, List<String>> VISIBLE = new TreeMap<>(Map.ofEntries(
             Map.entry("api", List.of()),
             Map.entry("spi", List.of("api")),
@@ -36,7 +36,7 @@ record HouseRules(String base) {
             Map.entry("replication", List.of("api", "spi")),
             Map.entry("storage", List.of("api", "spi")),
             Map.entry("node", List.of("api", "spi")),
-            Map.entry("services", List.of("api", "spi.settings", "spi.callback")), // it has copies of both
+            Map.entry("services", List.of("api", "spi.settings", "spi.callback")), // it embeds copies of both
             Map.entry("management", List.of("api", "spi")),
             Map.entry("shell", List.of("api", "spi")),
             Map.entry("examples", List.of("api")),
@@ -45,7 +45,7 @@ record HouseRules(String base) {
     /** The packages of the pure cores. */
     static final List<String> CORES = List.of("election.core", "replication.core");
 
-    /** What a core may use of Java: any other package brings threads, locks, sockets, files, or none of its business. */
+    /** The JDK packages that a core may use. The others provide threads, locks, sockets or files, or are not needed. */
     private static final String[] PURE_PACKAGES = {
         "java.lang",
         "java.lang.annotation",
@@ -61,7 +61,7 @@ record HouseRules(String base) {
         "java.util.stream"
     };
 
-    /** What the state machines may use beside that: their bytes go through streams, and their hash is a checksum. */
+    /** Additional classes for the state machine, which serializes to streams and computes a checksum. */
     private static final Set<String> STATE_CLASSES = Set.of(
             "java.io.ByteArrayOutputStream",
             "java.io.DataInput",
@@ -92,12 +92,7 @@ record HouseRules(String base) {
             "java.util.TimerTask",
             "java.util.random.RandomGeneratorFactory");
 
-    /**
-     * A module sees no other module than it is meant to.
-     *
-     * @param module key of {@link #VISIBLE}
-     * @return the rule
-     */
+    /** A module depends only on the modules listed in {@link #VISIBLE}. */
     ArchRule visibility(String module) {
         String[] allowed = Stream.concat(Stream.of(module), VISIBLE.get(module).stream())
                 .map(this::within)
@@ -111,12 +106,7 @@ record HouseRules(String base) {
                         .as("reside in another module than " + String.join(", ", allowed)));
     }
 
-    /**
-     * A core sees the language, the contracts, the log and itself.
-     *
-     * @param core one of {@link #CORES}
-     * @return the rule
-     */
+    /** A core depends only on the JDK, the API, the SPI and SLF4J. */
     ArchRule coreVisibility(String core) {
         return classes()
                 .that()
@@ -127,21 +117,12 @@ record HouseRules(String base) {
                         "java..", "org.jspecify..", "org.slf4j..", within("api"), within("spi"), within(core));
     }
 
-    /**
-     * A core has no clock, thread, lock, randomness, socket or file.
-     *
-     * @param core one of {@link #CORES}
-     * @return the rule
-     */
+    /** A core uses no clock, thread, lock, random source, socket or file. */
     ArchRule purity(String core) {
         return classes().that().resideInAPackage(within(core)).should(bePure(Set.of()));
     }
 
-    /**
-     * Applying an entry asks no local fact: no clock, thread, lock, randomness, socket or file [R6].
-     *
-     * @return the rule
-     */
+    /** Applying an entry is deterministic: it uses no clock, thread, lock, random source, socket or file [R6]. */
     ArchRule stateMachinePurity() {
         return classes().that().resideInAPackage(within("node.state")).should(bePure(STATE_CLASSES));
     }
@@ -167,7 +148,7 @@ record HouseRules(String base) {
                         .filter(access -> isImpure(access.getTargetOwner(), access.getName()))
                         .forEach(access -> events.add(SimpleConditionEvent.violated(access, access.getDescription())));
                 type.getCodeUnits().stream()
-                        .filter(HouseRules::isSynchronized)
+                        .filter(ArchitectureRules::isSynchronized)
                         .forEach(unit -> events.add(
                                 SimpleConditionEvent.violated(unit, unit.getDescription() + " is synchronized")));
                 if (Monitors.enteredBy(type)) {
@@ -181,10 +162,10 @@ record HouseRules(String base) {
         return unit.getModifiers().contains(JavaModifier.SYNCHRONIZED);
     }
 
-    /** Tells calls to avoid in classes that are otherwise harmless. */
+    /** Detects impure methods of otherwise permitted classes. */
     private static boolean isImpure(JavaClass owner, String method) {
         if (method.equals("parallel") || method.equals("parallelStream")) {
-            return true; // threads
+            return true; // uses threads
         }
         return switch (owner.getName()) {
             case "java.lang.System" -> !method.equals("arraycopy"); // identity hash codes are random numbers
@@ -192,7 +173,7 @@ record HouseRules(String base) {
             case "java.lang.Object" -> Set.of("wait", "notify", "notifyAll").contains(method);
             case "java.util.Collections" -> method.equals("shuffle");
             case "java.util.Arrays" -> method.startsWith("parallel");
-            // each JVM iterates over these in an order of its own
+            // iteration order differs between JVMs
             case "java.util.Map", "java.util.Set" ->
                 Set.of("of", "ofEntries", "copyOf").contains(method);
             case "java.util.stream.Collectors" -> method.startsWith("toUnmodifiable") && !method.endsWith("List");

@@ -13,28 +13,28 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * A consumer that acknowledges each element after some work. Its ledger has an event for each step: {@code got} with an element's
- * {@link Receipt}; {@code acking} before the acknowledgement is sent; then {@code acked}, {@code stale}, or {@code unknown} if that is what
- * an earlier answer said.
+ * A consumer that acknowledges each element after simulated work. Its ledger records each step: {@code got} with the
+ * element's {@link Receipt}, {@code acking} before the acknowledgement is sent, and then {@code acked} or
+ * {@code stale}. It records {@code unknown} instead of {@code stale} if an earlier attempt had an unknown outcome.
  */
-final class Handling implements Runnable {
+final class AckingConsumer implements Runnable {
     private static final Duration WAIT = Duration.ofMillis(200);
 
     private final DistributedQueue<String> queue;
-    private final Work.Ledger ledger;
-    private final int most;
+    private final Workload.LedgerWriter ledger;
+    private final int batchSize;
     private final int workMillis;
     private final Duration lease;
     private final IntPredicate stopped;
 
     /**
-     * What is known of an element that was handed out.
+     * A delivered element.
      *
-     * @param asked when it was asked for, so not later than it was handed out; in {@link Work#millis}
-     * @param attempt how often it had been handed out by then
+     * @param requestedMillis time of the receive call in {@link Workload#millis}, a lower bound for the start of the lease
+     * @param attempt the delivery count
      * @param element the element
      */
-    record Receipt(long asked, int attempt, String element) {
+    record Receipt(long requestedMillis, int attempt, String element) {
         static Receipt of(String text) {
             String[] parts = text.split(" ", 3);
             return new Receipt(Long.parseLong(parts[0]), Integer.parseInt(parts[1]), parts[2]);
@@ -42,27 +42,27 @@ final class Handling implements Runnable {
 
         @Override
         public String toString() {
-            return asked + " " + attempt + " " + element;
+            return requestedMillis + " " + attempt + " " + element;
         }
     }
 
     /**
-     * Prepares one.
+     * Creates the consumer.
      *
-     * @param most how many elements it takes at once
-     * @param workMillis how long it works on them together
-     * @param stopped waits so many milliseconds, and says whether it has to end
+     * @param batchSize maximum number of elements per receive call
+     * @param workMillis simulated work per batch
+     * @param stopped waits for the given milliseconds and returns whether to stop
      */
-    Handling(
+    AckingConsumer(
             DistributedQueue<String> queue,
-            Work.Ledger ledger,
-            int most,
+            Workload.LedgerWriter ledger,
+            int batchSize,
             int workMillis,
             int leaseMillis,
             IntPredicate stopped) {
         this.queue = queue;
         this.ledger = ledger;
-        this.most = most;
+        this.batchSize = batchSize;
         this.workMillis = workMillis;
         this.lease = Duration.ofMillis(leaseMillis);
         this.stopped = stopped;
@@ -70,56 +70,56 @@ final class Handling implements Runnable {
 
     @Override
     public void run() {
-        boolean ends = stopped.test(0);
-        while (!ends) {
+        boolean stopping = stopped.test(0);
+        while (!stopping) {
             List<Delivery<String>> received = receive();
-            ends = stopped.test(received.isEmpty() ? 0 : workMillis); // the work
+            stopping = stopped.test(received.isEmpty() ? 0 : workMillis); // simulated work
             received.forEach(this::acknowledge);
         }
     }
 
     private List<Delivery<String>> receive() {
-        long asked = Work.millis();
+        long asked = Workload.millis();
         try {
-            List<Delivery<String>> received = queue.receive(most, WAIT, lease);
+            List<Delivery<String>> received = queue.receive(batchSize, WAIT, lease);
             received.forEach(delivery ->
                     ledger.write("got", new Receipt(asked, delivery.attempt(), delivery.element()).toString()));
             return received;
-        } catch (NotExecutedException | OutcomeUnknownException e) { // what was handed out comes again
-            PlainNode.tell(e.toString());
+        } catch (NotExecutedException | OutcomeUnknownException e) { // any leased elements are redelivered
+            PlainNode.print(e.toString());
             return List.of();
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts this thread", e);
+            throw new IllegalStateException("unexpected interrupt", e);
         }
     }
 
     private void acknowledge(Delivery<String> delivery) {
         String element = delivery.element();
         ledger.write("acking", element);
-        boolean mayBeDone = false;
+        boolean outcomeUnknown = false;
         while (true) {
             try {
                 delivery.ack();
                 ledger.write("acked", element);
                 return;
             } catch (StaleDeliveryException e) {
-                ledger.write(mayBeDone ? "unknown" : "stale", element);
+                ledger.write(outcomeUnknown ? "unknown" : "stale", element);
                 return;
             } catch (NotExecutedException e) {
-                PlainNode.tell(e.toString());
+                PlainNode.print(e.toString());
             } catch (OutcomeUnknownException e) {
-                PlainNode.tell(e.toString());
-                mayBeDone = true;
+                PlainNode.print(e.toString());
+                outcomeUnknown = true;
             }
         }
     }
 
-    /** What a node knows of a queue: the elements offered, those acknowledged, and those that are still there. */
+    /** Returns the numbers of offered, acknowledged and remaining elements of a queue. */
     static String counts(NGridNode node, String name) {
         return ((NodeView) node)
                 .status().queues().stream()
                         .filter(queue -> queue.name().equals(name))
-                        .map(Handling::counts)
+                        .map(AckingConsumer::counts)
                         .findAny()
                         .orElse("0 0 0");
     }

@@ -15,23 +15,23 @@ import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's lanes, and how long its apply lane is stopped [C2]. Every 5 ms it is handed an empty task, and the time from when
- * that was due until it has run is counted, so that a stop counts as often as it is long. The same task is handed to a lane
- * that does nothing else: what that one is late by is the JVM's and the machine's doing.
+ * Measures pauses of a node's apply lane [C2]. An empty task is scheduled every 5 ms, and its delay is measured from
+ * its due time, which avoids coordinated omission. The same task also goes to an idle lane, whose delay is caused by
+ * the JVM and the machine.
  */
-final class WatchedLanes implements Lanes {
+final class InstrumentedLanes implements Lanes {
     /**
-     * How long the apply lane was stopped, in milliseconds.
+     * Pauses of the apply lane, in milliseconds.
      *
-     * @param count how often that was looked at
-     * @param p99 at the 99th percentile
-     * @param max at most
-     * @param ownP99 what it was stopped longer than the lane that does nothing, at the 99th percentile
-     * @param ownMax the same at most
+     * @param count number of samples
+     * @param p99 99th percentile
+     * @param max maximum
+     * @param ownP99 99th percentile of the excess over the idle lane
+     * @param ownMax maximum excess over the idle lane
      */
-    record Stops(long count, double p99, double max, double ownP99, double ownMax) {
-        static Stops parse(String[] words, int from) {
-            return new Stops(
+    record Pauses(long count, double p99, double max, double ownP99, double ownMax) {
+        static Pauses parse(String[] words, int from) {
+            return new Pauses(
                     Long.parseLong(words[from]),
                     Double.parseDouble(words[from + 1]),
                     Double.parseDouble(words[from + 2]),
@@ -47,7 +47,7 @@ final class WatchedLanes implements Lanes {
         public String toString() {
             return String.format(
                     Locale.ROOT,
-                    "p99 %.1f max %.1f ms, of it its own p99 %.1f max %.1f ms (%d)",
+                    "p99 %.1f max %.1f ms, excess over the idle lane p99 %.1f max %.1f ms (%d)",
                     p99,
                     max,
                     ownP99,
@@ -56,11 +56,11 @@ final class WatchedLanes implements Lanes {
         }
     }
 
-    /** Stops at any time, and while a checkpoint was taken. */
-    record Report(Stops all, Stops checkpoints) {
+    /** Pauses overall and during checkpoints. */
+    record Report(Pauses all, Pauses checkpoints) {
         static Report of(PlainProcess node) {
-            String[] words = node.ask("stops").split(" ");
-            return new Report(Stops.parse(words, 0), Stops.parse(words, 5));
+            String[] words = node.query("stops").split(" ");
+            return new Report(Pauses.parse(words, 0), Pauses.parse(words, 5));
         }
 
         @Override
@@ -69,18 +69,18 @@ final class WatchedLanes implements Lanes {
         }
     }
 
-    private static final long EVERY_NANOS = 5_000_000;
+    private static final long INTERVAL_NANOS = 5_000_000;
 
     private final Lanes lanes;
-    private final Figures all = new Figures();
-    private final Figures checkpoints = new Figures();
+    private final Histograms all = new Histograms();
+    private final Histograms checkpoints = new Histograms();
     private final AtomicInteger checkpointTasks = new AtomicInteger();
     private final LongAdder turns = new LongAdder();
     private volatile @Nullable Lane apply;
-    private @Nullable ScheduledExecutorService watch;
+    private @Nullable ScheduledExecutorService sampler;
     private long dueNanos;
 
-    WatchedLanes(Lanes lanes) {
+    InstrumentedLanes(Lanes lanes) {
         this.lanes = lanes;
     }
 
@@ -110,29 +110,29 @@ final class WatchedLanes implements Lanes {
         return turns.sum();
     }
 
-    /** The numbers of a {@link Report} on the time since it was last asked for; from the first time on it watches. */
-    String stops() {
-        if (watch == null) {
+    /** Returns the numbers of a {@link Report} since the previous call. The first call starts the sampling. */
+    String pauses() {
+        if (sampler == null) {
             Lane idle = lanes.start("idle", now -> Long.MAX_VALUE, e -> {});
-            watch = Executors.newSingleThreadScheduledExecutor(task -> {
+            sampler = Executors.newSingleThreadScheduledExecutor(task -> {
                 Thread thread = new Thread(task, "watch");
                 thread.setDaemon(true);
                 return thread;
             });
             dueNanos = System.nanoTime();
-            watch.scheduleAtFixedRate(() -> look(idle), 0, EVERY_NANOS, TimeUnit.NANOSECONDS);
+            sampler.scheduleAtFixedRate(() -> probe(idle), 0, INTERVAL_NANOS, TimeUnit.NANOSECONDS);
         }
         return all.take().words() + " " + checkpoints.take().words();
     }
 
-    private void look(Lane idle) {
+    private void probe(Lane idle) {
         Lane watched = apply;
         if (watched != null) {
-            Look look = new Look(dueNanos, checkpointTasks.get() > 0);
-            watched.execute(look::applied);
-            idle.execute(look::idled);
+            Probe probe = new Probe(dueNanos, checkpointTasks.get() > 0);
+            watched.execute(probe::applied);
+            idle.execute(probe::idled);
         }
-        dueNanos += EVERY_NANOS;
+        dueNanos += INTERVAL_NANOS;
     }
 
     private long counted(LongSupplier task) {
@@ -144,19 +144,19 @@ final class WatchedLanes implements Lanes {
         }
     }
 
-    private static final class Figures {
+    private static final class Histograms {
         private final Recorder stops = new Recorder(3);
         private final Recorder own = new Recorder(3);
 
-        void count(long stopNanos, long ownNanos) {
-            stops.recordValue(stopNanos);
+        void count(long pauseNanos, long ownNanos) {
+            stops.recordValue(pauseNanos);
             own.recordValue(ownNanos);
         }
 
-        Stops take() {
+        Pauses take() {
             Histogram taken = stops.getIntervalHistogram();
             Histogram takenOwn = own.getIntervalHistogram();
-            return new Stops(
+            return new Pauses(
                     taken.getTotalCount(),
                     taken.getValueAtPercentile(99) / 1e6,
                     taken.getMaxValue() / 1e6,
@@ -165,13 +165,13 @@ final class WatchedLanes implements Lanes {
         }
     }
 
-    private final class Look {
+    private final class Probe {
         private final long due;
         private boolean checkpoint;
         private long applied = -1;
         private long idled = -1;
 
-        Look(long due, boolean checkpoint) {
+        Probe(long due, boolean checkpoint) {
             this.due = due;
             this.checkpoint = checkpoint;
         }
@@ -199,7 +199,7 @@ final class WatchedLanes implements Lanes {
         }
     }
 
-    /** What waits for it counts too: an instant is frozen on the apply lane just before. */
+    /** Queued tasks count too, because the apply lane captures the checkpoint's state just before it submits one. */
     private final class CheckpointLane implements Lane {
         private final Lane lane;
 

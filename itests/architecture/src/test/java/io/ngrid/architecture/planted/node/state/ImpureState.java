@@ -4,15 +4,15 @@ import java.io.DataInput;
 import java.io.File;
 import java.io.IOException;
 
-/** A state that forgets by the clock, and depends on a file. */
-public final class Forgetful {
-    private Forgetful() {}
+/** A state machine that depends on the clock and on a file. */
+public final class ImpureState {
+    private ImpureState() {}
 
-    static boolean isOver(DataInput in) throws IOException {
+    static boolean isExpired(DataInput in) throws IOException {
         return in.readLong() < System.currentTimeMillis();
     }
 
-    static boolean isThere(String name) {
+    static boolean exists(String name) {
         return new File(name).exists();
     }
 }

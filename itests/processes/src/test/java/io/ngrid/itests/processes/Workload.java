@@ -21,10 +21,10 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/** What a {@link PlainNode} has its node do, each in threads of its own, and the ledgers of it. */
-final class Work {
+/** The load threads of a {@link PlainNode} and their ledgers. */
+final class Workload {
     private static final String KEY = "number";
-    private static final int FILLED_AT_ONCE = 2_000;
+    private static final int FILL_BATCH_SIZE = 2_000;
 
     private final Supplier<DistributedQueue<String>> queue;
     private final Supplier<DistributedMap<String, String>> map;
@@ -33,13 +33,13 @@ final class Work {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
 
-    /** The queue and the map are asked for when something is to be done with them: a node without work does nothing. */
-    Work(Supplier<DistributedQueue<String>> queue, Supplier<DistributedMap<String, String>> map) {
+    /** The queue and the map are opened lazily, so that a node without load is idle. */
+    Workload(Supplier<DistributedQueue<String>> queue, Supplier<DistributedMap<String, String>> map) {
         this.queue = queue;
         this.map = map;
     }
 
-    /** One call; it may be repeated under another number only if its outcome is known, or known to be unknown. */
+    /** One attempt of a call. Returns false if it had no effect and should be retried. */
     private interface Call {
         boolean done() throws InterruptedException;
     }
@@ -52,12 +52,12 @@ final class Work {
 
     /** Runs rounds until it is stopped. A round with an unknown outcome is recorded as {@code NAME-NUMBER}. */
     void loop(String file, int pauseMillis, Round round) throws IOException {
-        Ledger ledger = new Ledger(file);
+        LedgerWriter ledger = new LedgerWriter(file);
         String name = Path.of(file).getFileName().toString();
         start(() -> {
             for (int n = 1; !stopped(pauseMillis); n++) {
                 int number = n;
-                settle(ledger, name + "-" + number, () -> {
+                timedCall(ledger, name + "-" + number, () -> {
                     round.run(name, number).ifPresent(done -> ledger.write("ok", done));
                     return true;
                 });
@@ -66,7 +66,7 @@ final class Work {
     }
 
     void produce(String file, int threads, int count, int pauseMillis, int padding) throws IOException {
-        Ledger ledger = new Ledger(file);
+        LedgerWriter ledger = new LedgerWriter(file);
         String pad = ".".repeat(padding);
         for (int thread = 1; thread <= threads; thread++) {
             String name = Path.of(file).getFileName() + "-p" + thread;
@@ -74,7 +74,7 @@ final class Work {
                 DistributedQueue<String> offers = queue.get();
                 for (int n = 1; n <= count && !stopped(pauseMillis); n++) {
                     String element = name + "-" + n;
-                    settle(ledger, element, () -> {
+                    timedCall(ledger, element, () -> {
                         if (!offers.offer(pad + element)) {
                             return false;
                         }
@@ -88,14 +88,14 @@ final class Work {
     }
 
     void consume(String file) throws IOException {
-        Ledger ledger = new Ledger(file);
+        LedgerWriter ledger = new LedgerWriter(file);
         start(() -> {
             DistributedQueue<String> takes = queue.get();
             while (!stopped(0)) {
-                settle(ledger, "-", () -> {
+                timedCall(ledger, "-", () -> {
                     String element = takes.poll(1, TimeUnit.SECONDS);
                     if (element == null) {
-                        PlainNode.tell("EMPTY");
+                        PlainNode.print("EMPTY");
                     } else {
                         ledger.write("ok", element.substring(element.lastIndexOf('.') + 1));
                     }
@@ -106,9 +106,9 @@ final class Work {
         });
     }
 
-    void handle(String file, int most, int workMillis, int leaseMillis) throws IOException {
-        Ledger ledger = new Ledger(file);
-        start(() -> new Handling(queue.get(), ledger, most, workMillis, leaseMillis, this::stopped).run());
+    void handle(String file, int batchSize, int workMillis, int leaseMillis) throws IOException {
+        LedgerWriter ledger = new LedgerWriter(file);
+        start(() -> new AckingConsumer(queue.get(), ledger, batchSize, workMillis, leaseMillis, this::stopped).run());
     }
 
     void put(String file) throws IOException {
@@ -120,12 +120,12 @@ final class Work {
     }
 
     private void put(String file, String key) throws IOException {
-        Ledger ledger = new Ledger(file);
+        LedgerWriter ledger = new LedgerWriter(file);
         start(() -> {
             DistributedMap<String, String> puts = map.get();
             for (int n = 1; !stopped(0); n++) {
                 String number = String.valueOf(n);
-                settle(ledger, number, () -> {
+                timedCall(ledger, number, () -> {
                     puts.put(key, number);
                     ledger.write("ok", number);
                     return true;
@@ -138,24 +138,24 @@ final class Work {
     void fill(int count) {
         start(() -> {
             DistributedMap<String, String> puts = map.get();
-            Map<String, String> some = new TreeMap<>();
+            Map<String, String> batch = new TreeMap<>();
             for (int n = 1; n <= count; n++) {
-                some.put("key-" + n, "the value of number " + n);
-                if (some.size() == FILLED_AT_ONCE || n == count) {
-                    puts.putAll(some);
-                    some.clear();
+                batch.put("key-" + n, "the value of number " + n);
+                if (batch.size() == FILL_BATCH_SIZE || n == count) {
+                    puts.putAll(batch);
+                    batch.clear();
                 }
             }
-            PlainNode.tell("FILLED");
+            PlainNode.print("FILLED");
         });
     }
 
     void get(String file) throws IOException {
-        Ledger ledger = new Ledger(file);
+        LedgerWriter ledger = new LedgerWriter(file);
         start(() -> {
             DistributedMap<String, String> gets = map.get();
             while (!stopped(0)) {
-                settle(ledger, "-", () -> {
+                timedCall(ledger, "-", () -> {
                     long began = millis();
                     String number = gets.get(KEY);
                     ledger.write("ok", began + "-" + (number == null ? "0" : number));
@@ -166,22 +166,22 @@ final class Work {
         });
     }
 
-    /** Calls that were done. */
+    /** The number of completed calls. */
     long answered() {
         return answered.sum();
     }
 
-    /** The milliseconds of the slowest call that ended since this was asked last, repetitions included. */
+    /** The duration in milliseconds of the slowest call since the previous query, including retries. */
     long slowest() {
         return slowest.getThenReset();
     }
 
-    /** Ends the threads, each after its call under way. */
+    /** Stops each thread after its call in flight. */
     void stop() {
         stop.countDown();
     }
 
-    /** Ends them and returns when the ledgers have all that they were told. */
+    /** Stops the threads and waits until the ledgers are complete. */
     void finish() {
         stop();
         try {
@@ -189,17 +189,17 @@ final class Work {
                 thread.join();
             }
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts this thread", e);
+            throw new IllegalStateException("unexpected interrupt", e);
         }
     }
 
-    private void settle(Ledger ledger, String what, Call call) {
+    private void timedCall(LedgerWriter ledger, String element, Call call) {
         long began = millis();
-        repeat(ledger, what, call);
+        retry(ledger, element, call);
         slowest.accumulate(millis() - began);
     }
 
-    private void repeat(Ledger ledger, String what, Call call) {
+    private void retry(LedgerWriter ledger, String element, Call call) {
         while (true) {
             try {
                 if (call.done()) {
@@ -209,17 +209,17 @@ final class Work {
                 if (stopped(0)) {
                     return;
                 }
-            } catch (NotExecutedException e) { // safe to repeat
-                PlainNode.tell(e.toString());
+            } catch (NotExecutedException e) { // safe to retry
+                PlainNode.print(e.toString());
                 if (stopped(0)) {
                     return;
                 }
             } catch (OutcomeUnknownException e) {
-                PlainNode.tell(e.toString());
-                ledger.write("unknown", what);
+                PlainNode.print(e.toString());
+                ledger.write("unknown", element);
                 return;
             } catch (InterruptedException e) {
-                throw new IllegalStateException("nobody interrupts this thread", e);
+                throw new IllegalStateException("unexpected interrupt", e);
             }
         }
     }
@@ -228,7 +228,7 @@ final class Work {
         try {
             return stop.await(waitMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts this thread", e);
+            throw new IllegalStateException("unexpected interrupt", e);
         }
     }
 
@@ -244,11 +244,11 @@ final class Work {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** What the threads write down; see {@link io.ngrid.demo.Ledger}. */
-    static final class Ledger {
+    /** Records the results of calls; see {@link io.ngrid.demo.Ledger}. */
+    static final class LedgerWriter {
         private final Writer writer;
 
-        Ledger(String file) throws IOException {
+        LedgerWriter(String file) throws IOException {
             writer = Files.newBufferedWriter(Path.of(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
 

@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * What the stored data directories hold, written in three steps with a checkpoint behind each of the first two. Another step may
- * be done by another node, or by the same one after a restart.
+ * The data of the {@link Release#FORMAT_1} fixtures. It is written in three steps, with a checkpoint after the first
+ * and the second. Each step may run on another node or after a restart.
  */
-final class Stock {
-    /** Two queue segments of 16 MiB and a piece: the first can become sparse. */
+final class Format1Fixture {
+    /** Slightly more than two queue segments of 16 MiB, so that the first can become sparse. */
     private static final int LARGE = 36;
 
     private static final int LARGE_BYTES = 1 << 20;
 
     private final NGridNode node;
 
-    Stock(NGridNode node) {
+    Format1Fixture(NGridNode node) {
         this.node = node;
     }
 
@@ -35,7 +35,7 @@ final class Stock {
             case "second" -> second();
             case "third" -> third();
             case "take-large" -> large().poll();
-            case "pass" -> pass();
+            case "pass" -> fillLog();
             default -> throw new IllegalArgumentException(step);
         }
     }
@@ -46,9 +46,9 @@ final class Stock {
         wares(Wares.FIRST).addAll(Wares.first());
         IntStream.rangeClosed(1, 5).forEach(i -> bounded().offer("place " + i));
         IntStream.rangeClosed(1, 15).forEach(i -> newest().offer("news " + i));
-        Map<String, String> some = new HashMap<>();
-        IntStream.rangeClosed(1, 200).forEach(i -> some.put("key " + i, "value " + i));
-        words().putAll(some);
+        Map<String, String> entries = new HashMap<>();
+        IntStream.rangeClosed(1, 200).forEach(i -> entries.put("key " + i, "value " + i));
+        words().putAll(entries);
         IntStream.rangeClosed(1, 20).forEach(i -> bytes().put(new byte[] {(byte) i}, new byte[i]));
         List<Object> objects = Wares.first();
         IntStream.range(0, objects.size()).forEach(i -> objects().put(i, objects.get(i)));
@@ -71,7 +71,7 @@ final class Stock {
         node.queue("empty", Codecs.bytes()).clear();
     }
 
-    /** Changes the maps once only, if each key is found again. */
+    /** Idempotent for the maps, provided that every key still encodes to its stored bytes. */
     private void third() {
         text().offerAll(List.of("behind", "the", "checkpoint", ""));
         text().pollBatch(10);
@@ -86,8 +86,8 @@ final class Stock {
         byObject().putAll(found);
     }
 
-    /** So much goes through a queue, and stays in the log, that the next checkpoint is due. */
-    private void pass() {
+    /** Writes enough to the log to trigger a checkpoint. */
+    private void fillLog() {
         DistributedQueue<byte[]> queue = node.queue("passing", Codecs.bytes());
         for (int i = 0; i < 10; i++) {
             queue.add(new byte[7 << 20]);
@@ -151,6 +151,6 @@ final class Stock {
     }
 
     static Codec<Object> kryo(List<Class<?>> classes) {
-        return Codecs.kryo(Stock.class.getClassLoader(), classes.toArray(Class<?>[]::new));
+        return Codecs.kryo(Format1Fixture.class.getClassLoader(), classes.toArray(Class<?>[]::new));
     }
 }

@@ -17,26 +17,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The bundles keep the rules of the house, and each rule catches a violator planted for it. */
-class HouseRulesTest {
+/** The bundles obey the architecture rules, and each rule detects a deliberate violation. */
+class ArchitectureRulesTest {
     private static final JavaClasses BUNDLES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.ngrid");
-    private static final HouseRules RULES = new HouseRules("io.ngrid");
+    private static final ArchitectureRules RULES = new ArchitectureRules("io.ngrid");
 
     private static final String PLANTED_BASE = "io.ngrid.architecture.planted";
     private static final JavaClasses PLANTED = new ClassFileImporter().importPackages(PLANTED_BASE);
-    private static final HouseRules PLANTED_RULES = new HouseRules(PLANTED_BASE);
+    private static final ArchitectureRules PLANTED_RULES = new ArchitectureRules(PLANTED_BASE);
 
     @ParameterizedTest
     @MethodSource("modules")
-    void bundleSeesOnlyWhatItIsMeantTo(String module) {
+    void bundleHasOnlyAllowedDependencies(String module) {
         RULES.visibility(module).check(BUNDLES);
     }
 
     @ParameterizedTest
     @MethodSource("modules")
-    void bundleThatSeesMoreIsCaught(String module) {
+    void detectsForbiddenBundleDependency(String module) {
         assertThat(violations(PLANTED_RULES.visibility(module), PLANTED))
                 .isNotEmpty()
                 .allSatisfy(violation -> assertThat(violation).contains(PLANTED_BASE + "." + module));
@@ -44,12 +44,12 @@ class HouseRulesTest {
 
     @ParameterizedTest
     @MethodSource("cores")
-    void coreSeesOnlyContracts(String core) {
+    void coreDependsOnlyOnApiAndSpi(String core) {
         RULES.coreVisibility(core).check(BUNDLES);
     }
 
     @Test
-    void coreThatSeesItsComponentIsCaught() {
+    void detectsCoreDependingOnItsComponent() {
         assertThat(violations(PLANTED_RULES.coreVisibility("replication.core"), PLANTED))
                 .singleElement()
                 .asString()
@@ -57,21 +57,21 @@ class HouseRulesTest {
     }
 
     @Test
-    void coreThatSeesTheOtherOneIsCaught() {
+    void detectsDependencyBetweenCores() {
         assertThat(violations(PLANTED_RULES.coreVisibility("election.core"), PLANTED))
                 .singleElement()
                 .asString()
                 .contains(io.ngrid.architecture.planted.election.core.Stray.class.getName());
     }
 
-    /** A module without a rule of its own would be judged by none. */
+    /** A module that is missing from the table would not be checked. */
     @Test
     void everyClassBelongsToAModule() {
         assertThat(BUNDLES)
                 .map(JavaClass::getPackageName)
-                .allSatisfy(name -> assertThat(HouseRules.VISIBLE).containsKey(name.split("\\.", 4)[2]));
+                .allSatisfy(name -> assertThat(ArchitectureRules.VISIBLE).containsKey(name.split("\\.", 4)[2]));
         assertThat(BUNDLES.stream().map(type -> type.getPackageName().split("\\.", 4)[2]))
-                .containsAll(HouseRules.VISIBLE.keySet());
+                .containsAll(ArchitectureRules.VISIBLE.keySet());
     }
 
     @ParameterizedTest
@@ -110,7 +110,7 @@ class HouseRulesTest {
     }
 
     @Test
-    void pureCoreIsLeftAlone() {
+    void acceptsPureCore() {
         JavaClasses one = new ClassFileImporter().importClasses(Pure.class);
 
         PLANTED_RULES.purity("election.core").check(one);
@@ -122,11 +122,11 @@ class HouseRulesTest {
     }
 
     static Stream<String> modules() {
-        return HouseRules.VISIBLE.keySet().stream();
+        return ArchitectureRules.VISIBLE.keySet().stream();
     }
 
     static Stream<String> cores() {
-        return HouseRules.CORES.stream();
+        return ArchitectureRules.CORES.stream();
     }
 
     static Stream<Class<?>> impureClasses() {
