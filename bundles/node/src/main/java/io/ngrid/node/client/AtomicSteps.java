@@ -46,7 +46,7 @@ public final class AtomicSteps {
         Sorted sorted = new Sorted(parts);
         Payloads.checkStep(sorted.action());
         if (client.level() != GridClient.UNKNOWN) { // without a cluster the call says why there is none
-            Deliveries.requireLevel(client, client.level(), "steps of several parts");
+            Failures.requireLevel(client, client.level(), "steps of several parts");
         }
         Action action =
                 id == null ? sorted.action() : new CompositeAction.Once(id.producer(), id.sequence(), sorted.action());
@@ -98,7 +98,7 @@ public final class AtomicSteps {
                 case DONE -> AtomicResult.DONE;
                 case CHANGED -> new AtomicResult(AtomicResult.Status.CHANGED, conditionParts.get(step.position()));
                 case FULL -> new AtomicResult(AtomicResult.Status.FULL, stepParts.get(step.position()));
-                case STALE -> throw ClusterDelivery.stale(((DeliveryAction.Ack) steps.get(step.position())).delivery());
+                case STALE -> throw Failures.staleDelivery(((DeliveryAction.Ack) steps.get(step.position())).delivery());
             };
         }
     }

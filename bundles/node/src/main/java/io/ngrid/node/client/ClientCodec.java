@@ -265,7 +265,7 @@ public final class ClientCodec {
         List<Outcome.Part> results = new ArrayList<>();
         for (long left = in.varint(); left > 0; left--) {
             int count = in.integer();
-            if (count < 1 || count > Window.MAX_OPERATIONS) {
+            if (count < 1 || count > Request.MAX_WRITES_IN_FLIGHT) {
                 throw new IllegalArgumentException("a run of " + count + " results");
             }
             results.add(new Outcome.Part(count, new Outcome.Executed(ResultCodec.read(in))));

@@ -34,7 +34,7 @@ final class ClusterCalls {
 
     ClusterCalls(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
-        this.callbacks = LoopClient.callbacksOf(client);
+        this.callbacks = client.callbacks();
         this.creation = new Creation(client, create, timeoutNanos, codecs);
         this.timeoutNanos = timeoutNanos;
     }
@@ -138,7 +138,7 @@ final class ClusterCalls {
                 nanos,
                 left -> client.write(action, left),
                 mapping,
-                LoopClient.callbacksOf(client));
+                client.callbacks());
         if (operation.admit()) {
             operation.send(null);
         }
@@ -167,7 +167,7 @@ final class ClusterCalls {
     /** Runs application code on behalf of the current thread. */
     Executor callbackExecutor() {
         CallbackExecutor executor = callbacks;
-        long caller = LoopClient.presentThread();
+        long caller = Thread.currentThread().getId();
         return executor == null ? Runnable::run : task -> executor.execute(caller, 0, task);
     }
 

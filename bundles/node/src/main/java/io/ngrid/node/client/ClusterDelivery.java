@@ -146,14 +146,8 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     private void requireValid(boolean valid) {
         if (!valid) {
-            throw stale(id);
+            throw Failures.staleDelivery(id);
         }
-    }
-
-    static StaleDeliveryException stale(DeliveryId id) {
-        return new StaleDeliveryException("the delivery of element " + id.sequence() + " of queue " + id.queue()
-                + " is not valid any more: its lease is over, it was settled before, or the queue was cleared or deleted; extend the"
-                + " lease in time, or receive with a longer one");
     }
 
     @Override

@@ -155,7 +155,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     public @Nullable V put(K key, V value, Duration ttl) {
         MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
         long nanos = DeliveryLimits.ttl(ttl);
-        Deliveries.requireLevel(client, door.level(new Query.MapSize(name)), "values with a time to live");
+        Failures.requireLevel(client, door.level(new Query.MapSize(name)), "values with a time to live");
         return before(door.write(new MapAction.PutWithTtl(put, nanos)));
     }
 

@@ -102,7 +102,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public boolean offer(E element, Duration timeout) throws InterruptedException {
-        return offerWithin(appending(element), nanos(timeout));
+        return offerWithin(appending(element), DeliveryLimits.saturatedNanos(timeout));
     }
 
     @Override
@@ -154,7 +154,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public boolean offerAll(Collection<? extends E> elements, OperationId id) {
         int level = level();
-        Deliveries.requireLevel(client, level, "offers with an operation ID");
+        Failures.requireLevel(client, level, "offers with an operation ID");
         List<byte[]> bodies = encodeAll(elements, level);
         if (bodies.isEmpty()) {
             throw new IllegalArgumentException(
@@ -172,7 +172,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         if (nanos == 0) {
             return isDone(door.write(offer));
         }
-        Deliveries.requireLevel(client, level, "delayed offers");
+        Failures.requireLevel(client, level, "delayed offers");
         return isDone(door.write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos)));
     }
 
@@ -232,7 +232,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public @Nullable E poll(Duration timeout) throws InterruptedException {
-        return first(pollWithin(1, nanos(timeout)));
+        return first(pollWithin(1, DeliveryLimits.saturatedNanos(timeout)));
     }
 
     @Override
@@ -252,7 +252,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public List<E> pollBatch(int max, Duration timeout) throws InterruptedException {
-        return decoded(pollWithin(checkedBatch(max), nanos(timeout)));
+        return decoded(pollWithin(checkedBatch(max), DeliveryLimits.saturatedNanos(timeout)));
     }
 
     @Override
@@ -536,14 +536,6 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     private static int saturated(long count) {
         return (int) Math.min(count, Integer.MAX_VALUE);
-    }
-
-    static long nanos(Duration duration) {
-        try {
-            return duration.toNanos();
-        } catch (ArithmeticException e) {
-            return duration.isNegative() ? 0 : Long.MAX_VALUE / 4;
-        }
     }
 
     @Override

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class Creation {
     private static final Logger LOG = LoggerFactory.getLogger(Creation.class);
     private static final int MAX_HELD_BACK = 1_024;
-    private static final long MAX_HELD_BACK_BYTES = LoopClient.MAX_BYTES;
+    private static final long MAX_HELD_BACK_BYTES = GridClient.MAX_PENDING_BYTES;
 
     private final GridClient client;
     private final Action create;

@@ -153,7 +153,7 @@ final class DeadLetters {
 
     /** Why elements are dead letters, from a sequence on. */
     List<DeadLetter> list(long sequence, int max) {
-        Deliveries.requireLevel(client, door.level(new Query.QueueSize(queue)), "lists of dead letters");
+        Failures.requireLevel(client, door.level(new Query.QueueSize(queue)), "lists of dead letters");
         String name = name();
         if (name.isEmpty()) { // it is one itself
             name = queue;

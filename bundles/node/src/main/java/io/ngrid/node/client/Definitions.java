@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.api.Names;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
@@ -12,6 +13,8 @@ import java.util.List;
 
 /** Creates, changes, deletes and looks at queues and maps for people who ask for just that. */
 public final class Definitions {
+
+    private static final String DEAD_LETTER_SUFFIX = ".dlq";
     private final GridClient client;
     private final long timeoutNanos;
 
@@ -33,7 +36,7 @@ public final class Definitions {
      * @param force whether it may have elements
      */
     public void deleteQueue(String name, boolean force) {
-        define(new CatalogAction.DeleteQueue(name, LetterQueue.nameFor(name), force));
+        define(new CatalogAction.DeleteQueue(name, legacyDeadLetterQueue(name), force));
     }
 
     /**
@@ -42,7 +45,7 @@ public final class Definitions {
      * @param action a definition or deletion
      */
     public void define(Action action) {
-        Deliveries.requireLevel(client, client.level(), action.level(), "this operation");
+        Failures.requireLevel(client, client.level(), action.level(), "this operation");
         GridClient.Done done = ClusterCalls.write(client, withRecordedClasses(action), timeoutNanos);
         if (!(done.result() instanceof Result.MapCreated)) {
             Failures.expect(Result.Done.class, done);
@@ -87,11 +90,21 @@ public final class Definitions {
      * @return the elements whose leases end first
      */
     public List<HeldElement> held(String queue) {
-        Deliveries.requireLevel(client, client.level(), "deliveries");
+        Failures.requireLevel(client, client.level(), "deliveries");
         GridClient.Read read = ClusterCalls.read(client, new Query.Deliveries(queue), timeoutNanos);
         return Failures.expect(Answer.Deliveries.class, read).held().stream()
                 .map(held -> new HeldElement(
                         held.sequence(), held.node(), held.attempts(), Math.max(0, held.leftNanos()) / 1_000_000))
                 .toList();
+    }
+
+    /** A name that would be too long is cut, and tells itself from others that begin alike by a number. */
+    static String legacyDeadLetterQueue(String queue) {
+        String name = queue + DEAD_LETTER_SUFFIX;
+        if (name.length() <= Names.MAX_NAME) {
+            return name;
+        }
+        String end = "-" + Integer.toHexString(queue.hashCode()) + DEAD_LETTER_SUFFIX;
+        return queue.substring(0, Names.MAX_NAME - end.length()) + end;
     }
 }

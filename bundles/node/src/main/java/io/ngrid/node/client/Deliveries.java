@@ -21,22 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Hands out the elements of a queue to callers of this node.
- *
- * @param <E> type of the elements
- */
+/** Receives the elements of a queue under a lease, for the callers of this node. */
 final class Deliveries<E> {
-    /** Reads the bytes of an element. */
-    @FunctionalInterface
-    interface Decoder<E> {
-        /**
-         * The element.
-         *
-         * @throws CodecException if this node cannot read it
-         */
-        E decode(byte[] body, long sequence, String where);
-    }
 
     /** How many of the newest elements are looked at. */
     private static final int NEWEST = 10;
@@ -50,33 +36,16 @@ final class Deliveries<E> {
     private final String queue;
     private final GridClient client;
     private final ClusterCalls door;
-    private final Decoder<E> decoder;
+    private final ElementDecoder<E> decoder;
     private final Unreadable unreadable;
     private volatile Result.@Nullable Received lastReceived;
 
-    Deliveries(String queue, GridClient client, ClusterCalls door, Decoder<E> decoder) {
+    Deliveries(String queue, GridClient client, ClusterCalls door, ElementDecoder<E> decoder) {
         this.queue = queue;
         this.client = client;
         this.door = door;
         this.decoder = decoder;
         this.unreadable = new Unreadable(queue, System::nanoTime);
-    }
-
-    /** Refuses what an older node of the cluster would not understand [Q21]. */
-    static void requireLevel(GridClient client, int level, String what) {
-        requireLevel(client, level, FeatureLevel.DELIVERIES, what);
-    }
-
-    /** The same for what needs another feature level. While the level is not known, the call waits for a leader first. */
-    static void requireLevel(GridClient client, int level, int needed, String what) {
-        if (level != GridClient.UNKNOWN && level < needed) {
-            String olderNodes = client.olderNodes();
-            throw new NotExecutedException("not executed: the cluster is at feature level " + level + ", which lacks "
-                    + what + ": "
-                    + (olderNodes.isEmpty()
-                            ? "all nodes are upgraded; wait until that has settled (upgrade.settle), or use ngrid:upgrade"
-                            : olderNodes));
-        }
     }
 
     List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException {
@@ -85,8 +54,8 @@ final class Deliveries<E> {
                     "max = " + max + " is not allowed: 1 to " + DistributedQueue.MAX_RECEIVE);
         }
         long leaseNanos = DeliveryLimits.lease(lease);
-        long waitNanos = ClusterQueue.nanos(wait);
-        requireLevel(client, door.levelInterruptibly(new Query.QueueSize(queue)), "deliveries");
+        long waitNanos = DeliveryLimits.saturatedNanos(wait);
+        Failures.requireLevel(client, door.levelInterruptibly(new Query.QueueSize(queue)), "deliveries");
         long end = System.nanoTime() + Math.max(0, waitNanos);
         long left = waitNanos;
         while (true) {

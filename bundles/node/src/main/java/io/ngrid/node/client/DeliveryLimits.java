@@ -20,10 +20,18 @@ final class DeliveryLimits {
     }
 
     private static long within(String what, Duration value, long min, long max, String allowed) {
-        long nanos = ClusterQueue.nanos(value);
+        long nanos = saturatedNanos(value);
         if (nanos < min || nanos > max) {
             throw new IllegalArgumentException(what + " = " + value + " is not allowed: " + allowed);
         }
         return nanos;
+    }
+
+    static long saturatedNanos(Duration duration) {
+        try {
+            return duration.toNanos();
+        } catch (ArithmeticException e) {
+            return duration.isNegative() ? 0 : Long.MAX_VALUE / 4;
+        }
     }
 }

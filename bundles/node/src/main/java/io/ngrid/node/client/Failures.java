@@ -1,5 +1,8 @@
 package io.ngrid.node.client;
 
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.node.state.DeliveryId;
+import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NoQuorumException;
@@ -66,5 +69,28 @@ final class Failures {
             throw new IllegalStateException("expected " + type.getSimpleName() + ", got " + read.answer());
         }
         return type.cast(read.answer());
+    }
+
+    /** Refuses what an older node of the cluster would not understand [Q21]. */
+    static void requireLevel(GridClient client, int level, String what) {
+        requireLevel(client, level, FeatureLevel.DELIVERIES, what);
+    }
+
+    /** The same for what needs another feature level. While the level is not known, the call waits for a leader first. */
+    static void requireLevel(GridClient client, int level, int needed, String what) {
+        if (level != GridClient.UNKNOWN && level < needed) {
+            String olderNodes = client.olderNodes();
+            throw new NotExecutedException("not executed: the cluster is at feature level " + level + ", which lacks "
+                    + what + ": "
+                    + (olderNodes.isEmpty()
+                            ? "all nodes are upgraded; wait until that has settled (upgrade.settle), or use ngrid:upgrade"
+                            : olderNodes));
+        }
+    }
+
+    static StaleDeliveryException staleDelivery(DeliveryId id) {
+        return new StaleDeliveryException("the delivery of element " + id.sequence() + " of queue " + id.queue()
+                + " is not valid any more: its lease is over, it was settled before, or the queue was cleared or deleted; extend the"
+                + " lease in time, or receive with a longer one");
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.node.client;
 
+import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.CatalogAction;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public interface GridClient {
     /** No level. */
     int UNKNOWN = -1;
+
+    /** Maximum total size of the pending calls of a node [R7]. */
+    long MAX_PENDING_BYTES = 64 << 20;
 
     /**
      * Proposes an operation. The operations of one thread take effect in the order of their calls.
@@ -147,6 +151,13 @@ public interface GridClient {
      * @param call what one of the methods above returned
      */
     default void awaited(CompletableFuture<?> call) {}
+
+    /** Declares that the caller will not use the result, so polled elements become dead letters. At most once per call. */
+    void abandon(CompletableFuture<?> call);
+
+    /** The executor for application code, or null if this client serves none. */
+    @Nullable
+    CallbackExecutor callbacks();
 
     /**
      * Whether the calling thread is the one that completes futures: it must not wait for one.

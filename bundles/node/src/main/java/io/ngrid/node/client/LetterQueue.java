@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * from, {@code NAME.dlq}, which is created for the first of them. It stays one when the level rises.
  */
 final class LetterQueue {
-    private static final String SUFFIX = ".dlq";
+    
     private static final int PAGE = 1_000;
 
     private final String queue;
@@ -28,7 +28,7 @@ final class LetterQueue {
 
     LetterQueue(String queue, GridClient client, long timeoutNanos) {
         this.queue = queue;
-        this.name = nameFor(queue);
+        this.name = Definitions.legacyDeadLetterQueue(queue);
         this.client = client;
         this.timeoutNanos = timeoutNanos;
         this.door =
@@ -37,16 +37,6 @@ final class LetterQueue {
 
     String name() {
         return name;
-    }
-
-    /** A name that would be too long is cut, and tells itself from others that begin alike by a number. */
-    static String nameFor(String queue) {
-        String name = queue + SUFFIX;
-        if (name.length() <= Names.MAX_NAME) {
-            return name;
-        }
-        String end = "-" + Integer.toHexString(queue.hashCode()) + SUFFIX;
-        return queue.substring(0, Names.MAX_NAME - end.length()) + end;
     }
 
     /** Appends elements; false if it is full. */

@@ -24,8 +24,7 @@ public final class LoopClient implements GridClient {
     /** Most calls pending. */
     public static final int MAX_CALLS = 65_536;
 
-    /** Most bytes pending. */
-    public static final long MAX_BYTES = 64 << 20;
+    
 
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 4;
 
@@ -122,7 +121,7 @@ public final class LoopClient implements GridClient {
      * @param callbacks completes the futures that applications hold
      */
     public LoopClient(Inbox inbox, LongSupplier nanoTime, CallbackExecutor callbacks) {
-        this(inbox, nanoTime, LoopClient::presentThread, MAX_CALLS, MAX_BYTES, callbacks);
+        this(inbox, nanoTime, LoopClient::presentThread, MAX_CALLS, MAX_PENDING_BYTES, callbacks);
     }
 
     /**
@@ -133,7 +132,7 @@ public final class LoopClient implements GridClient {
      * @param thread the number of the present caller
      */
     public LoopClient(Inbox inbox, LongSupplier nanoTime, LongSupplier thread) {
-        this(inbox, nanoTime, thread, MAX_CALLS, MAX_BYTES, null);
+        this(inbox, nanoTime, thread, MAX_CALLS, MAX_PENDING_BYTES, null);
     }
 
     LoopClient(Inbox inbox, LongSupplier nanoTime, int maxCalls, long maxBytes) {
@@ -159,12 +158,12 @@ public final class LoopClient implements GridClient {
         callbackThread = Thread.currentThread();
     }
 
-    /** The executor for application code, or null if a client serves none. */
-    static @Nullable CallbackExecutor callbacksOf(GridClient client) {
-        return client instanceof LoopClient loop ? loop.callbacks : null;
+    @Override
+    public @Nullable CallbackExecutor callbacks() {
+        return callbacks;
     }
 
-    static long presentThread() {
+    private static long presentThread() {
         return Thread.currentThread().getId();
     }
 
@@ -248,6 +247,13 @@ public final class LoopClient implements GridClient {
     public void withdraw(CompletableFuture<?> call) {
         if (call instanceof Pending<?> pending && !pending.isDone()) {
             inbox.cancel(pending);
+        }
+    }
+
+    @Override
+    public void abandon(CompletableFuture<?> call) {
+        if (call instanceof PendingWrite write) {
+            write.abandon();
         }
     }
 

@@ -25,7 +25,7 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
     private final Function<R, T> mapping;
     private final long bytes;
     private final long deadline;
-    private final long caller = LoopClient.presentThread();
+    private final long caller = Thread.currentThread().getId();
     private final @Nullable CallbackExecutor callbacks;
 
     private boolean withdrawn;
@@ -107,7 +107,7 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
 
     /** Fails it without running application code on a thread of the node. */
     void fail(Throwable error) {
-        if (callbacks == null || caller == LoopClient.presentThread()) {
+        if (callbacks == null || caller == Thread.currentThread().getId()) {
             completeExceptionally(error);
         } else {
             callbacks.execute(caller, bytes, () -> completeExceptionally(error));
@@ -170,8 +170,8 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
         synchronized (this) {
             call = sent;
         }
-        if (call instanceof PendingWrite write) {
-            write.abandon();
+        if (call != null) {
+            client.abandon(call);
         }
     }
 

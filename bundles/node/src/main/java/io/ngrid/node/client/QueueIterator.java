@@ -13,20 +13,15 @@ import java.util.NoSuchElementException;
 final class QueueIterator<E> implements Iterator<E> {
     private static final int PAGE = 100;
 
-    /** Makes an element of its body. */
-    interface Decoder<E> {
-        E decode(byte[] body, long sequence, String where);
-    }
-
     private final String queue;
     private final ClusterCalls door;
-    private final Decoder<E> decoder;
+    private final ElementDecoder<E> decoder;
     private final long end;
     private GridClient.Read page;
     private Answer.Elements elements;
     private int position;
 
-    QueueIterator(String queue, ClusterCalls door, Decoder<E> decoder) {
+    QueueIterator(String queue, ClusterCalls door, ElementDecoder<E> decoder) {
         this.queue = queue;
         this.door = door;
         this.decoder = decoder;

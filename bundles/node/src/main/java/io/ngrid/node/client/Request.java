@@ -13,6 +13,9 @@ public sealed interface Request {
     /** What a request counts against bounds in bytes besides its payload. */
     long OVERHEAD_BYTES = 128;
 
+    /** Size of the sequence window of a session [S1]. */
+    int MAX_WRITES_IN_FLIGHT = 1_024;
+
     /**
      * What it counts against bounds in bytes.
      *

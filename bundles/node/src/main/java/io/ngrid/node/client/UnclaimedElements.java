@@ -38,7 +38,7 @@ final class UnclaimedElements {
         // A dead-letter queue accepts elements only through the queue that it belongs to.
         String origin = polled == null ? null : polled.origin();
         String queue = origin == null ? poll.queue() : origin;
-        String legacy = client.level() < FeatureLevel.DELIVERIES ? LetterQueue.nameFor(queue) : null;
+        String legacy = client.level() < FeatureLevel.DELIVERIES ? Definitions.legacyDeadLetterQueue(queue) : null;
         if (legacy != null) { // if this fails, so do the offers
             var unused = client.write(new CatalogAction.CreateQueue(QueueSettings.of(legacy, "bytes")), TIMEOUT_NANOS);
         }

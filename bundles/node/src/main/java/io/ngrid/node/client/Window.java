@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The sequences of one session: what is in flight, and what is settled above the floor [S1]. */
 final class Window {
-    static final int MAX_OPERATIONS = 1_024;
+    static final int MAX_OPERATIONS = Request.MAX_WRITES_IN_FLIGHT;
     static final long MAX_BYTES = 8 << 20;
 
     /** A ring of the sequences from the floor on; the place of a settled one is empty. */

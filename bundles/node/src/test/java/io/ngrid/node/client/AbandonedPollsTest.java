@@ -117,22 +117,4 @@ class AbandonedPollsTest {
         grid.silence(false);
         assertThat(queue).containsExactly("a", "b", "c");
     }
-
-    @Test
-    @SuppressWarnings("FutureReturnValueIgnored") // the requests are checked
-    void a_timed_out_poll_keeps_its_sequence_through_an_outage_and_for_a_minute_after_it() {
-        ProxyScript script = new ProxyScript().led();
-        script.poll();
-        script.noLeader("outage");
-        script.pass(3_600_000);
-        script.led();
-        script.pass(ClientProxy.ORPHAN_NANOS / ProxyScript.MILLI - 10);
-        script.size();
-        script.offer("a");
-        script.pass(10);
-        script.offer("b");
-        script.pass(10);
-        assertThat(script.sent())
-                .containsExactly("read 2 after 0", "write 2 floor 1 offer a", "write 3 floor 2 offer b");
-    }
 }

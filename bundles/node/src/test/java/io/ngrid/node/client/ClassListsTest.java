@@ -103,7 +103,7 @@ class ClassListsTest {
     private List<String> warnings() {
         return log.toString(UTF_8)
                 .lines()
-                .filter(line -> line.contains("ClassLists - "))
+                .filter(line -> line.contains(ClassLists.class.getSimpleName() + " - "))
                 .toList();
     }
 
