@@ -15,52 +15,45 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one action of several parts, and says in their terms what it came to [Q19]. */
+/** Combines several parts into one atomic action, and maps its result back to the parts [Q19]. */
 public final class AtomicSteps {
     private final GridClient client;
     private final long timeoutNanos;
 
-    /**
-     * Makes it.
-     *
-     * @param client the node's client
-     * @param timeoutNanos {@code operation.timeout}
-     */
     public AtomicSteps(GridClient client, long timeoutNanos) {
         this.client = client;
         this.timeoutNanos = timeoutNanos;
     }
 
     /**
-     * Does all parts or none.
+     * Executes all parts or none.
      *
-     * @param id for a step that is recognized when it is repeated, or null
-     * @param parts the parts
-     * @return whether it happened
+     * @param id makes the step idempotent; may be null
      */
     public AtomicResult run(@Nullable OperationId id, List<? extends AtomicPart> parts) {
         if (parts.isEmpty() || parts.size() > NGridNode.MAX_PARTS) {
             throw new IllegalArgumentException(
                     "a step of " + parts.size() + " parts is not allowed: 1 to " + NGridNode.MAX_PARTS);
         }
-        Sorted sorted = new Sorted(parts);
-        Payloads.checkStep(sorted.action());
-        if (client.level() != GridClient.UNKNOWN) { // without a cluster the call says why there is none
+        SplitParts split = new SplitParts(parts);
+        Payloads.checkStep(split.action());
+        // if the level is unknown, the write itself reports why there is no cluster
+        if (client.level() != GridClient.UNKNOWN) {
             Failures.requireLevel(client, client.level(), "steps of several parts");
         }
         Action action =
-                id == null ? sorted.action() : new CompositeAction.Once(id.producer(), id.sequence(), sorted.action());
-        return sorted.result(Failures.expect(Result.Step.class, ClusterCalls.write(client, action, timeoutNanos)));
+                id == null ? split.action() : new CompositeAction.Once(id.producer(), id.sequence(), split.action());
+        return split.result(Failures.expect(Result.Step.class, ClusterCalls.write(client, action, timeoutNanos)));
     }
 
-    /** Conditions apart from the rest, and where each of them came from. */
-    private static final class Sorted {
+    /** The parts, split into conditions and steps, with the original position of each. */
+    private static final class SplitParts {
         private final List<CompositeAction.Condition> conditions = new ArrayList<>();
         private final List<Integer> conditionParts = new ArrayList<>();
         private final List<Action> steps = new ArrayList<>();
         private final List<Integer> stepParts = new ArrayList<>();
 
-        Sorted(List<? extends AtomicPart> parts) {
+        SplitParts(List<? extends AtomicPart> parts) {
             for (int i = 0; i < parts.size(); i++) {
                 if (parts.get(i) instanceof AtomicPart.Expect expect) {
                     conditions.add(new CompositeAction.Condition(expect.map(), expect.key(), expect.version()));

@@ -4,10 +4,10 @@ import java.util.ArrayDeque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** A bound of pending calls, in number and in bytes [R7]; threads wait for it in the order in which they came. */
+/** Limits the number and total size of pending calls [R7]. Blocked threads are admitted in FIFO order. */
 final class Budget {
     private final ReentrantLock lock = new ReentrantLock();
-    private final ArrayDeque<Condition> queue = new ArrayDeque<>();
+    private final ArrayDeque<Condition> waiters = new ArrayDeque<>();
     private final int maxCalls;
     private final long maxBytes;
     private int calls;
@@ -19,49 +19,47 @@ final class Budget {
     }
 
     /**
-     * Takes a share. One that is larger than the whole is admitted alone.
+     * Acquires capacity for a call. A call that exceeds the byte limit is admitted when no other is pending.
      *
-     * @param size its bytes
-     * @param waitNanos how long to wait for it, 0 for not at all
-     * @param interruptible false: an interrupt does not end the wait and stays pending
-     * @return false if the time is up
-     * @throws InterruptedException if interrupted while it waits, and interruptible
+     * @param waitNanos how long to block; 0 to fail immediately
+     * @param interruptible if false, an interrupt does not end the wait, and the interrupt flag is preserved
+     * @return false on timeout
      */
     boolean take(long size, long waitNanos, boolean interruptible) throws InterruptedException {
         boolean interrupted = false;
         lock.lock();
         try {
-            if (queue.isEmpty() && hasRoom(size)) {
+            if (waiters.isEmpty() && hasCapacity(size)) {
                 add(size);
                 return true;
             }
             if (waitNanos <= 0) {
                 return false;
             }
-            Condition turn = lock.newCondition();
-            queue.add(turn);
+            Condition waiter = lock.newCondition();
+            waiters.add(waiter);
             try {
-                long left = waitNanos;
-                while (queue.peek() != turn || !hasRoom(size)) {
-                    if (left <= 0) {
+                long remaining = waitNanos;
+                while (waiters.peek() != waiter || !hasCapacity(size)) {
+                    if (remaining <= 0) {
                         return false;
                     }
                     long before = System.nanoTime();
                     try {
-                        left = turn.awaitNanos(left);
+                        remaining = waiter.awaitNanos(remaining);
                     } catch (InterruptedException e) {
                         if (interruptible) {
                             throw e;
                         }
                         interrupted = true;
-                        left -= System.nanoTime() - before;
+                        remaining -= System.nanoTime() - before;
                     }
                 }
                 add(size);
                 return true;
             } finally {
-                queue.remove(turn);
-                wakeNext();
+                waiters.remove(waiter);
+                signalNext();
             }
         } finally {
             lock.unlock();
@@ -77,15 +75,15 @@ final class Budget {
             calls--;
             bytes -= size;
             if (calls < 0 || bytes < 0) {
-                throw new IllegalStateException("given back more than taken: calls=" + calls + ", bytes=" + bytes);
+                throw new IllegalStateException("released more than acquired: calls=" + calls + ", bytes=" + bytes);
             }
-            wakeNext();
+            signalNext();
         } finally {
             lock.unlock();
         }
     }
 
-    private boolean hasRoom(long size) {
+    private boolean hasCapacity(long size) {
         return calls == 0 || (calls < maxCalls && bytes + size <= maxBytes);
     }
 
@@ -94,8 +92,8 @@ final class Budget {
         bytes += size;
     }
 
-    private void wakeNext() {
-        Condition next = queue.peek();
+    private void signalNext() {
+        Condition next = waiters.peek();
         if (next != null) {
             next.signal();
         }

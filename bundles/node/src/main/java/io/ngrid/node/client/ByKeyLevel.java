@@ -8,44 +8,45 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * Something that holds an encoded key, made at once for each feature level that the keys of its map may have, since the caller
- * may change the key after the call.
+ * A value that contains an encoded key. While the feature level of the map's keys is unknown, the value is built
+ * eagerly for every level, because the caller may modify the key after the call returns.
  */
 final class ByKeyLevel<T> {
-    private final List<Supplier<T>> made;
+    private final List<Supplier<T>> byLevel;
     private final T any;
 
-    private ByKeyLevel(List<Supplier<T>> made, T any) {
-        this.made = made;
+    private ByKeyLevel(List<Supplier<T>> byLevel, T any) {
+        this.byLevel = byLevel;
         this.any = any;
     }
 
     /**
-     * Makes it.
+     * Builds the value.
      *
-     * @param level the level of the map's keys, or {@link GridClient#UNKNOWN}
-     * @param make makes it for a level
-     * @throws CodecException if it cannot be made for any that is possible
+     * @param level the feature level of the map's keys, or {@link GridClient#UNKNOWN}
+     * @throws CodecException if the key cannot be encoded for that level or, if it is unknown, for the latest
      */
-    static <T> ByKeyLevel<T> of(int level, IntFunction<T> make) {
+    static <T> ByKeyLevel<T> of(int level, IntFunction<T> factory) {
         if (level != GridClient.UNKNOWN) {
-            T known = make.apply(level);
+            T known = factory.apply(level);
             return new ByKeyLevel<>(List.of(), known);
         }
-        List<Supplier<T>> made = new ArrayList<>();
-        T any = make.apply(FeatureLevel.LATEST);
-        for (int each = FeatureLevel.FIRST; each < FeatureLevel.LATEST; each++) {
-            made.add(attempt(make, each));
+        List<Supplier<T>> byLevel = new ArrayList<>();
+        T any = factory.apply(FeatureLevel.LATEST);
+        for (int older = FeatureLevel.FIRST; older < FeatureLevel.LATEST; older++) {
+            byLevel.add(deferFailure(factory, older));
         }
-        made.add(() -> any);
-        return new ByKeyLevel<>(made, any);
+        byLevel.add(() -> any);
+        return new ByKeyLevel<>(byLevel, any);
     }
 
-    /** An older format may refuse what the latest takes: that counts only if the map has it. */
-    private static <T> Supplier<T> attempt(IntFunction<T> make, int level) {
+    /**
+     * An older format may reject a key that the latest accepts. That is an error only if the map uses the older format.
+     */
+    private static <T> Supplier<T> deferFailure(IntFunction<T> factory, int level) {
         try {
-            T made = make.apply(level);
-            return () -> made;
+            T value = factory.apply(level);
+            return () -> value;
         } catch (CodecException e) {
             return () -> {
                 throw e;
@@ -58,6 +59,6 @@ final class ByKeyLevel<T> {
     }
 
     T at(int level) {
-        return made.isEmpty() ? any : made.get(level).get();
+        return byLevel.isEmpty() ? any : byLevel.get(level).get();
     }
 }

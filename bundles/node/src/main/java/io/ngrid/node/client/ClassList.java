@@ -37,8 +37,8 @@ record ClassList(String setting, List<String> declared, List<String> registered)
      * @throws ConfigurationException if the codec has a known class at another position
      */
     List<String> resolve(RecordedSettings object, List<String> recorded, Consumer<String> warnings) {
-        List<String> asked = spelledAs(recorded, declared);
-        List<String> known = startsWith(asked, recorded) ? asked : recorded;
+        List<String> requested = spelledAs(recorded, declared);
+        List<String> known = startsWith(requested, recorded) ? requested : recorded;
         if (known.isEmpty() && object.used() && !registered.isEmpty()) {
             // Recording this list could lock out the program that wrote the data.
             warnings.accept(missing(object));
@@ -60,7 +60,7 @@ record ClassList(String setting, List<String> declared, List<String> registered)
                 warnings.accept(renamed(object, known, i));
             }
         }
-        return startsWith(known, asked) ? resolved : asked; // the state machine refuses settings that contradict it
+        return startsWith(known, requested) ? resolved : requested; // the state machine rejects settings that contradict it
     }
 
     /** Replaces names that differ from the recorded ones only in how a nested class is written. */
@@ -82,10 +82,10 @@ record ClassList(String setting, List<String> declared, List<String> registered)
         return list.size() >= prefix.size() && list.subList(0, prefix.size()).equals(prefix);
     }
 
-    private ConfigurationException moved(RecordedSettings object, List<String> known, int here, int there) {
+    private ConfigurationException moved(RecordedSettings object, List<String> known, int inCodec, int inCluster) {
         return new ConfigurationException(Printable.message(object.kind() + " " + object.name() + ": the codec has "
-                + registered.get(here) + " at position " + (here + 1) + ", but " + setting + " has it at position "
-                + (there + 1)
+                + registered.get(inCodec) + " at position " + (inCodec + 1) + ", but " + setting + " has it at position "
+                + (inCluster + 1)
                 + ", so objects would be read as another class. Use this order, and add new classes at the end: "
                 + String.join(", ", known)));
     }

@@ -57,7 +57,7 @@ final class ClassLists {
         try {
             return client.hasCreated(declared ? create : resolve(lookup.local()));
         } catch (ConfigurationException e) {
-            return false; // the local state may be stale, so the refusal is left to proposal()
+            return false; // the local state may be stale, so proposal() decides
         }
     }
 
@@ -91,7 +91,7 @@ final class ClassLists {
 
     private Action resolve(RecordedSettings recorded) {
         if (lists.isEmpty() || (recorded.exists() && !recorded.codecs().equals(codecNames))) {
-            return create; // the state machine refuses another codec
+            return create; // the state machine rejects a different codec
         }
         List<String> warnings = new ArrayList<>();
         List<List<String>> resolved = new ArrayList<>();

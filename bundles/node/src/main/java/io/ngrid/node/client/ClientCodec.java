@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Bodies of CLIENT_REQUEST and CLIENT_RESPONSE: u8 version 1, u8 code, fields; bytes after the last known field are passed
- * over. The codes are sent; never reuse one.
+ * Encodes the bodies of CLIENT_REQUEST and CLIENT_RESPONSE: u8 version (1), u8 code, fields. Bytes after the last known
+ * field are ignored. The codes are part of the wire format; never reuse one.
  */
 public final class ClientCodec {
-    /** Most requests or responses in one body. */
+    /** Maximum number of requests or responses in one body. */
     public static final int MAX_JOINED = 1_024;
 
     private static final int VERSION = 1;
 
-    /** Of requests and responses alike. */
+    /** Used by both requests and responses. */
     private static final int JOINED = 13;
 
     private static final int OPEN = 1;
@@ -46,12 +46,7 @@ public final class ClientCodec {
 
     private ClientCodec() {}
 
-    /**
-     * Makes one body of several. From feature level 5 on.
-     *
-     * @param bodies requests or responses, {@link #MAX_JOINED} at most
-     * @return their bytes
-     */
+    /** Joins up to {@link #MAX_JOINED} encoded requests or responses into one body. Requires feature level 5. */
     public static byte[] join(List<byte[]> bodies) {
         return ByteWriter.encode(out -> {
             out.u8(VERSION);
@@ -62,22 +57,18 @@ public final class ClientCodec {
     }
 
     /**
-     * Reads all requests of a message.
+     * Decodes a single or joined body into its requests, in order.
      *
-     * @param body one request, or several that are joined
-     * @return the requests, in order
-     * @throws IllegalArgumentException if any is malformed
+     * @throws IllegalArgumentException if any of them is malformed
      */
     public static List<Request> decodeRequests(byte[] body) {
         return split(body, ClientCodec::decodeRequest);
     }
 
     /**
-     * Reads all responses of a message.
+     * Decodes a single or joined body into its responses, in order.
      *
-     * @param body one response, or several that are joined
-     * @return the responses, in order
-     * @throws IllegalArgumentException if any is malformed
+     * @throws IllegalArgumentException if any of them is malformed
      */
     public static List<Response> decodeResponses(byte[] body) {
         return split(body, ClientCodec::decodeResponse);
@@ -99,21 +90,13 @@ public final class ClientCodec {
         return all;
     }
 
-    /**
-     * Writes a request.
-     *
-     * @param request the request
-     * @return its bytes
-     */
     public static byte[] encode(Request request) {
         return ByteWriter.encode(out -> write(out, request));
     }
 
     /**
-     * Reads a request.
+     * Decodes one request.
      *
-     * @param body its bytes
-     * @return the request
      * @throws IllegalArgumentException if it is malformed
      */
     public static Request decodeRequest(byte[] body) {
@@ -135,7 +118,7 @@ public final class ClientCodec {
             case INTEREST -> new Request.Interest(in.string(), in.bool(), in.integer());
             case DECLINE -> new Request.Decline(in.string(), in.bool(), in.varint());
             case BATCH -> Request.Batch.of(in.bytes());
-            default -> throw new IllegalArgumentException("no client request has code " + code);
+            default -> throw new IllegalArgumentException("unknown client request code " + code);
         };
     }
 
@@ -175,25 +158,17 @@ public final class ClientCodec {
             out.bool(decline.room());
             out.varint(decline.wake());
         } else {
-            throw new IllegalStateException("no layout for " + request.getClass());
+            throw new IllegalStateException("no encoding for " + request.getClass());
         }
     }
 
-    /**
-     * Writes a response.
-     *
-     * @param response the response
-     * @return its bytes
-     */
     public static byte[] encode(Response response) {
         return ByteWriter.encode(out -> write(out, response));
     }
 
     /**
-     * Reads a response.
+     * Decodes one response.
      *
-     * @param body its bytes
-     * @return the response
      * @throws IllegalArgumentException if it is malformed
      */
     public static Response decodeResponse(byte[] body) {
@@ -207,15 +182,15 @@ public final class ClientCodec {
             case SETTLED -> new Response.Settled(in.uuid(), in.varint());
             case GAP -> new Response.Gap(in.uuid(), in.varint(), in.varint());
             case SESSION_UNKNOWN -> new Response.SessionUnknown(in.uuid(), in.varint());
-            case NOT_EXECUTED -> new Response.NotExecuted(in.uuid(), in.varint(), refused(in.u8()), in.string());
+            case NOT_EXECUTED -> new Response.NotExecuted(in.uuid(), in.varint(), rejectReason(in.u8()), in.string());
             case ANSWERED ->
                 new Response.Answered(
                         in.varint(), AnswerCodec.read(in), in.arrays(), in.remaining() > 0 ? in.varint() : 0);
-            case NOT_ANSWERED -> new Response.NotAnswered(in.varint(), refused(in.u8()), in.string());
+            case NOT_ANSWERED -> new Response.NotAnswered(in.varint(), rejectReason(in.u8()), in.string());
             case PART -> new Response.Part(in.uuid(), in.varint(), in.integer(), in.arrays());
             case WAKE -> new Response.Wake(in.string(), in.bool(), in.varint());
             case RESULTS -> new Response.Results(in.uuid(), in.varint(), results(in));
-            default -> throw new IllegalArgumentException("no client response has code " + code);
+            default -> throw new IllegalArgumentException("unknown client response code " + code);
         };
     }
 
@@ -266,7 +241,7 @@ public final class ClientCodec {
         for (long left = in.varint(); left > 0; left--) {
             int count = in.integer();
             if (count < 1 || count > Request.MAX_WRITES_IN_FLIGHT) {
-                throw new IllegalArgumentException("a run of " + count + " results");
+                throw new IllegalArgumentException("invalid length of a run of results: " + count);
             }
             results.add(new Outcome.Part(count, new Outcome.Executed(ResultCodec.read(in))));
         }
@@ -291,28 +266,28 @@ public final class ClientCodec {
             out.u8(SESSION_UNKNOWN);
             out.uuid(unknown.session());
             out.varint(unknown.sequence());
-        } else if (response instanceof Response.NotExecuted refused) {
+        } else if (response instanceof Response.NotExecuted rejected) {
             out.u8(NOT_EXECUTED);
-            out.uuid(refused.session());
-            out.varint(refused.sequence());
-            out.u8(refused.reason().code());
-            out.string(refused.message());
-        } else if (response instanceof Response.NotAnswered refused) {
+            out.uuid(rejected.session());
+            out.varint(rejected.sequence());
+            out.u8(rejected.reason().code());
+            out.string(rejected.message());
+        } else if (response instanceof Response.NotAnswered rejected) {
             out.u8(NOT_ANSWERED);
-            out.varint(refused.read());
-            out.u8(refused.reason().code());
-            out.string(refused.message());
+            out.varint(rejected.read());
+            out.u8(rejected.reason().code());
+            out.string(rejected.message());
         } else {
-            throw new IllegalStateException("no layout for " + response.getClass());
+            throw new IllegalStateException("no encoding for " + response.getClass());
         }
     }
 
-    private static Response.Refused refused(int code) {
+    private static Response.Refused rejectReason(int code) {
         for (Response.Refused reason : Response.Refused.values()) {
             if (reason.code() == code) {
                 return reason;
             }
         }
-        throw new IllegalArgumentException("no refusal has code " + code);
+        throw new IllegalArgumentException("unknown rejection code " + code);
     }
 }

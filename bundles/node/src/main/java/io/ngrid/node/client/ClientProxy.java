@@ -671,7 +671,7 @@ public final class ClientProxy {
     private void sendLine() {
         int underWay = writes.window().size() + reads.underWay();
         long bytes = writes.linedBytes() + reads.linedBytes();
-        if (gathering.holds(writes.lined() + reads.lined(), bytes, underWay, now)) {
+        if (gathering.shouldHold(writes.lined() + reads.lined(), bytes, underWay, now)) {
             return;
         }
         while (true) {

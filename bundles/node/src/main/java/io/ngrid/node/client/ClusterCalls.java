@@ -20,11 +20,14 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a queue or map reaches the cluster: behind its creation, and for callers that wait, with what api says of time and
- * interruption.
+ * Sends the operations of one queue or map handle. Orders them after the creation of the object, and implements the
+ * API's rules on timeouts and interruption for blocking calls.
  */
 final class ClusterCalls {
-    /** How much longer than its time-out a call waits for the event loop to end it; only a stuck loop takes as long. */
+    /**
+     * How long a blocking call waits beyond its timeout for the event loop to complete it. Only a stuck loop takes that
+     * long.
+     */
     private static final long GRACE_NANOS = 5_000_000_000L;
 
     private final GridClient client;
@@ -40,8 +43,8 @@ final class ClusterCalls {
     }
 
     /**
-     * The feature level for which the keys of this map are encoded. Known without a call but before the first operation on a
-     * map that this node has not applied: that one is a read, which comes behind the creation.
+     * The feature level at which the keys of this map are encoded. If this node has not applied the map yet, the first
+     * call issues a read, which triggers the creation.
      */
     int keyLevel(String map) {
         if (creation.keyLevel() == GridClient.UNKNOWN) {
@@ -50,28 +53,28 @@ final class ClusterCalls {
         return creation.keyLevel();
     }
 
-    /** The feature level for which elements and values are encoded; a node without a cluster waits until it has one. */
-    int level(Query any) {
+    /** The feature level at which elements and values are encoded. Blocks until this node has a cluster. */
+    int level(Query probe) {
         if (client.level() == GridClient.UNKNOWN) {
-            read(any);
+            read(probe);
         }
         return levelNow();
     }
 
-    /** The same for a call that an interrupt ends. */
-    int levelInterruptibly(Query any) throws InterruptedException {
+    /** Like {@link #level}, but interruptible. */
+    int levelInterruptibly(Query probe) throws InterruptedException {
         if (client.level() == GridClient.UNKNOWN) {
-            waiting(awaited(client, any.bytes(), timeoutNanos, left -> client.read(any, left)), 0);
+            awaitInterruptibly(blocking(client, probe.bytes(), timeoutNanos, remaining -> client.read(probe, remaining)), 0);
         }
         return levelNow();
     }
 
-    /** The same for an asynchronous call, which must not wait. */
+    /** Like {@link #level}, but never blocks, for asynchronous calls. */
     int levelNow() {
         return Math.max(FeatureLevel.FIRST, client.level());
     }
 
-    /** {@code operation.timeout}. */
+    /** The value of {@code operation.timeout}. */
     long timeoutNanos() {
         return timeoutNanos;
     }
@@ -79,64 +82,65 @@ final class ClusterCalls {
     <T extends @Nullable Object> Operation<GridClient.Done, T> writing(
             Action action, Function<GridClient.Done, T> mapping) {
         return start(new Operation<>(
-                client, action.bytes(), timeoutNanos, left -> client.write(action, left), mapping, callbacks));
+                client, action.bytes(), timeoutNanos, remaining -> client.write(action, remaining), mapping, callbacks));
     }
 
     <T extends @Nullable Object> Operation<GridClient.Read, T> reading(
             Query query, Function<GridClient.Read, T> mapping) {
         return start(new Operation<>(
-                client, query.bytes(), timeoutNanos, left -> client.read(query, left), mapping, callbacks));
+                client, query.bytes(), timeoutNanos, remaining -> client.read(query, remaining), mapping, callbacks));
     }
 
-    /** A write that brings a key; it is sent when the level of the keys is known. */
+    /** A write that contains a key. It is sent once the feature level of the keys is known. */
     <T extends @Nullable Object> Operation<GridClient.Done, T> writing(
             ByKeyLevel<Action> action, Function<GridClient.Done, T> mapping) {
         return start(new Operation<>(
                 client,
                 action.any().bytes(),
                 timeoutNanos,
-                left -> client.write(action.at(creation.keyLevel()), left),
+                remaining -> client.write(action.at(creation.keyLevel()), remaining),
                 mapping,
                 callbacks));
     }
 
-    /** A read that brings a key; it is sent when the level of the keys is known. */
+    /** A read that contains a key. It is sent once the feature level of the keys is known. */
     <T extends @Nullable Object> Operation<GridClient.Read, T> reading(
             ByKeyLevel<Query> query, Function<GridClient.Read, T> mapping) {
         return start(new Operation<>(
                 client,
                 query.any().bytes(),
                 timeoutNanos,
-                left -> client.read(query.at(creation.keyLevel()), left),
+                remaining -> client.read(query.at(creation.keyLevel()), remaining),
                 mapping,
                 callbacks));
     }
 
-    /** What an asynchronous call sends: it must not wait until the level of the keys is known. */
-    <T> ByKeyLevel<T> byKeyLevel(IntFunction<T> made) {
-        return ByKeyLevel.of(creation.keyLevel(), made);
+    /**
+     * Encodes the request of an asynchronous call, which must not block until the feature level of the keys is known.
+     */
+    <T> ByKeyLevel<T> byKeyLevel(IntFunction<T> factory) {
+        return ByKeyLevel.of(creation.keyLevel(), factory);
     }
 
-    /** A write that ends by its result or deadline, whatever interrupts the thread. */
+    /** Blocks until the write has a result or times out, ignoring interrupts. */
     GridClient.Done write(Action action) {
         return write(action, timeoutNanos);
     }
 
-    /** A write within a time of its own. */
     GridClient.Done write(Action action, long nanos) {
-        refuseCallbackThread(client);
-        return uninterruptibly(
-                start(awaited(client, action.bytes(), nanos, left -> client.write(action, left))), nanos);
+        checkNotCallbackThread(client);
+        return awaitUninterruptibly(
+                start(blocking(client, action.bytes(), nanos, remaining -> client.write(action, remaining))), nanos);
     }
 
-    /** An asynchronous write that comes behind no creation. */
+    /** An asynchronous write that does not create its queue or map first. */
     static <T extends @Nullable Object> CompletableFuture<T> writing(
             GridClient client, Action action, long nanos, Function<GridClient.Done, T> mapping) {
         Operation<GridClient.Done, T> operation = new Operation<>(
                 client,
                 action.bytes(),
                 nanos,
-                left -> client.write(action, left),
+                remaining -> client.write(action, remaining),
                 mapping,
                 client.callbacks());
         if (operation.admit()) {
@@ -146,20 +150,20 @@ final class ClusterCalls {
     }
 
     /**
-     * A follow-up write of NGrid itself, which blocked completions must not delay. It completes on the lane, so neither the mapping nor a
-     * dependent stage may run application code: see {@link #callbackExecutor}.
+     * A follow-up write of NGrid itself, which blocked completions must not delay. It completes on the completion lane,
+     * so neither the mapping nor a dependent stage may run application code: see {@link #callbackExecutor}.
      */
     <T extends @Nullable Object> CompletableFuture<T> writingInternally(
             Action action, Function<GridClient.Done, T> mapping) {
         return start(new Operation<>(
-                client, action.bytes(), timeoutNanos, left -> client.write(action, left), mapping, null));
+                client, action.bytes(), timeoutNanos, remaining -> client.write(action, remaining), mapping, null));
     }
 
-    /** The same without creating a queue or map first. */
+    /** An internal write that does not create its queue or map first. */
     static <T extends @Nullable Object> CompletableFuture<T> writingInternally(
             GridClient client, Action action, long nanos, Function<GridClient.Done, T> mapping) {
         Operation<GridClient.Done, T> operation =
-                new Operation<>(client, action.bytes(), nanos, left -> client.write(action, left), mapping, null);
+                new Operation<>(client, action.bytes(), nanos, remaining -> client.write(action, remaining), mapping, null);
         operation.send(null);
         return operation;
     }
@@ -173,10 +177,10 @@ final class ClusterCalls {
 
     /** Waits for a call that consists of several requests. */
     static <T> T call(GridClient client, LongFunction<CompletableFuture<T>> request, long nanos) {
-        refuseCallbackThread(client);
-        Operation<T, T> operation = awaited(client, 0, nanos, request);
+        checkNotCallbackThread(client);
+        Operation<T, T> operation = blocking(client, 0, nanos, request);
         operation.send(null);
-        return uninterruptibly(operation, nanos);
+        return awaitUninterruptibly(operation, nanos);
     }
 
     /** Checks the class lists for a read that does not reach the cluster. */
@@ -184,84 +188,83 @@ final class ClusterCalls {
         creation.checkClassesLocally();
     }
 
-    /** Sees to it that the queue or map exists, for a step that does not create it; {@code any} is a read of it. */
-    void ensureCreated(Query any) {
+    /** Creates the queue or map if necessary, for an atomic step, which does not. {@code probe} is any read of it. */
+    void ensureCreated(Query probe) {
         if (!creation.isKnownHere()) {
-            read(any);
+            read(probe);
         }
     }
 
-    /** A write that comes behind no creation. */
+    /** A blocking write that does not create its queue or map first. */
     static GridClient.Done write(GridClient client, Action action, long nanos) {
-        refuseCallbackThread(client);
+        checkNotCallbackThread(client);
         Operation<GridClient.Done, GridClient.Done> operation =
-                awaited(client, action.bytes(), nanos, left -> client.write(action, left));
+                blocking(client, action.bytes(), nanos, remaining -> client.write(action, remaining));
         operation.send(null);
-        return uninterruptibly(operation, nanos);
+        return awaitUninterruptibly(operation, nanos);
     }
 
-    /** A read that comes behind no creation. */
+    /** A blocking read that does not create its queue or map first. */
     static GridClient.Read read(GridClient client, Query query, long nanos) {
-        refuseCallbackThread(client);
+        checkNotCallbackThread(client);
         Operation<GridClient.Read, GridClient.Read> operation =
-                awaited(client, query.bytes(), nanos, left -> client.read(query, left));
+                blocking(client, query.bytes(), nanos, remaining -> client.read(query, remaining));
         operation.send(null);
-        return uninterruptibly(operation, nanos);
+        return awaitUninterruptibly(operation, nanos);
     }
 
     GridClient.Read read(Query query) {
         return read(query, timeoutNanos);
     }
 
-    /** A read within a time of its own. */
     GridClient.Read read(Query query, long nanos) {
-        refuseCallbackThread(client);
-        return uninterruptibly(start(awaited(client, query.bytes(), nanos, left -> client.read(query, left))), nanos);
+        checkNotCallbackThread(client);
+        return awaitUninterruptibly(start(blocking(client, query.bytes(), nanos, remaining -> client.read(query, remaining))), nanos);
     }
 
     GridClient.Done pollWaiting(QueueAction.Poll poll, long waitNanos) throws InterruptedException {
-        return waiting(
-                awaited(
+        return awaitInterruptibly(
+                blocking(
                         client,
                         poll.bytes(),
                         timeoutNanos,
-                        left -> waitNanos > 0 ? client.pollWaiting(poll, waitNanos, left) : client.write(poll, left)),
+                        remaining -> waitNanos > 0 ? client.pollWaiting(poll, waitNanos, remaining) : client.write(poll, remaining)),
                 waitNanos);
     }
 
     GridClient.Done receiveWaiting(DeliveryAction.Receive receive, long waitNanos) throws InterruptedException {
-        return waiting(
-                awaited(
+        return awaitInterruptibly(
+                blocking(
                         client,
                         receive.bytes(),
                         timeoutNanos,
-                        left -> waitNanos > 0
-                                ? client.receiveWaiting(receive, waitNanos, left)
-                                : client.write(receive, left)),
+                        remaining -> waitNanos > 0
+                                ? client.receiveWaiting(receive, waitNanos, remaining)
+                                : client.write(receive, remaining)),
                 waitNanos);
     }
 
     GridClient.Done offerWaiting(QueueAction.Offer offer, long waitNanos) throws InterruptedException {
-        return waiting(
-                awaited(
+        return awaitInterruptibly(
+                blocking(
                         client,
                         offer.bytes(),
                         timeoutNanos,
-                        left -> waitNanos > 0
-                                ? client.offerWaiting(offer, waitNanos, left)
-                                : client.write(offer, left)),
+                        remaining -> waitNanos > 0
+                                ? client.offerWaiting(offer, waitNanos, remaining)
+                                : client.write(offer, remaining)),
                 waitNanos);
     }
 
-    /** A call whose thread waits for it, and goes on with the answer itself. */
-    private static <T> Operation<T, T> awaited(
+    /** An operation whose caller blocks and processes the result on its own thread. */
+    private static <T> Operation<T, T> blocking(
             GridClient client, long bytes, long nanos, LongFunction<CompletableFuture<T>> request) {
         return new Operation<>(
                 client,
                 bytes,
                 nanos,
-                left -> {
-                    CompletableFuture<T> call = request.apply(left);
+                remaining -> {
+                    CompletableFuture<T> call = request.apply(remaining);
                     client.awaited(call);
                     return call;
                 },
@@ -276,41 +279,42 @@ final class ClusterCalls {
         return operation;
     }
 
-    private <T> T waiting(Operation<T, T> operation, long waitNanos) throws InterruptedException {
-        refuseCallbackThread(client);
+    private <T> T awaitInterruptibly(Operation<T, T> operation, long waitNanos) throws InterruptedException {
+        checkNotCallbackThread(client);
         if (Thread.interrupted()) {
             throw new InterruptedException("interrupted before it was sent");
         }
         start(operation);
-        long nanos = Math.max(0, waitNanos) + 2 * timeoutNanos; // the wait, and a proposal when it begins and ends
+        // the wait itself, plus one proposal at its start and one at its end
+        long nanos = Math.max(0, waitNanos) + 2 * timeoutNanos;
         try {
-            return result(operation, nanos);
+            return await(operation, nanos);
         } catch (InterruptedException e) {
             operation.withdraw();
         } catch (CancellationException e) {
-            Thread.interrupted(); // the interrupt that withdrew it while it waited to be admitted
+            Thread.interrupted(); // clear the interrupt that cancelled the call while it waited for admission
             throw new InterruptedException("interrupted before it was sent");
         }
         try {
-            T value = uninterruptibly(operation, nanos);
+            T value = awaitUninterruptibly(operation, nanos);
             Thread.currentThread().interrupt();
             return value;
         } catch (CancellationException | NotExecutedException e) {
             Thread.interrupted();
-            throw new InterruptedException("interrupted, and not executed");
+            throw new InterruptedException("interrupted; the operation was not executed");
         } catch (RuntimeException e) {
             Thread.currentThread().interrupt();
             throw e;
         }
     }
 
-    private static <T> T uninterruptibly(Operation<?, T> operation, long nanos) {
+    private static <T> T awaitUninterruptibly(Operation<?, T> operation, long nanos) {
         boolean interrupted = false;
-        long end = System.nanoTime() + nanos;
+        long deadline = System.nanoTime() + nanos;
         try {
             while (true) {
                 try {
-                    return result(operation, end - System.nanoTime());
+                    return await(operation, deadline - System.nanoTime());
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
@@ -322,23 +326,23 @@ final class ClusterCalls {
         }
     }
 
-    private static <T> T result(Operation<?, T> operation, long nanos) throws InterruptedException {
+    private static <T> T await(Operation<?, T> operation, long nanos) throws InterruptedException {
         try {
             return operation.get(nanos + GRACE_NANOS, java.util.concurrent.TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException error) {
-                throw (RuntimeException) error.fillInStackTrace(); // the caller's, not the event loop's
+                throw (RuntimeException) error.fillInStackTrace(); // show the caller's stack, not the event loop's
             }
-            throw new IllegalStateException("a call ended with " + e.getCause(), e);
+            throw new IllegalStateException("the call failed with " + e.getCause(), e);
         } catch (TimeoutException e) {
             operation.abandon();
-            throw new OperationTimeoutException("outcome unknown: this node did not answer in time", e);
+            throw new OperationTimeoutException("outcome unknown: this node's event loop did not complete the call in time", e);
         }
     }
 
-    private static void refuseCallbackThread(GridClient client) {
+    private static void checkNotCallbackThread(GridClient client) {
         if (client.onCallbackThread()) {
-            throw new IllegalStateException("the callback thread would wait for itself: use the asynchronous method");
+            throw new IllegalStateException("a blocking call on the callback thread would deadlock: use the asynchronous method");
         }
     }
 }

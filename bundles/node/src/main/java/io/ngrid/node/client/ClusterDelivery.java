@@ -15,11 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * An element that was handed out to a caller of this node.
- *
- * @param <E> type of the element
- */
+/** An element that a caller of this node has received under a lease. */
 final class ClusterDelivery<E> implements Delivery<E> {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDelivery.class);
 
@@ -64,17 +60,17 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public void nack(Duration delay, String reason) {
-        String why = DeliveryAction.shortened(reason);
-        if (write(new DeliveryAction.Nack(id, DeliveryLimits.delay(delay), true, why))) {
-            String letters = client.deadLettersAfter(id.queue(), attempt);
-            if (letters != null) {
+        String shortReason = DeliveryAction.shortened(reason);
+        if (write(new DeliveryAction.Nack(id, DeliveryLimits.delay(delay), true, shortReason))) {
+            String deadLetterQueue = client.deadLettersAfter(id.queue(), attempt);
+            if (deadLetterQueue != null) {
                 LOG.warn(
                         "queue={} sequence={} attempt={} dead_letters=1 kept=\"in queue {}\" reason=\"{}\": this was its last attempt",
                         id.queue(),
                         id.sequence(),
                         attempt,
-                        letters,
-                        Printable.of(why));
+                        deadLetterQueue,
+                        Printable.of(shortReason));
             }
         }
     }
@@ -105,17 +101,17 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public CompletableFuture<Void> ackAsync() {
-        return writing(new DeliveryAction.Ack(id), true);
+        return settleAsync(new DeliveryAction.Ack(id), true);
     }
 
     @Override
     public CompletableFuture<Void> extendAsync(Duration lease) {
-        return writing(new DeliveryAction.Extend(id, DeliveryLimits.lease(lease)), true);
+        return settleAsync(new DeliveryAction.Extend(id, DeliveryLimits.lease(lease)), true);
     }
 
     @Override
     public CompletableFuture<Void> releaseAsync() {
-        return writing(new DeliveryAction.Nack(id, 0, false, ""), false);
+        return settleAsync(new DeliveryAction.Nack(id, 0, false, ""), false);
     }
 
     @Override
@@ -123,12 +119,12 @@ final class ClusterDelivery<E> implements Delivery<E> {
         return new AtomicPart.Ack(id.queue(), id());
     }
 
-    /** Whether the delivery was valid. It comes behind no creation: a queue that was deleted must not come back by it. */
+    /** Returns whether the delivery was still valid. Bypasses lazy creation, which would bring back a deleted queue. */
     private boolean write(DeliveryAction.Settling action) {
         return wasValid(ClusterCalls.write(client, action, timeoutNanos));
     }
 
-    private CompletableFuture<Void> writing(DeliveryAction.Settling action, boolean mustBeValid) {
+    private CompletableFuture<Void> settleAsync(DeliveryAction.Settling action, boolean mustBeValid) {
         return ClusterCalls.writing(client, action, timeoutNanos, done -> {
             boolean valid = wasValid(done);
             if (mustBeValid) {

@@ -30,45 +30,30 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map of the cluster for this node's callers.
+ * A handle to a replicated map, for the callers of this node.
  *
  * @param <K> type of the keys
  * @param <V> type of the values
  */
 public final class ClusterMap<K, V> implements DistributedMap<K, V> {
-    /** What this node has applied of a map; thread-safe. */
+    /** Access to the map in the state that this node has applied. Thread-safe. */
     public interface Local {
-        /**
-         * The value of a key.
-         *
-         * @param key the key
-         * @return the value, or null
-         */
+        /** Returns the value of a key, or null. */
         byte @Nullable [] get(byte[] key);
 
-        /**
-         * Tells listeners what this node applies.
-         *
-         * @return the watch
-         */
+        /** The source of changes for listeners. */
         default MapWatch watch() {
-            throw new UnsupportedOperationException("no listeners here");
+            throw new UnsupportedOperationException("this map does not support listeners");
         }
 
-        /**
-         * Runs the listeners.
-         *
-         * @return their threads
-         */
         default ListenerThreads listenerThreads() {
-            throw new UnsupportedOperationException("no listeners here");
+            throw new UnsupportedOperationException("this map does not support listeners");
         }
 
         /**
          * Waits briefly until this node has applied an entry.
          *
-         * @param index the entry's index
-         * @return a state that includes it, or null if this node lags or its state is not trusted
+         * @return a state that includes the entry, or null if this node lags or its state is not trusted
          */
         default @Nullable GridState stateIncluding(long index) {
             return null;
@@ -78,30 +63,26 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     private final String name;
     private final MapPayloads<K, V> payloads;
     private final GridClient client;
-    private final ClusterCalls door;
+    private final ClusterCalls calls;
     private final Local local;
     private final Set<K> keySet = new MapViews.Keys<>(this);
     private final Collection<V> values = new MapViews.Values<>(this);
     private final Set<Entry<K, V>> entrySet = new MapViews.Entries<>(this);
 
     /**
-     * A map; nothing is sent before the first operation.
+     * Creates a handle. Nothing is sent before the first operation.
      *
-     * @param settings what to create it with
-     * @param keys codec of the keys
-     * @param values codec of the values
-     * @param client the node's client
-     * @param local what this node has applied
-     * @param timeoutNanos {@code operation.timeout}
+     * @param settings used if the map does not exist yet
+     * @param timeoutNanos the value of {@code operation.timeout}
      */
     public ClusterMap(
             MapSettings settings, Codec<K> keys, Codec<V> values, GridClient client, Local local, long timeoutNanos) {
         this.name = settings.name();
         this.client = client;
         this.local = local;
-        this.door = new ClusterCalls(client, new CatalogAction.CreateMap(settings), timeoutNanos, keys, values);
+        this.calls = new ClusterCalls(client, new CatalogAction.CreateMap(settings), timeoutNanos, keys, values);
         this.payloads = new MapPayloads<>(
-                name, keys, values, () -> door.keyLevel(name), () -> door.level(new Query.MapSize(name)));
+                name, keys, values, () -> calls.keyLevel(name), () -> calls.level(new Query.MapSize(name)));
     }
 
     @Override
@@ -109,38 +90,38 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return name;
     }
 
-    // ---- single operations
+    // ---- single-key operations
 
     @Override
     public @Nullable V get(Object key) {
-        return value(door.read(getting(key)));
+        return value(calls.read(getQuery(key)));
     }
 
     @Override
     public @Nullable V put(K key, V value) {
-        return before(door.write(putting(key, value, MapAction.Condition.ALWAYS)));
+        return previousValue(calls.write(putting(key, value, MapAction.Condition.ALWAYS)));
     }
 
     @Override
     public @Nullable V putIfAbsent(K key, V value) {
-        return before(door.write(putting(key, value, MapAction.Condition.ABSENT)));
+        return previousValue(calls.write(putting(key, value, MapAction.Condition.ABSENT)));
     }
 
     @Override
     public @Nullable V replace(K key, V value) {
-        return before(door.write(putting(key, value, MapAction.Condition.PRESENT)));
+        return previousValue(calls.write(putting(key, value, MapAction.Condition.PRESENT)));
     }
 
     @Override
     public @Nullable V remove(Object key) {
-        return before(door.write(removal(key)));
+        return previousValue(calls.write(removeAction(key)));
     }
 
     @Override
     public Versioned<V> getVersioned(K key) {
-        Answer.Value there = Failures.expect(Answer.Value.class, door.read(getting(key)));
-        byte[] value = there.value();
-        return value == null ? new Versioned<>(null, 0) : new Versioned<>(payloads.decodeValue(value), there.version());
+        Answer.Value answer = Failures.expect(Answer.Value.class, calls.read(getQuery(key)));
+        byte[] value = answer.value();
+        return value == null ? new Versioned<>(null, 0) : new Versioned<>(payloads.decodeValue(value), answer.version());
     }
 
     @Override
@@ -148,15 +129,15 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         MapAction.Condition condition = version == 0 ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
         MapAction.Put put = putting(key, value, condition);
         MapAction.Put conditional = new MapAction.Put(name, put.key(), put.value(), condition, version);
-        return Failures.expect(Result.Previous.class, door.write(conditional)).done();
+        return Failures.expect(Result.Previous.class, calls.write(conditional)).done();
     }
 
     @Override
     public @Nullable V put(K key, V value, Duration ttl) {
         MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
         long nanos = DeliveryLimits.ttl(ttl);
-        Failures.requireLevel(client, door.level(new Query.MapSize(name)), "values with a time to live");
-        return before(door.write(new MapAction.PutWithTtl(put, nanos)));
+        Failures.requireLevel(client, calls.level(new Query.MapSize(name)), "values with a time to live");
+        return previousValue(calls.write(new MapAction.PutWithTtl(put, nanos)));
     }
 
     @Override
@@ -169,7 +150,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public MapSubscription addListener(MapListener<? super K, ? super V> listener, long afterIndex) {
         if (afterIndex < 0) {
-            throw new IllegalArgumentException("a listener of map " + name + " behind index " + afterIndex);
+            throw new IllegalArgumentException("afterIndex = " + afterIndex + " is not allowed for a listener of map " + name + ": 0 or more");
         }
         MapPosition after = new MapPosition(MapPosition.START.clusterId(), afterIndex);
         boolean reset = isAheadOfCluster(afterIndex);
@@ -191,34 +172,34 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     private long commitIndex() {
-        return door.read(new Query.MapSize(name)).index();
+        return calls.read(new Query.MapSize(name)).index();
     }
 
     private MapSubscription follow(
             MapListener<? super K, ? super V> listener, Function<MapWatch.Sink, MapWatch.Subscription> subscribe) {
         Objects.requireNonNull(listener, "listener");
-        door.ensureCreated(new Query.MapSize(name));
+        calls.ensureCreated(new Query.MapSize(name));
         return new MapFollower<>(local.listenerThreads(), name, payloads, listener, subscribe);
     }
 
     @Override
     public AtomicPart putting(K key, V value) {
         MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
-        door.ensureCreated(new Query.MapSize(name));
+        calls.ensureCreated(new Query.MapSize(name));
         return new AtomicPart.Put(name, put.key(), put.value());
     }
 
     @Override
     public AtomicPart removing(K key) {
         byte[] encoded = payloads.encodeKey(key);
-        door.ensureCreated(new Query.MapSize(name));
+        calls.ensureCreated(new Query.MapSize(name));
         return new AtomicPart.Remove(name, encoded);
     }
 
     @Override
     public AtomicPart expecting(K key, long version) {
         byte[] encoded = payloads.encodeKey(key);
-        door.ensureCreated(new Query.MapSize(name));
+        calls.ensureCreated(new Query.MapSize(name));
         return new AtomicPart.Expect(name, encoded, version);
     }
 
@@ -227,35 +208,35 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         Objects.requireNonNull(key, "key");
         int level = client.keyLevel(name);
         byte[] value = level == GridClient.UNKNOWN ? null : local.get(payloads.encodeKey(key, level));
-        door.checkClassesLocally();
+        calls.checkClassesLocally();
         return value == null ? null : payloads.decodeValue(value);
     }
 
     @Override
     public CompletableFuture<@Nullable V> getAsync(K key) {
-        return door.reading(door.byKeyLevel(level -> new Query.Get(name, payloads.encodeKey(key, level))), this::value);
+        return calls.reading(calls.byKeyLevel(level -> new Query.Get(name, payloads.encodeKey(key, level))), this::value);
     }
 
     @Override
     public CompletableFuture<@Nullable V> putAsync(K key, V value) {
-        return door.writing(
-                door.byKeyLevel(level -> putting(key, value, MapAction.Condition.ALWAYS, level)), this::before);
+        return calls.writing(
+                calls.byKeyLevel(level -> putting(key, value, MapAction.Condition.ALWAYS, level)), this::previousValue);
     }
 
     @Override
     public CompletableFuture<@Nullable V> putIfAbsentAsync(K key, V value) {
-        return door.writing(
-                door.byKeyLevel(level -> putting(key, value, MapAction.Condition.ABSENT, level)), this::before);
+        return calls.writing(
+                calls.byKeyLevel(level -> putting(key, value, MapAction.Condition.ABSENT, level)), this::previousValue);
     }
 
     @Override
     public CompletableFuture<@Nullable V> removeAsync(K key) {
-        return door.writing(
-                door.byKeyLevel(level -> new MapAction.Remove(name, payloads.encodeKey(key, level), null)),
-                this::before);
+        return calls.writing(
+                calls.byKeyLevel(level -> new MapAction.Remove(name, payloads.encodeKey(key, level), null)),
+                this::previousValue);
     }
 
-    // ---- in rounds: the function and equals run here
+    // ---- optimistic updates: functions and equals run on the calling thread
 
     @Override
     public boolean remove(Object key, @Nullable Object value) {
@@ -263,14 +244,14 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         if (value == null) {
             return false;
         }
-        MapPayloads<K, V>.Sought sought = payloads.sought(value);
-        MapRounds rounds = rounds(payloads.encodeKey(key));
+        MapPayloads<K, V>.Sought matcher = payloads.sought(value);
+        MapRounds update = newUpdate(payloads.encodeKey(key));
         while (true) {
-            MapRounds.Present present = rounds.read();
-            if (!sought.is(present.value())) {
+            MapRounds.Present current = update.read();
+            if (!matcher.is(current.value())) {
                 return false;
             }
-            if (rounds.remove(present)) {
+            if (update.remove(current)) {
                 return true;
             }
         }
@@ -278,16 +259,16 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public boolean replace(K key, V oldValue, V newValue) {
-        MapPayloads<K, V>.Sought sought = payloads.sought(oldValue);
+        MapPayloads<K, V>.Sought matcher = payloads.sought(oldValue);
         byte[] encoded = payloads.encodeKey(key);
         byte[] next = payloads.encodeValue(newValue, encoded);
-        MapRounds rounds = rounds(encoded);
+        MapRounds update = newUpdate(encoded);
         while (true) {
-            MapRounds.Present present = rounds.read();
-            if (!sought.is(present.value())) {
+            MapRounds.Present current = update.read();
+            if (!matcher.is(current.value())) {
                 return false;
             }
-            if (rounds.put(present, next)) {
+            if (update.put(current, next)) {
                 return true;
             }
         }
@@ -296,13 +277,13 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
         Objects.requireNonNull(function, "function");
-        return update(payloads.encodeKey(key), null, present -> function.apply(key, present));
+        return update(payloads.encodeKey(key), null, current -> function.apply(key, current));
     }
 
     @Override
     public @Nullable V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends @Nullable V> function) {
         Objects.requireNonNull(function, "function");
-        return update(payloads.encodeKey(key), null, present -> present == null ? null : function.apply(key, present));
+        return update(payloads.encodeKey(key), null, current -> current == null ? null : function.apply(key, current));
     }
 
     @Override
@@ -310,21 +291,21 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         Objects.requireNonNull(value, "value");
         Objects.requireNonNull(function, "function");
         return update(
-                payloads.encodeKey(key), null, present -> present == null ? value : function.apply(present, value));
+                payloads.encodeKey(key), null, current -> current == null ? value : function.apply(current, value));
     }
 
     @Override
     public @Nullable V computeIfAbsent(K key, Function<? super K, ? extends @Nullable V> function) {
         Objects.requireNonNull(function, "function");
         byte[] encoded = payloads.encodeKey(key);
-        MapRounds rounds = rounds(encoded);
+        MapRounds update = newUpdate(encoded);
         while (true) {
-            MapRounds.Present present = rounds.read();
-            if (present.value() != null) {
-                return payloads.decodeValue(present.value());
+            MapRounds.Present current = update.read();
+            if (current.value() != null) {
+                return payloads.decodeValue(current.value());
             }
             V next = function.apply(key);
-            if (next == null || rounds.put(present, payloads.encodeValue(next, encoded))) {
+            if (next == null || update.put(current, payloads.encodeValue(next, encoded))) {
                 return next;
             }
         }
@@ -340,34 +321,37 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
             update(
                     entry.key,
                     new MapRounds.Present(entry.value, entry.version),
-                    present -> present == null
-                            ? null // removed meanwhile
-                            : Objects.requireNonNull(function.apply(key, present), "the function's value"));
+                    current -> current == null
+                            ? null // removed concurrently
+                            : Objects.requireNonNull(function.apply(key, current), "the function's value"));
         }
     }
 
-    /** Gives a key the function's value, or none for null. The first round goes by what is known of the present value. */
+    /**
+     * Sets a key to the function's result, or removes it for null. The first attempt uses {@code known} instead of a
+     * read.
+     */
     private @Nullable V update(
             byte[] key, MapRounds.@Nullable Present known, Function<@Nullable V, @Nullable V> function) {
-        MapRounds rounds = rounds(key);
-        MapRounds.Present present = known == null ? rounds.read() : known;
+        MapRounds update = newUpdate(key);
+        MapRounds.Present current = known == null ? update.read() : known;
         while (true) {
-            byte[] value = present.value();
+            byte[] value = current.value();
             V next = function.apply(value == null ? null : payloads.decodeValue(value));
-            if (next == null ? rounds.remove(present) : rounds.put(present, payloads.encodeValue(next, key))) {
+            if (next == null ? update.remove(current) : update.put(current, payloads.encodeValue(next, key))) {
                 return next;
             }
-            present = rounds.read();
+            current = update.read();
         }
     }
 
-    private MapRounds rounds(byte[] key) {
-        return new MapRounds(name, door, key);
+    private MapRounds newUpdate(byte[] key) {
+        return new MapRounds(name, calls, key);
     }
 
-    // ---- the whole map
+    // ---- bulk operations
 
-    /** Encodes all entries first: one that is refused costs nothing. */
+    /** Encodes all entries first, so that an invalid one fails the call before anything is written. */
     @Override
     public void putAll(Map<? extends K, ? extends V> map) {
         List<Encoded> entries = new ArrayList<>();
@@ -380,7 +364,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
                     name,
                     chunk.stream().map(Encoded::key).toList(),
                     chunk.stream().map(Encoded::value).toList());
-            Failures.expect(Result.Done.class, door.write(put));
+            Failures.expect(Result.Done.class, calls.write(put));
         }
     }
 
@@ -392,12 +376,12 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public void clear() {
-        Failures.expect(Result.Done.class, door.write(new MapAction.ClearMap(name)));
+        Failures.expect(Result.Done.class, calls.write(new MapAction.ClearMap(name)));
     }
 
     @Override
     public long sizeAsLong() {
-        return Failures.expect(Answer.Count.class, door.read(new Query.MapSize(name)))
+        return Failures.expect(Answer.Count.class, calls.read(new Query.MapSize(name)))
                 .value();
     }
 
@@ -413,15 +397,15 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public boolean containsKey(Object key) {
-        return Failures.expect(Answer.Value.class, door.read(getting(key))).value() != null;
+        return Failures.expect(Answer.Value.class, calls.read(getQuery(key))).value() != null;
     }
 
     @Override
     public boolean containsValue(Object value) {
-        MapPayloads<K, V>.Sought sought = payloads.sought(value);
+        MapPayloads<K, V>.Sought matcher = payloads.sought(value);
         MapPages pages = pages();
         while (pages.hasNext()) {
-            if (sought.is(pages.next().value)) {
+            if (matcher.is(pages.next().value)) {
                 return true;
             }
         }
@@ -443,7 +427,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return entrySet;
     }
 
-    /** As Map says: by the entries. Reads this map once. */
+    /** Compares entries, as {@link Map#equals} specifies, in one pass over this map. */
     @Override
     public boolean equals(@Nullable Object object) {
         if (object == this) {
@@ -475,45 +459,45 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return entrySet.hashCode();
     }
 
-    // ---- for the views
+    // ---- used by the views
 
     MapPayloads<K, V> payloads() {
         return payloads;
     }
 
     MapPages pages() {
-        return new MapPages(name, door, local);
+        return new MapPages(name, calls, local);
     }
 
     boolean contains(Object key, Object value) {
         return payloads.sought(value)
-                .is(Failures.expect(Answer.Value.class, door.read(getting(key))).value());
+                .is(Failures.expect(Answer.Value.class, calls.read(getQuery(key))).value());
     }
 
     void set(MapPages.Stored entry, V value) {
         byte[] bytes = payloads.encodeValue(value, entry.key);
         MapAction.Put put = new MapAction.Put(name, entry.key, bytes, MapAction.Condition.ALWAYS, 0);
-        Failures.expect(Result.Previous.class, door.write(put));
+        Failures.expect(Result.Previous.class, calls.write(put));
         entry.value = bytes;
         entry.version = 0;
     }
 
-    /** Removes a key, whatever its value; false if there was none. */
+    /** Removes a key regardless of its value. Returns false if it was absent. */
     boolean removeKey(byte[] key) {
-        return Failures.expect(Result.Previous.class, door.write(new MapAction.Remove(name, key, null)))
+        return Failures.expect(Result.Previous.class, calls.write(new MapAction.Remove(name, key, null)))
                 .done();
     }
 
-    /** Removes an entry unless its key has another value by now. */
+    /** Removes an entry unless its value has changed since it was read. */
     boolean removeUnchanged(MapPages.Stored entry) {
-        MapRounds rounds = rounds(entry.key);
-        MapRounds.Present present =
-                entry.version == 0 ? rounds.read() : new MapRounds.Present(entry.value, entry.version);
-        while (Arrays.equals(present.value(), entry.value)) {
-            if (rounds.remove(present)) {
+        MapRounds update = newUpdate(entry.key);
+        MapRounds.Present current =
+                entry.version == 0 ? update.read() : new MapRounds.Present(entry.value, entry.version);
+        while (Arrays.equals(current.value(), entry.value)) {
+            if (update.remove(current)) {
                 return true;
             }
-            present = rounds.read();
+            current = update.read();
         }
         return false;
     }
@@ -525,11 +509,11 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return value == null ? null : payloads.decodeValue(value);
     }
 
-    private @Nullable V before(GridClient.Done done) {
+    private @Nullable V previousValue(GridClient.Done done) {
         return payloads.decodeFormer(Failures.expect(Result.Previous.class, done));
     }
 
-    private Query.Get getting(Object key) {
+    private Query.Get getQuery(Object key) {
         return new Query.Get(name, payloads.encodeKey(key));
     }
 
@@ -538,14 +522,14 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         return new MapAction.Put(name, encoded, payloads.encodeValue(value, encoded), condition, 0);
     }
 
-    /** For a level of the keys: the cluster's is not lower. */
+    /** Encodes for a given feature level of the keys. The cluster's level is at least that. */
     private MapAction.Put putting(K key, V value, MapAction.Condition condition, int keyLevel) {
         byte[] encoded = payloads.encodeKey(key, keyLevel);
-        byte[] bytes = payloads.encodeValue(value, encoded, Math.max(keyLevel, door.levelNow()));
+        byte[] bytes = payloads.encodeValue(value, encoded, Math.max(keyLevel, calls.levelNow()));
         return new MapAction.Put(name, encoded, bytes, condition, 0);
     }
 
-    private MapAction.Remove removal(Object key) {
+    private MapAction.Remove removeAction(Object key) {
         return new MapAction.Remove(name, payloads.encodeKey(key), null);
     }
 

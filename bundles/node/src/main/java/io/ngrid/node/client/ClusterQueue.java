@@ -35,7 +35,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue of the cluster for this node's callers.
+ * A handle to a replicated queue, for the callers of this node.
  *
  * @param <E> type of the elements
  */
@@ -45,24 +45,22 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     private final String name;
     private final Codec<E> codec;
     private final GridClient client;
-    private final ClusterCalls door;
+    private final ClusterCalls calls;
     private final DeadLetters deadLetters;
-    private final Deliveries<E> deliveries;
+    private final Deliveries<E> receiver;
     private final BiConsumer<QueueConsumer, Class<?>> workers;
 
     /**
-     * A queue; nothing is sent before the first operation.
+     * Creates a handle. Nothing is sent before the first operation.
      *
-     * @param settings what to create it with
-     * @param codec codec of the elements
-     * @param client the node's client
-     * @param timeoutNanos {@code operation.timeout}
+     * @param settings used if the queue does not exist yet
+     * @param timeoutNanos the value of {@code operation.timeout}
      */
     public ClusterQueue(QueueSettings settings, Codec<E> codec, GridClient client, long timeoutNanos) {
         this(settings, codec, client, timeoutNanos, (worker, listener) -> {});
     }
 
-    /** A queue that reports each worker that is started on it, with the class of its listener. */
+    /** Creates a handle that reports each worker started on it, with the class of the worker's listener. */
     public ClusterQueue(
             QueueSettings settings,
             Codec<E> codec,
@@ -73,9 +71,9 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         this.name = settings.name();
         this.codec = codec;
         this.client = client;
-        this.door = new ClusterCalls(client, new CatalogAction.CreateQueue(settings), timeoutNanos, codec);
-        this.deadLetters = new DeadLetters(name, client, door);
-        this.deliveries = new Deliveries<>(name, client, door, this::decode);
+        this.calls = new ClusterCalls(client, new CatalogAction.CreateQueue(settings), timeoutNanos, codec);
+        this.deadLetters = new DeadLetters(name, client, calls);
+        this.receiver = new Deliveries<>(name, client, calls, this::decode);
     }
 
     @Override
@@ -88,67 +86,70 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         workers.accept(consumer, listener);
     }
 
-    // ---- offering
+    // ---- offers
 
     @Override
     public boolean offer(E element) {
-        return isDone(door.write(appending(element)));
+        return isAccepted(calls.write(offerAction(element)));
     }
 
     @Override
     public boolean offer(E element, long timeout, TimeUnit unit) throws InterruptedException {
-        return offerWithin(appending(element), unit.toNanos(timeout));
+        return offerWithin(offerAction(element), unit.toNanos(timeout));
     }
 
     @Override
     public boolean offer(E element, Duration timeout) throws InterruptedException {
-        return offerWithin(appending(element), DeliveryLimits.saturatedNanos(timeout));
+        return offerWithin(offerAction(element), DeliveryLimits.saturatedNanos(timeout));
     }
 
     @Override
     public void put(E element) throws InterruptedException {
-        QueueAction.Offer offer = appending(element);
-        while (!isDone(door.offerWaiting(offer, door.timeoutNanos()))) {
-            // full: every round asks the cluster anew, so that trouble throws
+        QueueAction.Offer offer = offerAction(element);
+        while (!isAccepted(calls.offerWaiting(offer, calls.timeoutNanos()))) {
+            // Still full. Each round is a new request, so an outage throws instead of blocking forever.
         }
     }
 
     @Override
     public boolean offerAll(Collection<? extends E> elements) {
         List<byte[]> bodies = encodeAll(elements, level());
-        return bodies.isEmpty() || isDone(door.write(new QueueAction.Offer(name, bodies)));
+        return bodies.isEmpty() || isAccepted(calls.write(new QueueAction.Offer(name, bodies)));
     }
 
-    /** Encodes all elements first: one that is refused costs nothing, and a view of this queue has an end. */
+    /**
+     * Encodes all elements first, so that an invalid one fails the call before anything is written, and adding a view
+     * of this queue terminates.
+     */
     @Override
     public boolean addAll(Collection<? extends E> elements) {
-        refuseItself(elements, "a queue cannot be added to itself");
+        checkNotSelf(elements, "a queue cannot be added to itself");
         List<byte[]> bodies = Payloads.encodeEach(codec, elements, level(), "an element");
         for (List<byte[]> chunk : Payloads.chunks(bodies, Payloads::size)) {
-            if (!isDone(door.write(new QueueAction.Offer(name, chunk)))) {
-                chunk.forEach(this::addWhileThereIsRoom);
+            if (!isAccepted(calls.write(new QueueAction.Offer(name, chunk)))) {
+                chunk.forEach(this::addOrThrow);
             }
         }
         return !bodies.isEmpty();
     }
 
-    private void addWhileThereIsRoom(byte[] body) {
-        if (!isDone(door.write(new QueueAction.Offer(name, List.of(body))))) {
+    private void addOrThrow(byte[] body) {
+        if (!isAccepted(calls.write(new QueueAction.Offer(name, List.of(body))))) {
             throw new IllegalStateException("Queue full");
         }
     }
 
     @Override
     public CompletableFuture<Boolean> offerAsync(E element) {
-        return door.writing(appending(element, door.levelNow()), ClusterQueue::isDone);
+        return calls.writing(offerAction(element, calls.levelNow()), ClusterQueue::isAccepted);
     }
 
     @Override
     public CompletableFuture<Boolean> offerAllAsync(Collection<? extends E> elements) {
-        List<byte[]> bodies = encodeAll(elements, door.levelNow());
+        List<byte[]> bodies = encodeAll(elements, calls.levelNow());
         return bodies.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : door.writing(new QueueAction.Offer(name, bodies), ClusterQueue::isDone);
+                : calls.writing(new QueueAction.Offer(name, bodies), ClusterQueue::isAccepted);
     }
 
     @Override
@@ -160,7 +161,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
             throw new IllegalArgumentException(
                     "no elements for " + id + ": an operation with an ID offers at least one");
         }
-        return isDone(door.write(
+        return isAccepted(calls.write(
                 new CompositeAction.Once(id.producer(), id.sequence(), new QueueAction.Offer(name, bodies))));
     }
 
@@ -168,44 +169,44 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     public boolean offerDelayed(E element, Duration delay) {
         long nanos = DeliveryLimits.delay(delay);
         int level = level();
-        QueueAction.Offer offer = appending(element, level);
+        QueueAction.Offer offer = offerAction(element, level);
         if (nanos == 0) {
-            return isDone(door.write(offer));
+            return isAccepted(calls.write(offer));
         }
         Failures.requireLevel(client, level, "delayed offers");
-        return isDone(door.write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos)));
+        return isAccepted(calls.write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos)));
     }
 
     @Override
     public AtomicPart offering(E element, Duration delay) {
         DeliveryLimits.delay(delay);
-        door.ensureCreated(new Query.QueueSize(name));
-        return new AtomicPart.Offer(name, appending(element).bodies().get(0), delay);
+        calls.ensureCreated(new Query.QueueSize(name));
+        return new AtomicPart.Offer(name, offerAction(element).bodies().get(0), delay);
     }
 
     private boolean offerWithin(QueueAction.Offer offer, long nanos) throws InterruptedException {
         long end = System.nanoTime() + Math.max(0, nanos);
-        long left = nanos;
+        long remaining = nanos;
         while (true) {
-            if (isDone(door.offerWaiting(offer, Math.min(left, door.timeoutNanos())))) {
+            if (isAccepted(calls.offerWaiting(offer, Math.min(remaining, calls.timeoutNanos())))) {
                 return true;
             }
-            left = end - System.nanoTime();
-            if (left <= 0) {
+            remaining = end - System.nanoTime();
+            if (remaining <= 0) {
                 return false;
             }
         }
     }
 
     private int level() {
-        return door.level(new Query.QueueSize(name));
+        return calls.level(new Query.QueueSize(name));
     }
 
-    private QueueAction.Offer appending(E element) {
-        return appending(element, level());
+    private QueueAction.Offer offerAction(E element) {
+        return offerAction(element, level());
     }
 
-    private QueueAction.Offer appending(E element, int level) {
+    private QueueAction.Offer offerAction(E element, int level) {
         Objects.requireNonNull(element, "element");
         return new QueueAction.Offer(name, List.of(Payloads.encode(codec, element, level, "an element")));
     }
@@ -214,15 +215,15 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return Payloads.encodeAll(codec, elements, level, "an element");
     }
 
-    private static boolean isDone(GridClient.Done done) {
+    private static boolean isAccepted(GridClient.Done done) {
         return Failures.expect(Result.Flag.class, done).value();
     }
 
-    // ---- taking
+    // ---- polls and receives
 
     @Override
     public @Nullable E poll() {
-        return first(door.write(new QueueAction.Poll(name, 1)));
+        return first(calls.write(new QueueAction.Poll(name, 1)));
     }
 
     @Override
@@ -238,7 +239,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public E take() throws InterruptedException {
         while (true) {
-            E element = first(door.pollWaiting(new QueueAction.Poll(name, 1), door.timeoutNanos()));
+            E element = first(calls.pollWaiting(new QueueAction.Poll(name, 1), calls.timeoutNanos()));
             if (element != null) {
                 return element;
             }
@@ -247,7 +248,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public List<E> pollBatch(int max) {
-        return decoded(door.write(new QueueAction.Poll(name, checkedBatch(max))));
+        return decoded(calls.write(new QueueAction.Poll(name, checkedBatch(max))));
     }
 
     @Override
@@ -257,42 +258,42 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public CompletableFuture<@Nullable E> pollAsync() {
-        return taking(1, elements -> elements.isEmpty() ? null : elements.get(0));
+        return startPoll(1, elements -> elements.isEmpty() ? null : elements.get(0));
     }
 
     @Override
     public CompletableFuture<List<E>> pollBatchAsync(int max) {
-        return taking(checkedBatch(max), Function.identity());
+        return startPoll(checkedBatch(max), Function.identity());
     }
 
-    private <T extends @Nullable Object> CompletableFuture<T> taking(int max, Function<List<E>, T> result) {
-        Operation<GridClient.Done, Batch<E>> poll = door.writing(new QueueAction.Poll(name, max), this::batch);
-        PollFuture<T> answer = new PollFuture<>(poll);
-        Executor callbacks = door.callbackExecutor();
+    private <T extends @Nullable Object> CompletableFuture<T> startPoll(int max, Function<List<E>, T> result) {
+        Operation<GridClient.Done, Batch<E>> poll = calls.writing(new QueueAction.Poll(name, max), this::batch);
+        PollFuture<T> future = new PollFuture<>(poll);
+        Executor callbacks = calls.callbackExecutor();
         var unused = poll.whenComplete((batch, error) -> {
             if (error != null) {
-                answer.completeExceptionally(error);
-            } else if (answer.claim()) {
+                future.completeExceptionally(error);
+            } else if (future.claim()) {
                 if (batch.undecodable().isEmpty()) {
-                    answer.deliver(result.apply(batch.elements()));
+                    future.deliver(result.apply(batch.elements()));
                 } else {
                     var unusedStage = deadLetters
                             .keep(batch.undecodable(), batch.elements())
-                            .thenAcceptAsync(answer::deliverPartly, callbacks);
+                            .thenAcceptAsync(future::deliverPartly, callbacks);
                 }
             }
         });
-        return answer;
+        return future;
     }
 
     @Override
     public List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException {
-        return deliveries.receive(max, wait, lease);
+        return receiver.receive(max, wait, lease);
     }
 
     @Override
     public Delivery<E> resume(Delivery<E> delivery) {
-        return deliveries.resume(delivery);
+        return receiver.resume(delivery);
     }
 
     @Override
@@ -313,23 +314,23 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     @Override
     public int drainTo(Collection<? super E> target, int max) {
         Objects.requireNonNull(target, "target");
-        refuseItself(target, "a queue cannot be drained into itself");
-        int there = max <= 0 ? 0 : (int) Math.min(max, sizeAsLong());
-        if (there <= QueueDrain.BATCH) { // usually a single atomic poll
-            return there == 0 ? 0 : new QueueDrain<>(name, this::take, target).run(there);
+        checkNotSelf(target, "a queue cannot be drained into itself");
+        int initialSize = max <= 0 ? 0 : (int) Math.min(max, sizeAsLong());
+        if (initialSize <= QueueDrain.BATCH) { // usually a single atomic poll
+            return initialSize == 0 ? 0 : new QueueDrain<>(name, this::take, target).run(initialSize);
         }
-        QueueBounds bounds = new QueueBounds(name, door);
+        QueueBounds bounds = new QueueBounds(name, calls);
         long end = bounds.end(0);
         return new QueueDrain<E>(
                         name, wanted -> take((int) Math.min(wanted, Math.max(0, end - bounds.first(0)))), target)
-                .run(there);
+                .run(initialSize);
     }
 
     private QueueDrain.Taken<E> take(int max) {
         if (max == 0) {
             return new QueueDrain.Taken<>(List.of(), null);
         }
-        Batch<E> batch = batch(door.write(new QueueAction.Poll(name, max)));
+        Batch<E> batch = batch(calls.write(new QueueAction.Poll(name, max)));
         return new QueueDrain.Taken<>(
                 batch.elements(),
                 batch.undecodable().isEmpty()
@@ -337,8 +338,8 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
                         : deadLetters.keep(batch.undecodable(), List.of()).join());
     }
 
-    /** Another handle of the same queue is the queue too. */
-    private void refuseItself(Collection<?> elements, String message) {
+    /** Also detects another handle to the same queue. */
+    private void checkNotSelf(Collection<?> elements, String message) {
         if (elements instanceof ClusterQueue<?> other && other.name.equals(name) && other.client == client) {
             throw new IllegalArgumentException(message);
         }
@@ -346,18 +347,18 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public void clear() {
-        Failures.expect(Result.Done.class, door.write(new QueueAction.Clear(name)));
+        Failures.expect(Result.Done.class, calls.write(new QueueAction.Clear(name)));
     }
 
     private GridClient.Done pollWithin(int max, long nanos) throws InterruptedException {
         QueueAction.Poll poll = new QueueAction.Poll(name, max);
         long end = System.nanoTime() + Math.max(0, nanos);
-        long left = nanos;
+        long remaining = nanos;
         while (true) {
-            // Never longer than operation.timeout at a time: every round asks the cluster anew, so that trouble throws.
-            GridClient.Done done = door.pollWaiting(poll, Math.min(left, door.timeoutNanos()));
-            left = end - System.nanoTime();
-            if (left <= 0
+            // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
+            GridClient.Done done = calls.pollWaiting(poll, Math.min(remaining, calls.timeoutNanos()));
+            remaining = end - System.nanoTime();
+            if (remaining <= 0
                     || !Failures.expect(Result.Polled.class, done).sequences().isEmpty()) {
                 return done;
             }
@@ -377,7 +378,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return batch.elements();
     }
 
-    /** Elements taken together: one that cannot be decoded does not cost the others. */
+    /** Elements that were polled together. One that cannot be decoded must not lose the others. */
     private record Batch<E>(List<E> elements, List<DeadLetters.Letter> undecodable) {}
 
     private Batch<E> batch(GridClient.Done done) {
@@ -394,7 +395,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return batch;
     }
 
-    // ---- looking
+    // ---- reads
 
     @Override
     public @Nullable E peek() {
@@ -407,12 +408,12 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         if (offset < 0) {
             throw new IllegalArgumentException("offset = " + offset + " is not allowed: 0 or more");
         }
-        GridClient.Read page = door.read(new Query.Browse(name, offset, checkedBatch(max)));
+        GridClient.Read page = calls.read(new Query.Browse(name, offset, checkedBatch(max)));
         List<E> found = new ArrayList<>(decoded(page));
-        while (found.size() < max && !page.bodies().isEmpty()) { // a page may be short because it is full of bytes
+        while (found.size() < max && !page.bodies().isEmpty()) { // a page may be cut short by its byte limit
             List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences();
             long next = sequences.get(sequences.size() - 1) + 1;
-            page = door.read(new Query.BrowseFrom(name, next, max - found.size()));
+            page = calls.read(new Query.BrowseFrom(name, next, max - found.size()));
             found.addAll(decoded(page));
         }
         return found;
@@ -429,10 +430,10 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public Iterator<E> iterator() {
-        return new QueueIterator<>(name, door, this::decode);
+        return new QueueIterator<>(name, calls, this::decode);
     }
 
-    /** Without a size: it would be wrong when others offer or take meanwhile. */
+    /** Reports no size, because concurrent offers and polls would invalidate it. */
     @Override
     public Spliterator<E> spliterator() {
         return Spliterators.spliteratorUnknownSize(
@@ -446,7 +447,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public long sizeAsLong() {
-        return Failures.expect(Answer.Count.class, door.read(new Query.QueueSize(name)))
+        return Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(name)))
                 .value();
     }
 
@@ -455,35 +456,36 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         return saturated(sizeAsLong());
     }
 
-    /** Elements that others have and those that wait need room too [Q3]. */
+    /** Leased and delayed elements also count against the capacity [Q3]. */
     @Override
     public int remainingCapacity() {
-        Answer.Queue queue = Failures.expect(Answer.Queue.class, door.read(new Query.QueueInfo(name)));
+        Answer.Queue queue = Failures.expect(Answer.Queue.class, calls.read(new Query.QueueInfo(name)));
         long capacity = queue.settings().capacity();
         if (capacity == Long.MAX_VALUE) {
             return Integer.MAX_VALUE;
         }
-        long present = level() >= FeatureLevel.DELIVERIES ? present() : queue.size();
-        return saturated(Math.max(0, capacity - present));
+        long storedCount = level() >= FeatureLevel.DELIVERIES ? storedCount() : queue.size();
+        return saturated(Math.max(0, capacity - storedCount));
     }
 
     @Override
     public boolean isStrictlyOrdered() {
-        return deliveries.isStrictlyOrdered();
+        return receiver.isStrictlyOrdered();
     }
 
-    private long present() {
-        QueueCounts counts = Failures.expect(Answer.Deliveries.class, door.read(new Query.Deliveries(name)))
+    private long storedCount() {
+        QueueCounts counts = Failures.expect(Answer.Deliveries.class, calls.read(new Query.Deliveries(name)))
                 .counts();
         return counts.ready() + counts.inFlight() + counts.waiting();
     }
 
-    private E decode(byte[] body, long sequence, String where) {
+    private E decode(byte[] body, long sequence, String disposition) {
         try {
-            return Objects.requireNonNull(codec.decode(body), "the codec gave null");
-        } catch (Throwable e) { // checked ones too, which some languages throw: the element was taken, and must be kept
+            return Objects.requireNonNull(codec.decode(body), "the codec returned null");
+        // includes checked exceptions, which some JVM languages throw: the element was removed and must not be lost
+        } catch (Throwable e) {
             throw new CodecException(
-                    "element " + sequence + " of queue " + name + " (" + where + ", " + body.length
+                    "element " + sequence + " of queue " + name + " (" + disposition + ", " + body.length
                             + " bytes) cannot be decoded by codec " + codec.name() + ": " + messageOf(e),
                     e);
         }
@@ -498,7 +500,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
         }
     }
 
-    // ---- what a replicated queue does not do
+    // ---- unsupported operations
 
     @Override
     public boolean remove(@Nullable Object element) {
@@ -524,7 +526,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private static UnsupportedOperationException unsupported() {
-        return new UnsupportedOperationException("a distributed queue gives elements only from its head");
+        return new UnsupportedOperationException("a distributed queue removes elements only from its head");
     }
 
     private static int checkedBatch(int max) {

@@ -21,35 +21,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes a queue or map before the first operation on it, unless this node has applied it already, and once more for an
- * operation that the cluster answers with "no such name". Operations keep their order: those that come meanwhile wait
- * here. It also learns for which feature level a map's keys are encoded.
+ * Creates a queue or map lazily: before the first operation on it, unless this node has already applied it, and again
+ * if the cluster answers an operation with "unknown name". Operations that arrive meanwhile are queued here, so they
+ * keep their order. Also learns the feature level at which the keys of a map are encoded.
  */
 final class Creation {
     private static final Logger LOG = LoggerFactory.getLogger(Creation.class);
-    private static final int MAX_HELD_BACK = 1_024;
-    private static final long MAX_HELD_BACK_BYTES = GridClient.MAX_PENDING_BYTES;
+    private static final int MAX_QUEUED = 1_024;
+    private static final long MAX_QUEUED_BYTES = GridClient.MAX_PENDING_BYTES;
 
     private final GridClient client;
     private final Action create;
     private final ClassLists classes;
     private final long timeoutNanos;
-    private final ArrayDeque<Operation<?, ?>> heldBack = new ArrayDeque<>();
-    private long heldBackBytes;
+    private final ArrayDeque<Operation<?, ?>> queued = new ArrayDeque<>();
+    private long queuedBytes;
     private boolean proposed;
     private volatile boolean created;
     private volatile long checkedIndex;
-    private volatile int answeredLevel = GridClient.UNKNOWN;
-    private volatile boolean seenHere;
+    private volatile int reportedKeyLevel = GridClient.UNKNOWN;
+    private volatile boolean seenLocally;
 
-    /**
-     * A creation to come.
-     *
-     * @param client where it goes
-     * @param create the proposal
-     * @param timeoutNanos time-out of the proposal
-     * @param codecs the codec of a queue, or the key and value codecs of a map
-     */
+    /** Takes the codec of a queue, or the key and value codecs of a map. */
     Creation(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
         this.create = create;
@@ -57,28 +50,28 @@ final class Creation {
         this.timeoutNanos = timeoutNanos;
     }
 
-    /** The level of a map's keys; {@link GridClient#UNKNOWN} before the first operation has been sent. */
+    /** The feature level of a map's keys, or {@link GridClient#UNKNOWN} before the first operation has been sent. */
     int keyLevel() {
-        int here = create instanceof CatalogAction.CreateMap map
+        int localLevel = create instanceof CatalogAction.CreateMap map
                 ? client.keyLevel(map.settings().name())
                 : GridClient.UNKNOWN;
-        if (here != GridClient.UNKNOWN) {
-            seenHere = true;
-            return here;
+        if (localLevel != GridClient.UNKNOWN) {
+            seenLocally = true;
+            return localLevel;
         }
-        if (seenHere) { // the node has dropped its provisional cluster [M1]: in another one the map may have other keys
-            forget();
+        // the node has dropped its provisional cluster [M1]; in another cluster the keys may have another level
+        if (seenLocally) {
+            reset();
         }
-        return answeredLevel;
+        return reportedKeyLevel;
     }
 
-    private synchronized void forget() {
-        seenHere = false;
-        answeredLevel = GridClient.UNKNOWN;
+    private synchronized void reset() {
+        seenLocally = false;
+        reportedKeyLevel = GridClient.UNKNOWN;
         created = false;
     }
 
-    /** Whether this node has applied it. */
     boolean isKnownHere() {
         return classes.isRecordedLocally();
     }
@@ -88,57 +81,57 @@ final class Creation {
         classes.checkLocally();
     }
 
-    /** Sends an operation, behind the creation if need be. */
+    /** Sends an operation, after the creation if one is needed. */
     void send(Operation<?, ?> operation) {
         if (created && (client.changedIndex() > checkedIndex || classes.conflictsLocally())) {
-            checkAgain();
+            revalidate();
         }
-        if (created || isCreatedHere()) {
-            operation.send(() -> again(operation));
+        if (created || isCreatedLocally()) {
+            operation.send(() -> recreate(operation));
         } else {
-            holdBack(operation);
+            enqueue(operation);
         }
     }
 
-    /** Somebody has deleted a queue or map, or changed its settings: maybe this one. */
-    private synchronized void checkAgain() {
+    /** Some queue or map, possibly this one, was deleted or had its settings changed. */
+    private synchronized void revalidate() {
         checkedIndex = client.changedIndex();
         created = isKnownHere();
     }
 
-    private synchronized boolean isCreatedHere() {
+    private synchronized boolean isCreatedLocally() {
         if (!proposed && isKnownHere()) {
             created = true;
         }
         return created;
     }
 
-    private void again(Operation<?, ?> operation) {
+    private void recreate(Operation<?, ?> operation) {
         synchronized (this) {
             created = false;
         }
-        holdBack(operation);
+        enqueue(operation);
     }
 
-    private void holdBack(Operation<?, ?> operation) {
+    private void enqueue(Operation<?, ?> operation) {
         boolean propose;
-        boolean late;
+        boolean alreadyCreated;
         boolean full;
         synchronized (this) {
-            late = created;
-            full = heldBack.size() >= MAX_HELD_BACK || heldBackBytes + operation.bytes() > MAX_HELD_BACK_BYTES;
-            propose = !late && !full && !proposed;
-            if (!late && !full) {
-                heldBack.add(operation);
-                heldBackBytes += operation.bytes();
+            alreadyCreated = created;
+            full = queued.size() >= MAX_QUEUED || queuedBytes + operation.bytes() > MAX_QUEUED_BYTES;
+            propose = !alreadyCreated && !full && !proposed;
+            if (!alreadyCreated && !full) {
+                queued.add(operation);
+                queuedBytes += operation.bytes();
                 proposed = true;
             }
         }
-        if (late) {
+        if (alreadyCreated) {
             operation.send(null);
         } else if (full) {
-            operation.fail(new OverloadedException("not executed: " + MAX_HELD_BACK + " operations, or "
-                    + MAX_HELD_BACK_BYTES + " bytes of them, wait until their queue or map is created"));
+            operation.fail(new OverloadedException("not executed: " + MAX_QUEUED + " operations, or "
+                    + MAX_QUEUED_BYTES + " bytes, are already waiting for their queue or map to be created"));
         } else if (propose) {
             propose();
         }
@@ -152,106 +145,105 @@ final class Creation {
         classes.proposal(timeoutNanos).whenComplete((proposal, error) -> {
             if (error == null) {
                 next.accept(proposal);
-            } else if (error.getCause() instanceof ConfigurationException refused) {
-                fail(() -> new ConfigurationException(String.valueOf(refused.getMessage())));
+            } else if (error.getCause() instanceof ConfigurationException conflict) {
+                fail(() -> new ConfigurationException(String.valueOf(conflict.getMessage())));
             } else {
-                settled(null, error.getCause());
+                onResult(null, error.getCause());
             }
         });
     }
 
-    private void propose(Action asked) {
+    private void propose(Action requested) {
         if (create.level() >= FeatureLevel.DELIVERIES) {
-            // the level decides what may be sent: a node that does not know it yet does after any read
-            Query any = create instanceof CatalogAction.CreateMap map
+            // The feature level determines what may be sent. Any read makes this node learn it.
+            Query probe = create instanceof CatalogAction.CreateMap map
                     ? new Query.MapSize(map.settings().name())
                     : new Query.QueueSize(
                             ((CatalogAction.CreateQueue) create).settings().name());
-            client.read(any, timeoutNanos)
-                    .whenComplete((read, error) -> write(asked, supported(asked), done -> refused(asked, done)));
+            client.read(probe, timeoutNanos)
+                    .whenComplete((read, error) -> write(requested, withoutUnsupportedSettings(requested), done -> onSettingsConflict(requested, done)));
         } else {
-            write(asked, asked, done -> refused(asked, done));
+            write(requested, requested, done -> onSettingsConflict(requested, done));
         }
     }
 
     /** Sends a proposal. If it loses a race for the class list, it starts again with the list that won. */
-    private void write(Action asked, Action proposal, Consumer<GridClient.Done> otherSettings) {
+    private void write(Action requested, Action proposal, Consumer<GridClient.Done> onConflict) {
         client.write(proposal, timeoutNanos).whenComplete((done, error) -> {
             if (error == null
                     && done.result() instanceof Result.Failed failed
                     && failed.reason() == Result.Reason.OTHER_SETTINGS) {
                 withClasses(current -> {
-                    if (current.equals(asked)) {
-                        otherSettings.accept(done);
+                    if (current.equals(requested)) {
+                        onConflict.accept(done);
                     } else {
                         propose(current);
                     }
                 });
             } else {
-                settled(done, error);
+                onResult(done, error);
             }
         });
     }
 
-    /** Without what the older nodes of the cluster would refuse. Whoever names it after their upgrade sets it. */
-    private Action supported(Action asked) {
+    /** Strips the settings that older nodes would reject. A handle that names them after the upgrade sets them. */
+    private Action withoutUnsupportedSettings(Action requested) {
         if (client.level() >= FeatureLevel.DELIVERIES) {
-            return asked;
+            return requested;
         }
-        String notSet = "not set as long as not all nodes know these settings; ngrid:upgrade tells which to upgrade";
-        if (asked instanceof CatalogAction.CreateMap map) {
-            LOG.warn("map={} ttl={}: {}", map.settings().name(), map.settings().ttl(), notSet);
+        String ignored = "ignored until all nodes support these settings; ngrid:upgrade lists the nodes to upgrade";
+        if (requested instanceof CatalogAction.CreateMap map) {
+            LOG.warn("map={} ttl={}: {}", map.settings().name(), map.settings().ttl(), ignored);
             return new CatalogAction.CreateMap(map.settings().withTtl(null));
         }
-        QueueSettings queue = ((CatalogAction.CreateQueue) asked).settings();
-        LOG.warn("queue={} {}: {}", queue.name(), queue.deliveries(), notSet);
+        QueueSettings queue = ((CatalogAction.CreateQueue) requested).settings();
+        LOG.warn("queue={} {}: {}", queue.name(), queue.deliveries(), ignored);
         return new CatalogAction.CreateQueue(queue.with(DeliverySettings.UNSET));
     }
 
-    private void refused(Action asked, GridClient.Done done) {
-        if (asked instanceof CatalogAction.CreateQueue queue) {
+    private void onSettingsConflict(Action requested, GridClient.Done done) {
+        if (requested instanceof CatalogAction.CreateQueue queue) {
             client.read(new Query.QueueInfo(queue.settings().name()), timeoutNanos)
-                    .whenComplete((there, unknown) -> adopt(queue.settings(), done, there));
+                    .whenComplete((existing, unknown) -> adopt(queue.settings(), done, existing));
         } else {
-            settled(done, null);
+            onResult(done, null);
         }
     }
 
-    /** The cluster's capacity and full policy count; another codec or other classes are an error. */
-    private void adopt(QueueSettings asked, GridClient.Done refusal, GridClient.@Nullable Read read) {
-        QueueSettings there = read != null && read.answer() instanceof Answer.Queue queue ? queue.settings() : asked;
+    /** The cluster's capacity and full policy take precedence. A different codec or class list is an error. */
+    private void adopt(QueueSettings requested, GridClient.Done conflict, GridClient.@Nullable Read read) {
+        QueueSettings existing = read != null && read.answer() instanceof Answer.Queue queue ? queue.settings() : requested;
         QueueSettings adopted = new QueueSettings(
-                asked.name(),
-                asked.codec(),
-                asked.classes(),
-                there.capacity(),
-                there.fullPolicy(),
-                there.deliveries().orElse(asked.deliveries()));
-        if (adopted.equals(asked) || !there.codec().equals(asked.codec())) {
-            settled(refusal, null);
+                requested.name(),
+                requested.codec(),
+                requested.classes(),
+                existing.capacity(),
+                existing.fullPolicy(),
+                existing.deliveries().orElse(requested.deliveries()));
+        if (adopted.equals(requested) || !existing.codec().equals(requested.codec())) {
+            onResult(conflict, null);
             return;
         }
-        QueueSettings unsaid = QueueSettings.of(asked.name(), asked.codec());
-        boolean otherBounds = asked.capacity() != unsaid.capacity() || asked.fullPolicy() != unsaid.fullPolicy();
-        if (otherBounds || !asked.deliveries().orElse(there.deliveries()).equals(there.deliveries())) {
+        QueueSettings defaults = QueueSettings.of(requested.name(), requested.codec());
+        boolean otherBounds = requested.capacity() != defaults.capacity() || requested.fullPolicy() != defaults.fullPolicy();
+        if (otherBounds || !requested.deliveries().orElse(existing.deliveries()).equals(existing.deliveries())) {
             LOG.warn(
-                    "queue={} capacity={} full.policy={} {} asked_for={},{},{}: the cluster's settings count; change them by"
-                            + " ngrid:queue-set, or the file or program that differs",
-                    asked.name(),
-                    there.capacity(),
-                    there.fullPolicy(),
-                    there.deliveries(),
-                    asked.capacity(),
-                    asked.fullPolicy(),
-                    asked.deliveries());
+                    "queue={} capacity={} full.policy={} {} asked_for={},{},{}: the cluster's settings take precedence; change them with" + " ngrid:queue-set, or correct the file or program that differs",
+                    requested.name(),
+                    existing.capacity(),
+                    existing.fullPolicy(),
+                    existing.deliveries(),
+                    requested.capacity(),
+                    requested.fullPolicy(),
+                    requested.deliveries());
         }
         write(
-                new CatalogAction.CreateQueue(asked),
+                new CatalogAction.CreateQueue(requested),
                 new CatalogAction.CreateQueue(adopted),
-                done -> settled(done, null));
+                done -> onResult(done, null));
     }
 
-    private void settled(GridClient.@Nullable Done done, @Nullable Throwable error) {
+    private void onResult(GridClient.@Nullable Done done, @Nullable Throwable error) {
         if (error != null || done == null) {
             fail(() -> Failures.notCreated(error));
         } else if (done.result() instanceof Result.Failed failed) {
@@ -259,22 +251,22 @@ final class Creation {
                     ? new ConfigurationException(failed.message())
                     : Failures.exception(failed.reason(), failed.message()));
         } else {
-            answeredLevel = done.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
-            release();
+            reportedKeyLevel = done.result() instanceof Result.MapCreated map ? map.keyLevel() : FeatureLevel.FIRST;
+            sendQueued();
         }
     }
 
-    private void release() {
+    private void sendQueued() {
         while (true) {
             Operation<?, ?> next;
             synchronized (this) {
-                next = heldBack.poll();
+                next = queued.poll();
                 if (next == null) {
                     proposed = false;
-                    created = true; // only now may others go past
+                    created = true; // only now may new operations bypass the queue
                     return;
                 }
-                heldBackBytes -= next.bytes();
+                queuedBytes -= next.bytes();
             }
             next.send(null);
         }
@@ -283,9 +275,9 @@ final class Creation {
     private void fail(Supplier<RuntimeException> error) {
         List<Operation<?, ?>> failed;
         synchronized (this) {
-            failed = new ArrayList<>(heldBack);
-            heldBack.clear();
-            heldBackBytes = 0;
+            failed = new ArrayList<>(queued);
+            queued.clear();
+            queuedBytes = 0;
             proposed = false;
         }
         failed.forEach(operation -> operation.fail(error.get()));

@@ -17,98 +17,97 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Elements of a queue that nobody could handle. What was polled and cannot be decoded here is kept among them; if that is impossible
- * too, it is in the caller's exception.
+ * Stores, lists and redrives the dead letters of a queue. A polled element that cannot be decoded is stored as a dead
+ * letter; if that fails too, its bytes are returned in the caller's exception.
  */
 final class DeadLetters {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
-    /** Most that one action puts back. */
+    /** Maximum number of elements that one action redrives. */
     private static final int PAGE = 1_000;
 
-    /** An element that was taken and cannot be decoded. */
-    record Letter(byte[] body, CodecException why) {}
+    /** A polled element that cannot be decoded. */
+    record Letter(byte[] body, CodecException cause) {}
 
     private final String queue;
-    private final ClusterCalls door;
+    private final ClusterCalls calls;
     private final GridClient client;
-    private final LetterQueue former;
+    private final LetterQueue legacy;
 
-    DeadLetters(String queue, GridClient client, ClusterCalls door) {
+    DeadLetters(String queue, GridClient client, ClusterCalls calls) {
         this.queue = queue;
         this.client = client;
-        this.door = door;
-        this.former = new LetterQueue(queue, client, door.timeoutNanos());
+        this.calls = calls;
+        this.legacy = new LetterQueue(queue, client, calls.timeoutNanos());
     }
 
     /**
-     * Keeps elements.
+     * Stores undecodable elements as dead letters.
      *
-     * @param letters the elements, at least one
-     * @param others the elements that were taken with them and can be decoded
-     * @return what the caller is told, when it is known whether they are kept; never fails
+     * @param letters at least one element
+     * @param decoded the elements of the same poll that were decoded
+     * @return the exception to throw to the caller, once the outcome is known; never completes exceptionally
      */
-    CompletableFuture<CodecException> keep(List<Letter> letters, List<?> others) {
-        CompletableFuture<CodecException> told = new CompletableFuture<>();
+    CompletableFuture<CodecException> keep(List<Letter> letters, List<?> decoded) {
+        CompletableFuture<CodecException> result = new CompletableFuture<>();
         List<byte[]> bodies = letters.stream().map(Letter::body).toList();
-        boolean shared = client.level() >= FeatureLevel.DELIVERIES;
-        String where = shared ? "among the dead letters of " + queue : "in queue " + former.name();
-        CompletableFuture<Boolean> keeping = shared
-                ? door.writingInternally(
+        boolean builtIn = client.level() >= FeatureLevel.DELIVERIES;
+        String where = builtIn ? "among the dead letters of " + queue : "in queue " + legacy.name();
+        CompletableFuture<Boolean> stored = builtIn
+                ? calls.writingInternally(
                         new DeliveryAction.Bury(queue, bodies, DeliveryAction.shortened(reason(letters))),
                         done -> Failures.expect(Result.Flag.class, done).value())
-                : former.offer(bodies);
-        keeping.whenComplete((kept, error) -> told.complete(
-                Boolean.TRUE.equals(kept) ? kept(letters, others, where) : lost(letters, others, where, error)));
-        return told;
+                : legacy.offer(bodies);
+        stored.whenComplete((kept, error) -> result.complete(
+                Boolean.TRUE.equals(kept) ? kept(letters, decoded, where) : lost(letters, decoded, where, error)));
+        return result;
     }
 
-    private CodecException kept(List<Letter> letters, List<?> others, String where) {
+    private CodecException kept(List<Letter> letters, List<?> decoded, String where) {
         LOG.warn("queue={} dead_letters={} kept=\"{}\" reason=\"{}\"", queue, letters.size(), where, reason(letters));
-        return exception(letters, "; kept " + where, others, List.of());
+        return exception(letters, "; kept " + where, decoded, List.of());
     }
 
-    private CodecException lost(List<Letter> letters, List<?> others, String where, @Nullable Throwable error) {
-        String why = error == null ? "it is full" : String.valueOf(error.getMessage());
+    private CodecException lost(List<Letter> letters, List<?> decoded, String where, @Nullable Throwable error) {
+        String failure = error == null ? "it is full" : String.valueOf(error.getMessage());
         LOG.error(
                 "queue={} dead_letters={} kept=no reason=\"{}\": they cannot be kept {}: {}",
                 queue,
                 letters.size(),
                 reason(letters),
-                where,
-                why);
+                where, failure);
         return exception(
                 letters,
-                "; it could not be kept " + where + " (" + why + "), so its bytes are in this exception only",
-                others,
+                "; it could not be kept " + where + " (" + failure + "), so its bytes are in this exception only",
+                decoded,
                 letters.stream().map(Letter::body).toList());
     }
 
     private static String reason(List<Letter> letters) {
-        return String.valueOf(letters.get(0).why().getMessage());
+        return String.valueOf(letters.get(0).cause().getMessage());
     }
 
     private static CodecException exception(
-            List<Letter> letters, String outcome, List<?> others, List<byte[]> undecoded) {
-        CodecException told = new CodecException(
-                reason(letters) + outcome, letters.get(0).why().getCause(), others, undecoded);
-        letters.stream().skip(1).forEach(letter -> told.addSuppressed(letter.why()));
-        return told;
+            List<Letter> letters, String outcome, List<?> decoded, List<byte[]> undecoded) {
+        CodecException result = new CodecException(
+                reason(letters) + outcome, letters.get(0).cause().getCause(), decoded, undecoded);
+        letters.stream().skip(1).forEach(letter -> result.addSuppressed(letter.cause()));
+        return result;
     }
 
-    /** Puts elements back, up to a number and as far as there is room. */
+    /** Moves up to {@code max} dead letters back to the queue, as far as its capacity allows. */
     long redrive(long max) {
-        int level = door.level(new Query.QueueSize(queue));
+        int level = calls.level(new Query.QueueSize(queue));
         if (level < Action.SECOND_LEVEL) {
             throw new NotExecutedException(
-                    "not executed: not all nodes know how to put dead letters back; upgrade them, or"
+                    "not executed: not all nodes support redriving dead letters; upgrade them, or"
                             + " wait until the upgrade has settled (upgrade.settle)");
         }
         if (level < FeatureLevel.DELIVERIES) {
-            return former.redrive(max);
+            return legacy.redrive(max);
         }
         String letters = name();
         long moved = level >= FeatureLevel.PAGED_REDRIVE ? redrivePages(max) : redriveLowest(letters, max);
-        return moved < max && !former.name().equals(letters) ? moved + former.redrive(max - moved) : moved;
+        return moved < max && !legacy.name().equals(letters) ? moved + legacy.redrive(max - moved) : moved;
     }
 
     private long redrivePages(long max) {
@@ -118,7 +117,7 @@ final class DeadLetters {
             int wanted = (int) Math.min(PAGE, max - moved);
             page = Failures.expect(
                     Result.Redriven.class,
-                    door.write(new DeliveryAction.RedrivePage(queue, wanted, page.next(), page.cutoff())));
+                    calls.write(new DeliveryAction.RedrivePage(queue, wanted, page.next(), page.cutoff())));
             moved += page.count();
         }
         return moved;
@@ -126,16 +125,17 @@ final class DeadLetters {
 
     /** Older levels have no cursor, so only the initial count ends the loop if a worker rejects the elements again. */
     private long redriveLowest(String letters, long limit) {
-        long max = letters.isEmpty() // a dead-letter queue: the cluster refuses, and names the right queue
+        // this is itself a dead-letter queue: the cluster rejects the action and names the right queue
+        long max = letters.isEmpty()
                 ? limit
                 : Math.min(
                         limit,
-                        Failures.expect(Answer.Count.class, door.read(new Query.QueueSize(letters)))
+                        Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(letters)))
                                 .value());
         long moved = 0;
         while (moved < max) {
             int wanted = (int) Math.min(PAGE, max - moved);
-            GridClient.Done done = door.write(new DeliveryAction.Redrive(queue, wanted));
+            GridClient.Done done = calls.write(new DeliveryAction.Redrive(queue, wanted));
             long count = Failures.expect(Result.Count.class, done).value();
             moved += count;
             if (count < wanted) {
@@ -145,20 +145,20 @@ final class DeadLetters {
         return moved;
     }
 
-    /** Name of the queue that has them. */
+    /** The name of the dead-letter queue; empty if this queue is one itself. */
     private String name() {
-        return Failures.expect(Answer.Deliveries.class, door.read(new Query.Deliveries(queue)))
+        return Failures.expect(Answer.Deliveries.class, calls.read(new Query.Deliveries(queue)))
                 .deadLetters();
     }
 
-    /** Why elements are dead letters, from a sequence on. */
+    /** Lists the metadata of dead letters, starting at a sequence. */
     List<DeadLetter> list(long sequence, int max) {
-        Failures.requireLevel(client, door.level(new Query.QueueSize(queue)), "lists of dead letters");
+        Failures.requireLevel(client, calls.level(new Query.QueueSize(queue)), "lists of dead letters");
         String name = name();
-        if (name.isEmpty()) { // it is one itself
+        if (name.isEmpty()) { // this is itself a dead-letter queue
             name = queue;
         }
-        return Failures.expect(Answer.Letters.class, door.read(new Query.Letters(name, sequence, max)))
+        return Failures.expect(Answer.Letters.class, calls.read(new Query.Letters(name, sequence, max)))
                 .letters()
                 .stream()
                 .map(letter -> new DeadLetter(

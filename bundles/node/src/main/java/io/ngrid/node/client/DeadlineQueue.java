@@ -7,23 +7,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All pending calls, in the order in which time will be up for them. Every call is in it exactly once until it ends. Most calls have the
- * same time-out, and so come in that order: they are linked in a list, and only the others are sorted.
+ * All pending calls, ordered by due time. Each call is in the queue exactly once until it completes. Most calls have
+ * the same timeout and so arrive in order: they are appended to a linked list, and only the rest go into a tree.
  */
 final class DeadlineQueue {
     private static final Comparator<Pending<?>> ORDER = (a, b) -> {
-        int order = Long.compare(a.due - b.due, 0); // monotonic times wrap around
+        int order = Long.compare(a.due - b.due, 0); // monotonic time wraps around
         return order != 0 ? order : Long.compare(a.id, b.id);
     };
 
-    private final TreeSet<Pending<?>> others = new TreeSet<>(ORDER);
+    private final TreeSet<Pending<?>> outOfOrder = new TreeSet<>(ORDER);
     private @Nullable Pending<?> head;
     private @Nullable Pending<?> tail;
     private int linked;
 
     void add(Pending<?> call, long due) {
-        if (isLinked(call) || others.contains(call)) {
-            throw new IllegalStateException("call " + call.id + " is on the agenda twice");
+        if (isLinked(call) || outOfOrder.contains(call)) {
+            throw new IllegalStateException("call " + call.id + " is already in the deadline queue");
         }
         call.due = due;
         if (tail == null || ORDER.compare(tail, call) < 0) {
@@ -31,15 +31,15 @@ final class DeadlineQueue {
             link(call, null);
             linked++;
         } else {
-            others.add(call);
+            outOfOrder.add(call);
         }
     }
 
-    /** A call that waits for long stays out of the list: at its end it would keep all later calls out. */
+    /** Always uses the tree: a distant due time at the tail of the list would keep all later calls out of it. */
     void move(Pending<?> call, long due) {
         remove(call);
         call.due = due;
-        others.add(call);
+        outOfOrder.add(call);
     }
 
     void remove(Pending<?> call) {
@@ -48,8 +48,8 @@ final class DeadlineQueue {
             call.dueBefore = null;
             call.dueAfter = null;
             linked--;
-        } else if (!others.remove(call)) {
-            throw new IllegalStateException("call " + call.id + " is not on the agenda");
+        } else if (!outOfOrder.remove(call)) {
+            throw new IllegalStateException("call " + call.id + " is not in the deadline queue");
         }
     }
 
@@ -57,22 +57,22 @@ final class DeadlineQueue {
         return call == head || call.dueBefore != null;
     }
 
-    /** Makes two calls neighbours; null is an end of the list. */
-    private void link(@Nullable Pending<?> before, @Nullable Pending<?> after) {
-        if (before == null) {
-            head = after;
+    /** Links two calls. Null stands for an end of the list. */
+    private void link(@Nullable Pending<?> previous, @Nullable Pending<?> next) {
+        if (previous == null) {
+            head = next;
         } else {
-            before.dueAfter = after;
+            previous.dueAfter = next;
         }
-        if (after == null) {
-            tail = before;
+        if (next == null) {
+            tail = previous;
         } else {
-            after.dueBefore = before;
+            next.dueBefore = previous;
         }
     }
 
     private @Nullable Pending<?> first() {
-        return others.isEmpty() || (head != null && ORDER.compare(head, others.first()) < 0) ? head : others.first();
+        return outOfOrder.isEmpty() || (head != null && ORDER.compare(head, outOfOrder.first()) < 0) ? head : outOfOrder.first();
     }
 
     @Nullable
@@ -81,13 +81,13 @@ final class DeadlineQueue {
         return first != null && first.due - now <= 0 ? first : null;
     }
 
-    long earlier(long than) {
+    long earlier(long limit) {
         Pending<?> first = first();
-        return first != null && first.due - than < 0 ? first.due : than;
+        return first != null && first.due - limit < 0 ? first.due : limit;
     }
 
     List<Pending<?>> all() {
-        List<Pending<?>> all = new ArrayList<>(others);
+        List<Pending<?>> all = new ArrayList<>(outOfOrder);
         for (Pending<?> call = head; call != null; call = call.dueAfter) {
             all.add(call);
         }
@@ -96,6 +96,6 @@ final class DeadlineQueue {
     }
 
     int size() {
-        return linked + others.size();
+        return linked + outOfOrder.size();
     }
 }

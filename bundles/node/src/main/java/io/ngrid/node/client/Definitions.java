@@ -11,39 +11,28 @@ import io.ngrid.node.state.Result;
 import io.ngrid.spi.view.HeldElement;
 import java.util.List;
 
-/** Creates, changes, deletes and looks at queues and maps for people who ask for just that. */
+/** Administrative operations that explicitly create, change, delete and inspect queues and maps. */
 public final class Definitions {
 
     private static final String DEAD_LETTER_SUFFIX = ".dlq";
     private final GridClient client;
     private final long timeoutNanos;
 
-    /**
-     * Makes it.
-     *
-     * @param client the node's client
-     * @param timeoutNanos {@code operation.timeout}
-     */
     public Definitions(GridClient client, long timeoutNanos) {
         this.client = client;
         this.timeoutNanos = timeoutNanos;
     }
 
     /**
-     * Deletes a queue, and its dead letters with it.
+     * Deletes a queue and its dead letters.
      *
-     * @param name its name
-     * @param force whether it may have elements
+     * @param force whether to delete it even if it has elements
      */
     public void deleteQueue(String name, boolean force) {
         define(new CatalogAction.DeleteQueue(name, legacyDeadLetterQueue(name), force));
     }
 
-    /**
-     * Proposes a definition and waits for its result.
-     *
-     * @param action a definition or deletion
-     */
+    /** Proposes a definition or deletion, and waits for its result. */
     public void define(Action action) {
         Failures.requireLevel(client, client.level(), action.level(), "this operation");
         GridClient.Done done = ClusterCalls.write(client, withRecordedClasses(action), timeoutNanos);
@@ -56,20 +45,20 @@ public final class Definitions {
     private Action withRecordedClasses(Action action) {
         if (action instanceof CatalogAction.DefineQueue define
                 && ClassList.appliesTo(define.settings().codec())) {
-            QueueSettings asked = define.settings();
-            RecordedSettings recorded = recorded(false, asked.name());
+            QueueSettings requested = define.settings();
+            RecordedSettings recorded = recorded(false, requested.name());
             return new CatalogAction.DefineQueue(
-                    asked.withClasses(classes(recorded.classesOf(0, asked.codec()), asked.classes())), define.exists());
+                    requested.withClasses(classes(recorded.classesOf(0, requested.codec()), requested.classes())), define.exists());
         }
         if (action instanceof CatalogAction.DefineMap define
                 && (ClassList.appliesTo(define.settings().keyCodec())
                         || ClassList.appliesTo(define.settings().valueCodec()))) {
-            MapSettings asked = define.settings();
-            RecordedSettings recorded = recorded(true, asked.name());
+            MapSettings requested = define.settings();
+            RecordedSettings recorded = recorded(true, requested.name());
             return new CatalogAction.DefineMap(
-                    asked.withClasses(
-                            classes(recorded.classesOf(0, asked.keyCodec()), asked.keyClasses()),
-                            classes(recorded.classesOf(1, asked.valueCodec()), asked.valueClasses())),
+                    requested.withClasses(
+                            classes(recorded.classesOf(0, requested.keyCodec()), requested.keyClasses()),
+                            classes(recorded.classesOf(1, requested.valueCodec()), requested.valueClasses())),
                     define.exists());
         }
         return action;
@@ -79,16 +68,11 @@ public final class Definitions {
         return ClusterCalls.call(client, new RecordedSettings.Lookup(client, isMap, name)::current, timeoutNanos);
     }
 
-    private static List<String> classes(List<String> recorded, List<String> asked) {
-        return asked.isEmpty() ? recorded : ClassList.spelledAs(recorded, asked);
+    private static List<String> classes(List<String> recorded, List<String> requested) {
+        return requested.isEmpty() ? recorded : ClassList.spelledAs(recorded, requested);
     }
 
-    /**
-     * Who has which elements of a queue.
-     *
-     * @param queue name of the queue
-     * @return the elements whose leases end first
-     */
+    /** Lists the leased elements of a queue and their holders, limited to those whose leases expire first. */
     public List<HeldElement> held(String queue) {
         Failures.requireLevel(client, client.level(), "deliveries");
         GridClient.Read read = ClusterCalls.read(client, new Query.Deliveries(queue), timeoutNanos);
@@ -98,13 +82,16 @@ public final class Definitions {
                 .toList();
     }
 
-    /** A name that would be too long is cut, and tells itself from others that begin alike by a number. */
+    /**
+     * The name of a dead-letter queue below feature level 4. A name that would be too long is truncated and made unique
+     * by a hash.
+     */
     static String legacyDeadLetterQueue(String queue) {
         String name = queue + DEAD_LETTER_SUFFIX;
         if (name.length() <= Names.MAX_NAME) {
             return name;
         }
-        String end = "-" + Integer.toHexString(queue.hashCode()) + DEAD_LETTER_SUFFIX;
-        return queue.substring(0, Names.MAX_NAME - end.length()) + end;
+        String suffix = "-" + Integer.toHexString(queue.hashCode()) + DEAD_LETTER_SUFFIX;
+        return queue.substring(0, Names.MAX_NAME - suffix.length()) + suffix;
     }
 }

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /** Receives the elements of a queue under a lease, for the callers of this node. */
 final class Deliveries<E> {
 
-    /** How many of the newest elements are looked at. */
-    private static final int NEWEST = 10;
+    /** How many of the newest elements a probe samples. */
+    private static final int NEWEST_SAMPLE = 10;
 
     /** A chain of causes can be circular. */
     private static final int MAX_CAUSES = 16;
@@ -35,17 +35,17 @@ final class Deliveries<E> {
 
     private final String queue;
     private final GridClient client;
-    private final ClusterCalls door;
+    private final ClusterCalls calls;
     private final ElementDecoder<E> decoder;
-    private final Unreadable unreadable;
+    private final Unreadable guard;
     private volatile Result.@Nullable Received lastReceived;
 
-    Deliveries(String queue, GridClient client, ClusterCalls door, ElementDecoder<E> decoder) {
+    Deliveries(String queue, GridClient client, ClusterCalls calls, ElementDecoder<E> decoder) {
         this.queue = queue;
         this.client = client;
-        this.door = door;
+        this.calls = calls;
         this.decoder = decoder;
-        this.unreadable = new Unreadable(queue, System::nanoTime);
+        this.guard = new Unreadable(queue, System::nanoTime);
     }
 
     List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException {
@@ -55,62 +55,63 @@ final class Deliveries<E> {
         }
         long leaseNanos = DeliveryLimits.lease(lease);
         long waitNanos = DeliveryLimits.saturatedNanos(wait);
-        Failures.requireLevel(client, door.levelInterruptibly(new Query.QueueSize(queue)), "deliveries");
-        long end = System.nanoTime() + Math.max(0, waitNanos);
-        long left = waitNanos;
+        Failures.requireLevel(client, calls.levelInterruptibly(new Query.QueueSize(queue)), "deliveries");
+        long deadline = System.nanoTime() + Math.max(0, waitNanos);
+        long remaining = waitNanos;
         while (true) {
-            if (!awaitTurn(end)) {
+            if (!awaitPermission(deadline)) {
                 return List.of();
             }
-            DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, unreadable.allowed(max), leaseNanos);
-            // Never longer than operation.timeout at a time: every round asks the cluster anew, so that trouble throws.
-            GridClient.Done done = door.receiveWaiting(receive, Math.min(left, door.timeoutNanos()));
+            DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, guard.allowed(max), leaseNanos);
+            // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
+            GridClient.Done done = calls.receiveWaiting(receive, Math.min(remaining, calls.timeoutNanos()));
             List<Delivery<E>> received = received(done);
-            left = end - System.nanoTime();
-            if (!received.isEmpty() || left <= 0 && done.bodies().isEmpty()) {
+            remaining = deadline - System.nanoTime();
+            if (!received.isEmpty() || remaining <= 0 && done.bodies().isEmpty()) {
                 return received;
             }
         }
     }
 
-    /** Waits until an element may be received; false if that takes longer than to a time. */
-    private boolean awaitTurn(long end) throws InterruptedException {
-        Unreadable.Turn turn = unreadable.awaitTurn(end);
-        while (turn == Unreadable.Turn.LOOK && !look()) {
-            turn = unreadable.awaitTurn(end);
+    /** Waits until the guard allows a receive. Returns false if the deadline passes first. */
+    private boolean awaitPermission(long deadline) throws InterruptedException {
+        Unreadable.Turn decision = guard.awaitTurn(deadline);
+        while (decision == Unreadable.Turn.LOOK && !probe()) {
+            decision = guard.awaitTurn(deadline);
         }
-        return turn != Unreadable.Turn.GIVE_UP;
+        return decision != Unreadable.Turn.GIVE_UP;
     }
 
     /**
-     * Whether to receive again, after many elements that cannot be read here: if there are no others, or one of them can be read. The
-     * newest count too, since a bad release may have written more than the next ones.
+     * Decides whether to resume after many decode failures: yes if the queue is empty or a sampled element decodes. The
+     * sample includes the newest elements, because a faulty release may have written more bad ones than are sampled at
+     * the head.
      */
-    private boolean look() {
-        long size = Failures.expect(Answer.Count.class, door.read(new Query.QueueSize(queue)))
+    private boolean probe() {
+        long size = Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(queue)))
                 .value();
         if (size == 0) {
-            unreadable.noneIsThere();
+            guard.noneIsThere();
             return true;
         }
-        if (canRead(0, Unreadable.AHEAD) || size > Unreadable.AHEAD && canRead(size - NEWEST, NEWEST)) {
-            unreadable.othersAreReadable();
+        if (canDecodeAny(0, Unreadable.AHEAD) || size > Unreadable.AHEAD && canDecodeAny(size - NEWEST_SAMPLE, NEWEST_SAMPLE)) {
+            guard.othersAreReadable();
             return true;
         }
-        unreadable.noneIsReadable();
+        guard.noneIsReadable();
         return false;
     }
 
-    /** Whether this node can read one of some elements, which stay where they are. */
-    private boolean canRead(long offset, int count) {
-        GridClient.Read page = door.read(new Query.Browse(queue, offset, count));
+    /** Whether this node can decode any element in a range. Removes nothing. */
+    private boolean canDecodeAny(long offset, int count) {
+        GridClient.Read page = calls.read(new Query.Browse(queue, offset, count));
         List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences();
         for (int i = 0; i < sequences.size(); i++) {
             try {
                 decoder.decode(page.bodies().get(i), sequences.get(i), "left in place");
                 return true;
             } catch (CodecException e) {
-                // the next one may be better
+                // try the next one
             }
         }
         return false;
@@ -126,16 +127,16 @@ final class Deliveries<E> {
             int attempt = (int) Math.min(Integer.MAX_VALUE, received.attempts().get(i));
             try {
                 E element = decoder.decode(done.bodies().get(i), sequence, "received");
-                readable.add(new ClusterDelivery<>(client, door.timeoutNanos(), id, attempt, element));
-                unreadable.readable();
+                readable.add(new ClusterDelivery<>(client, calls.timeoutNanos(), id, attempt, element));
+                guard.readable();
             } catch (CodecException e) {
                 if (wasInterrupted(e)) {
-                    giveBack(received, sequence, e);
+                    nackBatch(received, sequence, e);
                     throw new InterruptedException(
-                            "interrupted while decoding; the elements go back to queue " + queue);
+                            "interrupted while decoding; the elements are returned to queue " + queue);
                 }
                 settle(
-                        unreadable.mayReject(e)
+                        guard.mayReject(e)
                                 ? new DeliveryAction.Reject(id, DeliveryAction.shortened(e.getMessage()))
                                 : new DeliveryAction.Nack(id, 0, false, ""));
             }
@@ -151,8 +152,11 @@ final class Deliveries<E> {
                         .anyMatch(InterruptedException.class::isInstance);
     }
 
-    /** Gives a batch back. The interrupted element's attempt counts, so that one that always blocks its codec becomes a dead letter. */
-    private void giveBack(Result.Received received, long interrupted, CodecException failure) {
+    /**
+     * Returns a batch to the queue. The attempt counts for the interrupted element, so that one that always blocks its
+     * codec becomes a dead letter.
+     */
+    private void nackBatch(Result.Received received, long interrupted, CodecException failure) {
         LOG.warn(
                 "queue={} sequence={} reason=\"{}\": its codec was interrupted; the attempt has failed",
                 queue,
@@ -168,9 +172,9 @@ final class Deliveries<E> {
         }
     }
 
-    /** Nobody waits for the answer: if it does not come, the element comes again when its lease ends. */
+    /** Fire and forget: if the write fails, the element is redelivered when its lease expires. */
     private void settle(DeliveryAction.Settling action) {
-        var unused = ClusterCalls.writingInternally(client, action, door.timeoutNanos(), done -> done);
+        var unused = ClusterCalls.writingInternally(client, action, calls.timeoutNanos(), done -> done);
     }
 
     /** Workers ask after every batch, so the local state answers if it shows that batch in flight; a read would wait for pending writes. */
@@ -183,7 +187,7 @@ final class Deliveries<E> {
                         && state.hasElements(received)
                         && state.query(info) instanceof Answer.Queue local
                 ? local
-                : Failures.expect(Answer.Queue.class, door.read(info));
+                : Failures.expect(Answer.Queue.class, calls.read(info));
         return Boolean.TRUE.equals(answer.settings().deliveries().strict());
     }
 
@@ -191,7 +195,7 @@ final class Deliveries<E> {
         io.ngrid.api.DeliveryId id = delivery.id();
         return new ClusterDelivery<>(
                 client,
-                door.timeoutNanos(),
+                calls.timeoutNanos(),
                 new DeliveryId(queue, id.queue(), id.sequence(), id.receipt()),
                 delivery.attempt(),
                 delivery.element());

@@ -3,7 +3,7 @@ package io.ngrid.node.client;
 import io.ngrid.node.state.DeliveryAction;
 import java.time.Duration;
 
-/** Checks what callers ask for before it is sent: the state refuses more, in a way that says less. */
+/** Validates durations before they are sent. The state machine enforces the same limits, with less helpful messages. */
 final class DeliveryLimits {
     private DeliveryLimits() {}
 
@@ -19,10 +19,10 @@ final class DeliveryLimits {
         return within("ttl", ttl, 1, DeliveryAction.MAX_DELAY_NANOS, "above 0, at most 366 days");
     }
 
-    private static long within(String what, Duration value, long min, long max, String allowed) {
+    private static long within(String name, Duration value, long min, long max, String allowed) {
         long nanos = saturatedNanos(value);
         if (nanos < min || nanos > max) {
-            throw new IllegalArgumentException(what + " = " + value + " is not allowed: " + allowed);
+            throw new IllegalArgumentException(name + " = " + value + " is not allowed: " + allowed);
         }
         return nanos;
     }

@@ -16,8 +16,8 @@ import io.ngrid.node.state.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the state's refusals look like to callers. All are definite: a refused operation has no effect. Only of a producer's operation
- * that came too late nobody knows whether it had one before.
+ * Maps rejections by the state machine to the exceptions that callers see. A rejected operation has no effect. The
+ * exception is a superseded operation of an idempotent producer, which may have been executed earlier.
  */
 final class Failures {
     private Failures() {}
@@ -33,10 +33,12 @@ final class Failures {
         };
     }
 
-    /** An operation that was not sent because its queue or map could not be created: definite, for the same reason. */
+    /**
+     * For an operation that was never sent because its queue or map could not be created. Keeps the type of the cause.
+     */
     static NGridException notCreated(@Nullable Throwable error) {
         String message = "not executed: the queue or map could not be created first: "
-                + (error == null ? "no answer" : error.getMessage());
+                + (error == null ? "no response" : error.getMessage());
         if (error instanceof NoQuorumException) {
             return new NoQuorumException(message, error);
         }
@@ -49,7 +51,7 @@ final class Failures {
         return new NotExecutedException(message, error);
     }
 
-    /** The result, as the type that belongs to the operation. */
+    /** Returns the result as the type that the operation produces, or throws if the operation failed. */
     static <T extends Result> T expect(Class<T> type, GridClient.Done done) {
         if (done.result() instanceof Result.Failed failed) {
             throw exception(failed.reason(), failed.message());
@@ -60,7 +62,7 @@ final class Failures {
         return type.cast(done.result());
     }
 
-    /** The answer, as the type that belongs to the query. */
+    /** Returns the answer as the type that the query produces, or throws if the query failed. */
     static <T extends Answer> T expect(Class<T> type, GridClient.Read read) {
         if (read.answer() instanceof Answer.Failed failed) {
             throw exception(failed.reason(), failed.message());
@@ -71,17 +73,20 @@ final class Failures {
         return type.cast(read.answer());
     }
 
-    /** Refuses what an older node of the cluster would not understand [Q21]. */
-    static void requireLevel(GridClient client, int level, String what) {
-        requireLevel(client, level, FeatureLevel.DELIVERIES, what);
+    /** Rejects a delivery feature that older nodes of the cluster do not support [Q21]. */
+    static void requireLevel(GridClient client, int level, String feature) {
+        requireLevel(client, level, FeatureLevel.DELIVERIES, feature);
     }
 
-    /** The same for what needs another feature level. While the level is not known, the call waits for a leader first. */
-    static void requireLevel(GridClient client, int level, int needed, String what) {
+    /**
+     * Rejects a feature that needs a higher feature level. Passes while the level is unknown: the call then waits for a
+     * leader first.
+     */
+    static void requireLevel(GridClient client, int level, int needed, String feature) {
         if (level != GridClient.UNKNOWN && level < needed) {
             String olderNodes = client.olderNodes();
             throw new NotExecutedException("not executed: the cluster is at feature level " + level + ", which lacks "
-                    + what + ": "
+                    + feature + ": "
                     + (olderNodes.isEmpty()
                             ? "all nodes are upgraded; wait until that has settled (upgrade.settle), or use ngrid:upgrade"
                             : olderNodes));
@@ -90,7 +95,7 @@ final class Failures {
 
     static StaleDeliveryException staleDelivery(DeliveryId id) {
         return new StaleDeliveryException("the delivery of element " + id.sequence() + " of queue " + id.queue()
-                + " is not valid any more: its lease is over, it was settled before, or the queue was cleared or deleted; extend the"
+                + " is no longer valid: its lease has expired, it was already settled, or the queue was cleared or deleted; extend the"
                 + " lease in time, or receive with a longer one");
     }
 }

@@ -1,152 +1,152 @@
 package io.ngrid.node.client;
 
 /**
- * Lets threads that call again and again go together. What they ask while others wait for answers waits, too, and then for those that
- * have just got theirs. So one message, one entry and one fsync serve all of them, instead of two halves in turn. The call of any other
- * thread goes at once, with all that is in line. Event loop only.
+ * Batches the calls of threads that call in a tight loop. While calls are in flight, a new call of such a thread is
+ * held, first until they complete and then until their threads have called again. One message, one entry and one fsync
+ * then serve all threads, instead of two alternating halves. A call of any other thread is sent immediately, together
+ * with all held calls. Event loop only.
  */
 final class Gathering {
-    /** With so many calls each message serves many anyway. */
+    /** With this many calls, every message is well filled without waiting. */
     static final int FEW = 64;
 
-    /** With so many bytes the bytes cost more than the message. */
+    /** With this many bytes, the payload costs more than the message. */
     static final long FEW_BYTES = 256 << 10;
 
-    /** While threads come back, no more time than this lies between two of them. */
+    /** Maximum gap between the calls of two returning threads. */
     static final long GAP_NANOS = 200_000;
 
-    private static final long LEAST_PATIENCE_NANOS = 1_000_000;
-    private static final long MOST_PATIENCE_NANOS = 20_000_000;
-    private static final int IMPATIENT = 10;
-    private static final int WEIGHT_OF_PAUSE = 4; // of so many
-    private static final int WEIGHT_OF_ANSWER = 32;
+    private static final long MIN_HOLD_NANOS = 1_000_000;
+    private static final long MAX_HOLD_NANOS = 20_000_000;
+    private static final int COOLDOWN_FACTOR = 10;
+    private static final int PAUSE_SMOOTHING = 4; // in the moving average, a new sample has the inverse of this weight
+    private static final int LATENCY_SMOOTHING = 32;
 
-    /** Threads share a place when there are more, which only makes the guess worse. */
-    private static final int THREADS = 256;
+    /** Size of the table of callers. Threads that share a slot only make the estimate worse. */
+    private static final int CALLER_SLOTS = 256;
 
     private static final class Caller {
         int calls;
         boolean called;
-        long answeredNanos;
+        long completedNanos;
 
-        /** Between an answer and the next call, on the average of the last few. */
+        /** Moving average of the time between a completion and the next call. */
         long pauseNanos;
 
-        /** Whether it pauses for less than half of the time that answers take. */
+        /** Whether its pause is less than half the average latency. */
         boolean busy;
 
-        /** The round in which it is expected back. */
+        /** The round in which its next call is expected. */
         long round = -1;
     }
 
-    private final Caller[] callers = new Caller[THREADS];
+    private final Caller[] callers = new Caller[CALLER_SLOTS];
 
-    /** How long answers take, on the average of the last few. */
-    private long usualNanos;
+    /** Moving average of the latency of calls. */
+    private long latencyNanos;
 
-    /** How many threads are expected back in this round. */
+    /** Number of threads that are expected to call again in this round. */
     private int expected;
 
     private long round;
-    private long movedNanos;
-    private boolean holds;
+    private long lastActivityNanos;
+    private boolean holding;
 
-    /** Whether what is in line may go: from then on until there is a new line. */
-    private boolean goes;
+    /** Whether the queued calls may be sent. Stays set until the queue has been emptied. */
+    private boolean released;
 
-    private long heldNanos;
-    private long impatientUntilNanos;
-    private long endNanos;
+    private long holdStartNanos;
+    private long cooldownEndNanos;
+    private long holdEndNanos;
 
     Gathering(long now) {
-        impatientUntilNanos = now;
-        for (int i = 0; i < THREADS; i++) {
+        cooldownEndNanos = now;
+        for (int i = 0; i < CALLER_SLOTS; i++) {
             callers[i] = new Caller();
         }
     }
 
     private Caller caller(Pending<?> call) {
-        return callers[(int) call.thread & (THREADS - 1)];
+        return callers[(int) call.thread & (CALLER_SLOTS - 1)];
     }
 
     /**
-     * A call comes.
+     * Records a new call.
      *
-     * @param first whether there is no other in line
+     * @param first whether no other call is queued
      */
     void asked(Pending<?> call, boolean first, long now) {
         Caller caller = caller(call);
-        long longPause = 2 * usualNanos;
+        long longPause = 2 * latencyNanos;
         boolean returns = caller.calls++ == 0 && caller.called;
-        long pause = returns ? Math.min(now - caller.answeredNanos, longPause) : longPause;
-        caller.pauseNanos = caller.called ? caller.pauseNanos + (pause - caller.pauseNanos) / WEIGHT_OF_PAUSE : pause;
+        long pause = returns ? Math.min(now - caller.completedNanos, longPause) : longPause;
+        caller.pauseNanos = caller.called ? caller.pauseNanos + (pause - caller.pauseNanos) / PAUSE_SMOOTHING : pause;
         caller.called = true;
-        caller.busy = 2 * caller.pauseNanos < usualNanos;
-        goes = !caller.busy || (goes && !first);
+        caller.busy = 2 * caller.pauseNanos < latencyNanos;
+        released = !caller.busy || (released && !first);
         if (caller.round == round) {
             caller.round = -1;
             expected--;
         }
-        movedNanos = now;
+        lastActivityNanos = now;
     }
 
-    /** What is in line has to go now. */
+    /** Releases the queued calls immediately. */
     void hurry() {
-        goes = true;
+        released = true;
     }
 
-    /** A call has ended. */
     void ended(Pending<?> call, long now) {
         Caller caller = caller(call);
         caller.calls--;
-        caller.answeredNanos = now;
+        caller.completedNanos = now;
         if (caller.busy && caller.round != round) {
             caller.round = round;
             expected++;
         }
-        movedNanos = now;
+        lastActivityNanos = now;
         if (!(call instanceof PendingWrite write && write.waitedBefore)) {
-            long most = Math.min(2 * usualNanos + GAP_NANOS, MOST_PATIENCE_NANOS); // a slow one says little of others
-            usualNanos += (Math.min(now - call.startNanos, most) - usualNanos) / WEIGHT_OF_ANSWER;
+            long cap = Math.min(2 * latencyNanos + GAP_NANOS, MAX_HOLD_NANOS); // limits the influence of outliers
+            latencyNanos += (Math.min(now - call.startNanos, cap) - latencyNanos) / LATENCY_SMOOTHING;
         }
     }
 
     /**
-     * Whether what is in line waits for more.
+     * Whether the queued calls should wait for more.
      *
-     * @param line number of calls in line
-     * @param bytes their bytes
-     * @param underWay number of calls that were sent and have no answer
+     * @param queued number of queued calls
+     * @param bytes their total size
+     * @param inFlight number of calls that were sent and have no response
      */
-    boolean holds(int line, long bytes, int underWay, long now) {
-        goes |= line + underWay >= FEW || bytes >= FEW_BYTES;
-        if (line == 0 || goes) {
-            holds = false;
+    boolean shouldHold(int queued, long bytes, int inFlight, long now) {
+        released |= queued + inFlight >= FEW || bytes >= FEW_BYTES;
+        if (queued == 0 || released) {
+            holding = false;
             return false;
         }
-        if (!holds) {
-            heldNanos = now;
+        if (!holding) {
+            holdStartNanos = now;
         }
-        boolean waits = underWay > 0 && now - impatientUntilNanos >= 0;
-        long patienceNanos = Math.max(LEAST_PATIENCE_NANOS, Math.min(2 * usualNanos, MOST_PATIENCE_NANOS));
-        if (waits) {
-            endNanos = heldNanos + patienceNanos;
+        boolean awaitsResponses = inFlight > 0 && now - cooldownEndNanos >= 0;
+        long maxHoldNanos = Math.max(MIN_HOLD_NANOS, Math.min(2 * latencyNanos, MAX_HOLD_NANOS));
+        if (awaitsResponses) {
+            holdEndNanos = holdStartNanos + maxHoldNanos;
         } else {
-            endNanos = expected > 0 ? movedNanos + GAP_NANOS : now;
+            holdEndNanos = expected > 0 ? lastActivityNanos + GAP_NANOS : now;
         }
-        holds = endNanos - now > 0;
-        goes = !holds;
-        if (goes && waits) { // something takes long: it must not hold up each call anew
-            impatientUntilNanos = now + IMPATIENT * patienceNanos;
-        } else if (goes) { // nobody waits again for those who are late now
+        holding = holdEndNanos - now > 0;
+        released = !holding;
+        if (released && awaitsResponses) { // a slow call must not delay every following call
+            cooldownEndNanos = now + COOLDOWN_FACTOR * maxHoldNanos;
+        } else if (released) { // stop expecting the threads that are late
             round++;
             expected = 0;
         }
-        return holds;
+        return holding;
     }
 
-    /** When to look again, if that is earlier than another time. */
-    long earlier(long than) {
-        return holds && endNanos - than < 0 ? endNanos : than;
+    /** The earlier of {@code limit} and the end of the current hold. */
+    long earlier(long limit) {
+        return holding && holdEndNanos - limit < 0 ? holdEndNanos : limit;
     }
 }

@@ -9,30 +9,31 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Receives whose callers had gone before the answer came. What such an answer brings is given back at once, uncounted [Q9]; without it
- * the elements come back when their leases end. Event loop only.
+ * Receives whose callers stopped waiting before the response arrived. Elements in a late response are released
+ * immediately, without counting the attempt [Q9]. If no response arrives, they are redelivered when their leases
+ * expire. Event loop only.
  */
 final class GivenUpReceives {
-    /** Most that are remembered; the oldest go first. */
-    static final int MOST = 1_024;
+    /** The oldest receive is evicted beyond this number. */
+    static final int MAX_TRACKED = 1_024;
 
     private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
-    private static final Pending.Owner NOBODY = Pending.Owner.unconcerned(0);
+    private static final Pending.Owner NO_OWNER = Pending.Owner.unconcerned(0);
 
     private record Key(UUID session, long sequence) {}
 
     private final Map<Key, String> queues = new LinkedHashMap<>();
 
-    /** A caller has gone, and its receive may have been executed. */
+    /** Records an abandoned receive that may have been executed. */
     void add(UUID session, long sequence, DeliveryAction.Receive receive) {
         queues.put(new Key(session, sequence), receive.queue());
-        if (queues.size() > MOST) {
+        if (queues.size() > MAX_TRACKED) {
             queues.remove(queues.keySet().iterator().next());
         }
     }
 
-    /** Calls that give back what an answer has brought for one of them; none for any other answer. */
+    /** Returns the writes that release the elements of a late response; empty for any other response. */
     List<PendingWrite> answered(UUID session, long sequence, Result result, long now) {
         String queue = queues.remove(new Key(session, sequence));
         if (queue == null || !(result instanceof Result.Received received)) {
@@ -41,7 +42,7 @@ final class GivenUpReceives {
         return received.sequences().stream()
                 .map(element -> new DeliveryId(queue, received.queue(), element, received.receipt()))
                 .map(delivery -> new DeliveryAction.Nack(delivery, 0, false, ""))
-                .map(nack -> new PendingWrite(nack, now, 0, TIMEOUT_NANOS, NOBODY))
+                .map(nack -> new PendingWrite(nack, now, 0, TIMEOUT_NANOS, NO_OWNER))
                 .toList();
     }
 }

@@ -14,23 +14,23 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's door to the cluster for its own callers: asynchronous, in bytes. Safe for any thread. Futures complete on the
- * completion lane, which must not run application code (but see {@link #awaited}),
- * exceptionally with an {@link io.ngrid.api.NGridException}; cancelling one stops the wait, and the
- * operation if it was not sent yet.
+ * The asynchronous, byte-level interface through which the callers of a node reach the cluster. Thread-safe.
+ *
+ * <p>Futures complete on the completion lane, which must not run application code (but see {@link #awaited}), and fail
+ * with an {@link io.ngrid.api.NGridException}. Cancelling a future stops the wait, and also the operation if it has not
+ * been sent.
  */
 public interface GridClient {
-    /** No level. */
+    /** Stands for a feature level that is not known yet. */
     int UNKNOWN = -1;
 
     /** Maximum total size of the pending calls of a node [R7]. */
     long MAX_PENDING_BYTES = 64 << 20;
 
     /**
-     * Proposes an operation. The operations of one thread take effect in the order of their calls.
+     * Proposes an operation. The operations of one thread take effect in call order.
      *
-     * @param action what to do
-     * @param timeoutNanos time until the call ends, definite or not
+     * @param timeoutNanos time after which the call fails, whether or not its outcome is known
      * @return the result and, for a poll, the bodies of the elements
      */
     CompletableFuture<Done> write(Action action, long timeoutNanos);
@@ -38,117 +38,92 @@ public interface GridClient {
     /**
      * A poll that waits for an element [S5].
      *
-     * @param poll the poll
-     * @param waitNanos how long to wait for an element; when it is over the answer is empty
-     * @param timeoutNanos time-out of each proposal, as for {@link #write}
-     * @return the elements; empty when the wait is over
+     * @param waitNanos how long to wait; after that the result is empty
+     * @param timeoutNanos the timeout of each proposal, as for {@link #write}
      */
     CompletableFuture<Done> pollWaiting(QueueAction.Poll poll, long waitNanos, long timeoutNanos);
 
     /**
-     * An offer that waits for room [S5].
+     * An offer that waits for free capacity [S5].
      *
-     * @param offer the offer
-     * @param waitNanos how long to wait for room; when it is over the answer is {@code Flag(false)}
-     * @param timeoutNanos time-out of each proposal, as for {@link #write}
-     * @return the result
+     * @param waitNanos how long to wait; after that the result is {@code Flag(false)}
+     * @param timeoutNanos the timeout of each proposal, as for {@link #write}
      */
     CompletableFuture<Done> offerWaiting(QueueAction.Offer offer, long waitNanos, long timeoutNanos);
 
     /**
-     * A receive that waits for an element. What it takes for a caller that is gone by then has to be given back.
+     * A receive that waits for an element. Elements that it leases after its caller has stopped waiting must be
+     * released.
      *
-     * @param receive the receive
-     * @param waitNanos how long to wait for an element; when it is over the answer has no element
-     * @param timeoutNanos time-out of each proposal, as for {@link #write}
-     * @return the result and the bodies
+     * @param waitNanos how long to wait; after that the result is empty
+     * @param timeoutNanos the timeout of each proposal, as for {@link #write}
      */
     CompletableFuture<Done> receiveWaiting(DeliveryAction.Receive receive, long waitNanos, long timeoutNanos);
 
-    /**
-     * A linearizable read [L1] that sees the writes issued before it.
-     *
-     * @param query what it asks
-     * @param timeoutNanos time until the call ends
-     * @return the answer and, for elements, their bodies
-     */
+    /** A linearizable read [L1] that sees the writes issued before it. */
     CompletableFuture<Read> read(Query query, long timeoutNanos);
 
     /**
-     * Whether a creation need not be proposed, since the state applied here already has what it asks for.
+     * Whether the local state shows that proposing a creation would change nothing. False if this node cannot tell yet.
      *
      * @param creation a {@link CatalogAction.CreateQueue} or {@link CatalogAction.CreateMap}
-     * @return true if proposing it would change nothing; false also if this node does not know yet
      */
     boolean hasCreated(Action creation);
 
-    /**
-     * The state that this node has applied; the cluster may be ahead of it.
-     *
-     * @return the state, or null before there is one
-     */
+    /** The state that this node has applied, or null before there is one. The cluster may be ahead of it. */
     @Nullable
     GridState state();
 
-    /**
-     * The warnings that the handles of this node have logged.
-     *
-     * @return the same object for every call
-     */
+    /** The warnings that the handles of this node have logged. Always returns the same object. */
     LoggedWarnings warnings();
 
     /**
-     * When a queue or map was last deleted, or its settings changed, as far as this node has applied it: what {@link #hasCreated} said
-     * before is void.
-     *
-     * @return the entry's index, 0 for never
+     * The index of the last applied entry that deleted a queue or map or changed its settings; 0 if there is none. A
+     * change invalidates earlier results of {@link #hasCreated}.
      */
     long changedIndex();
 
     /**
-     * The feature level that this node has applied: what is written for it can be read everywhere [U1].
-     *
-     * @return the level, or {@link #UNKNOWN} as long as this node has no cluster
+     * The feature level that this node has applied, or {@link #UNKNOWN} while it has no cluster. Every node can read
+     * data written for this level [U1].
      */
     int level();
 
     /**
-     * What keeps the cluster from the highest level that this node knows.
-     *
-     * @return the nodes to upgrade or to wait for, as a sentence; empty if there are none
+     * A sentence naming the nodes that keep the cluster below the highest level that this node supports; empty if there
+     * are none.
      */
     String olderNodes();
 
     /**
-     * The feature level for which the keys of a map are encoded.
-     *
-     * @param map name of the map
-     * @return the level, or {@link #UNKNOWN} if this node has not applied the map's creation yet
+     * The feature level at which the keys of a map are encoded, or {@link #UNKNOWN} if this node has not applied its
+     * creation yet.
      */
     int keyLevel(String map);
 
     /**
-     * Where an element goes that is given back after its last attempt, by the settings that this node has applied.
+     * The queue that receives an element if this attempt fails, according to the settings that this node has applied.
      *
-     * @param queue name of its queue
-     * @param attempts how often it was handed out
-     * @return name of the queue with the dead letters; null if the element comes again, or this node does not know the queue yet
+     * @param attempts how often the element has been delivered
+     * @return the name of the dead-letter queue; null if the element will be redelivered, or this node does not know
+     *     the queue yet
      */
     @Nullable
     String deadLettersAfter(String queue, int attempts);
 
     /**
-     * Asks for the end of a call, without giving up its result: if it was not sent, only waits, or is known not executed,
-     * its future completes with {@link java.util.concurrent.CancellationException}; otherwise it goes on.
+     * Tries to cancel a call without discarding its result. If the call is unsent, is only waiting, or is known not to
+     * have been executed, its future fails with {@link java.util.concurrent.CancellationException}. Otherwise it
+     * continues.
      *
-     * @param call what one of the methods above returned
+     * @param call a future returned by this client
      */
     void withdraw(CompletableFuture<?> call);
 
     /**
-     * Says that a thread waits for a call, and nothing else follows from its end: its result need not come on the callback thread.
+     * Declares that completing the call only unblocks a thread, so its result may bypass the callback thread.
      *
-     * @param call what one of the methods above returned
+     * @param call a future returned by this client
      */
     default void awaited(CompletableFuture<?> call) {}
 
@@ -159,27 +134,17 @@ public interface GridClient {
     @Nullable
     CallbackExecutor callbacks();
 
-    /**
-     * Whether the calling thread is the one that completes futures: it must not wait for one.
-     *
-     * @return true if it is
-     */
+    /** Whether the current thread is the one that completes futures, and so must not block on one. */
     boolean onCallbackThread();
 
-    /**
-     * A result.
-     *
-     * @param result the result
-     * @param bodies bodies of a poll's elements
-     */
+    /** The result of a write, with the bodies of the elements that it refers to. */
     record Done(Result result, List<byte[]> bodies) {}
 
     /**
-     * An answer.
+     * The result of a read, with the bodies of the elements that it refers to.
      *
-     * @param answer the answer
-     * @param bodies bodies of its elements
-     * @param index everything acknowledged anywhere before the read is at or below this index; 0 if the leader does not say
+     * @param index every write acknowledged anywhere before the read is at or below this index; 0 if the leader does
+     *     not report it
      */
     record Read(Answer answer, List<byte[]> bodies, long index) {}
 }

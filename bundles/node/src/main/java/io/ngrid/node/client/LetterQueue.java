@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Dead letters as clusters below feature level 4 keep them: in an ordinary queue of codec {@code bytes} beside the one that they come
- * from, {@code NAME.dlq}, which is created for the first of them. It stays one when the level rises.
+ * The dead letters of a cluster below feature level 4. They are stored in an ordinary queue {@code NAME.dlq} with codec
+ * {@code bytes}, created on first use. It remains an ordinary queue after the level rises.
  */
 final class LetterQueue {
     
@@ -22,7 +22,7 @@ final class LetterQueue {
 
     private final String queue;
     private final String name;
-    private final ClusterCalls door;
+    private final ClusterCalls calls;
     private final GridClient client;
     private final long timeoutNanos;
 
@@ -31,7 +31,7 @@ final class LetterQueue {
         this.name = Definitions.legacyDeadLetterQueue(queue);
         this.client = client;
         this.timeoutNanos = timeoutNanos;
-        this.door =
+        this.calls =
                 new ClusterCalls(client, new CatalogAction.CreateQueue(QueueSettings.of(name, "bytes")), timeoutNanos);
     }
 
@@ -39,22 +39,22 @@ final class LetterQueue {
         return name;
     }
 
-    /** Appends elements; false if it is full. */
+    /** Appends elements. The result is false if the queue is full. */
     CompletableFuture<Boolean> offer(List<byte[]> bodies) {
-        return door.writingInternally(
+        return calls.writingInternally(
                 new QueueAction.Offer(name, bodies),
                 done -> Failures.expect(Result.Flag.class, done).value());
     }
 
-    /** Puts elements back at the end of the queue, each in one step. */
+    /** Moves elements back to the tail of the source queue. Each move is atomic. */
     long redrive(long max) {
-        if (!isThere()) {
+        if (!exists()) {
             return 0;
         }
-        long end = new QueueBounds(name, door).end(0);
+        long end = new QueueBounds(name, calls).end(0);
         long moved = 0;
         while (moved < max) {
-            GridClient.Read page = door.read(new Query.Browse(name, 0, (int) Math.min(PAGE, max - moved)));
+            GridClient.Read page = calls.read(new Query.Browse(name, 0, (int) Math.min(PAGE, max - moved)));
             List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences().stream()
                     .filter(sequence -> sequence < end)
                     .toList();
@@ -62,34 +62,34 @@ final class LetterQueue {
                 break;
             }
             int count = move(sequences, page.bodies().subList(0, sequences.size()));
-            if (count == 0 && isFirst(sequences.get(0))) {
-                break; // the queue is full; otherwise somebody else was faster
+            if (count == 0 && isHead(sequences.get(0))) {
+                break; // the source queue is full; if the head has changed, another caller moved it first
             }
             moved += count;
         }
         return moved;
     }
 
-    /** Without creating them. */
-    private boolean isThere() {
+    /** Checks without creating the queue. */
+    private boolean exists() {
         GridClient.Read size = ClusterCalls.read(client, new Query.QueueSize(name), timeoutNanos);
         return !(size.answer() instanceof Answer.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME);
     }
 
-    /** A bounded queue may have room for some of them only. */
+    /** Halves the batch until it fits, because a bounded queue may have room for only some of the elements. */
     private int move(List<Long> sequences, List<byte[]> bodies) {
         for (int count = bodies.size(); count > 0; count /= 2) {
             Action move =
                     new QueueAction.Move(name, sequences.get(0), queue, new ArrayList<>(bodies.subList(0, count)));
-            if (Failures.expect(Result.Flag.class, door.write(move)).value()) {
+            if (Failures.expect(Result.Flag.class, calls.write(move)).value()) {
                 return count;
             }
         }
         return 0;
     }
 
-    private boolean isFirst(long sequence) {
-        GridClient.Read head = door.read(new Query.Browse(name, 0, 1));
+    private boolean isHead(long sequence) {
+        GridClient.Read head = calls.read(new Query.Browse(name, 0, 1));
         return Failures.expect(Answer.Elements.class, head).sequences().contains(sequence);
     }
 }

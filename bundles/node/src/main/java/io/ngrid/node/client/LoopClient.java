@@ -16,58 +16,41 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands calls to the node's event loop, where {@link ClientProxy} takes them on. What is pending is bounded for the whole
- * node [R7]: over it, the calling thread waits within the call's time-out and then gets an
- * {@link OverloadedException}; threads that complete futures must not wait, and get it immediately.
+ * Passes calls to the node's event loop, where {@link ClientProxy} processes them, and applies backpressure for the
+ * whole node [R7]. At the limit, the calling thread blocks up to the call's timeout and then gets an
+ * {@link OverloadedException}. Threads that complete futures must not block, so they get it immediately.
  */
 public final class LoopClient implements GridClient {
-    /** Most calls pending. */
+    /** Maximum number of pending calls. */
     public static final int MAX_CALLS = 65_536;
 
     
 
-    private static final long LONGEST_NANOS = Long.MAX_VALUE / 4;
+    private static final long MAX_NANOS = Long.MAX_VALUE / 4;
 
-    /** The event loop's inbox. Any thread; keeps the order of each thread's calls. */
+    /** The event loop's inbox. Thread-safe; preserves the order of each thread's calls. */
     public interface Inbox {
         /**
-         * A call to be given to {@link ClientProxy#submit}.
+         * Queues a call for {@link ClientProxy#submit}.
          *
-         * @param call the call
-         * @return false if the loop takes no calls any more; it then never sees this one
+         * @return false if the loop no longer accepts calls; it then never sees this one
          */
         boolean submit(Pending<?> call);
 
-        /**
-         * A call to be given to {@link ClientProxy#cancel}; it was submitted before.
-         *
-         * @param call the call
-         */
+        /** Queues a previously submitted call for {@link ClientProxy#cancel}. */
         void cancel(Pending<?> call);
 
-        /**
-         * The state applied here last; the cluster may be ahead of it.
-         *
-         * @return the state, or null before there is one
-         */
+        /** See {@link GridClient#state}. */
         @Nullable
         GridState state();
 
-        /**
-         * The feature level of the cluster, as far as it is known here.
-         *
-         * @return the level, or {@link GridClient#UNKNOWN} as long as this node has no cluster
-         */
+        /** See {@link GridClient#level}. */
         default int level() {
             GridState state = state();
             return state == null ? UNKNOWN : state.level();
         }
 
-        /**
-         * What keeps the cluster from the highest level that this node knows.
-         *
-         * @return see {@link GridClient#olderNodes}
-         */
+        /** See {@link GridClient#olderNodes}. */
         default String olderNodes() {
             return "";
         }
@@ -77,12 +60,12 @@ public final class LoopClient implements GridClient {
     private final Inbox inbox;
     private final LongSupplier nanoTime;
     private final LongSupplier thread;
-    private final Budget budget;
+    private final Budget limiter;
     private final @Nullable CallbackExecutor callbacks;
     private final Pending.Owner owner = new Pending.Owner() {
         @Override
         public void ended(Pending<?> call) {
-            budget.giveBack(call.bytes());
+            limiter.giveBack(call.bytes());
         }
 
         @Override
@@ -104,39 +87,34 @@ public final class LoopClient implements GridClient {
     private volatile @Nullable Thread callbackThread;
 
     /**
-     * A client of an event loop.
+     * Creates a client that runs no application code.
      *
-     * @param inbox the loop's inbox
      * @param nanoTime the loop's clock
      */
     public LoopClient(Inbox inbox, LongSupplier nanoTime) {
-        this(inbox, nanoTime, LoopClient::presentThread);
+        this(inbox, nanoTime, LoopClient::currentThreadId);
     }
 
     /**
-     * A client whose results reach application code.
+     * Creates a client whose results reach application code.
      *
-     * @param inbox the loop's inbox
-     * @param nanoTime the loop's clock
      * @param callbacks completes the futures that applications hold
      */
     public LoopClient(Inbox inbox, LongSupplier nanoTime, CallbackExecutor callbacks) {
-        this(inbox, nanoTime, LoopClient::presentThread, MAX_CALLS, MAX_PENDING_BYTES, callbacks);
+        this(inbox, nanoTime, LoopClient::currentThreadId, MAX_CALLS, MAX_PENDING_BYTES, callbacks);
     }
 
     /**
-     * A client of an event loop whose callers are not threads.
+     * Creates a client whose callers are not threads.
      *
-     * @param inbox the loop's inbox
-     * @param nanoTime the loop's clock
-     * @param thread the number of the present caller
+     * @param thread supplies the ID of the current caller
      */
     public LoopClient(Inbox inbox, LongSupplier nanoTime, LongSupplier thread) {
         this(inbox, nanoTime, thread, MAX_CALLS, MAX_PENDING_BYTES, null);
     }
 
     LoopClient(Inbox inbox, LongSupplier nanoTime, int maxCalls, long maxBytes) {
-        this(inbox, nanoTime, LoopClient::presentThread, maxCalls, maxBytes, null);
+        this(inbox, nanoTime, LoopClient::currentThreadId, maxCalls, maxBytes, null);
     }
 
     LoopClient(
@@ -150,10 +128,10 @@ public final class LoopClient implements GridClient {
         this.inbox = inbox;
         this.nanoTime = nanoTime;
         this.thread = thread;
-        this.budget = new Budget(maxCalls, maxBytes);
+        this.limiter = new Budget(maxCalls, maxBytes);
     }
 
-    /** Makes the running thread known as the callback thread; the first thing that runs there. */
+    /** Registers the current thread as the callback thread. Must be the first task that runs on it. */
     public void enterCallbackThread() {
         callbackThread = Thread.currentThread();
     }
@@ -163,38 +141,38 @@ public final class LoopClient implements GridClient {
         return callbacks;
     }
 
-    private static long presentThread() {
+    private static long currentThreadId() {
         return Thread.currentThread().getId();
     }
 
     @Override
     public CompletableFuture<Done> write(Action action, long timeoutNanos) {
-        return submit(new PendingWrite(action, nanoTime.getAsLong(), 0, bounded(timeoutNanos), owner), false);
+        return submit(new PendingWrite(action, nanoTime.getAsLong(), 0, clamp(timeoutNanos), owner), false);
     }
 
     @Override
     public CompletableFuture<Done> pollWaiting(QueueAction.Poll poll, long waitNanos, long timeoutNanos) {
-        return waiting(poll, waitNanos, timeoutNanos);
+        return submitWaiting(poll, waitNanos, timeoutNanos);
     }
 
     @Override
     public CompletableFuture<Done> receiveWaiting(DeliveryAction.Receive receive, long waitNanos, long timeoutNanos) {
-        return waiting(receive, waitNanos, timeoutNanos);
+        return submitWaiting(receive, waitNanos, timeoutNanos);
     }
 
     @Override
     public CompletableFuture<Done> offerWaiting(QueueAction.Offer offer, long waitNanos, long timeoutNanos) {
-        return waiting(offer, waitNanos, timeoutNanos);
+        return submitWaiting(offer, waitNanos, timeoutNanos);
     }
 
-    private CompletableFuture<Done> waiting(Action action, long waitNanos, long timeoutNanos) {
+    private CompletableFuture<Done> submitWaiting(Action action, long waitNanos, long timeoutNanos) {
         long now = nanoTime.getAsLong();
-        return submit(new PendingWrite(action, now, bounded(waitNanos), bounded(timeoutNanos), owner), true);
+        return submit(new PendingWrite(action, now, clamp(waitNanos), clamp(timeoutNanos), owner), true);
     }
 
     @Override
     public CompletableFuture<Read> read(Query query, long timeoutNanos) {
-        return submit(new PendingRead(query, nanoTime.getAsLong(), bounded(timeoutNanos), owner), false);
+        return submit(new PendingRead(query, nanoTime.getAsLong(), clamp(timeoutNanos), owner), false);
     }
 
     @Override
@@ -232,15 +210,15 @@ public final class LoopClient implements GridClient {
     @Override
     public int keyLevel(String map) {
         GridState state = inbox.state();
-        MapState there = state == null ? null : state.maps().get(map).getOrNull();
-        return there == null ? UNKNOWN : there.keyLevel();
+        MapState found = state == null ? null : state.maps().get(map).getOrNull();
+        return found == null ? UNKNOWN : found.keyLevel();
     }
 
     @Override
     public @Nullable String deadLettersAfter(String queue, int attempts) {
         GridState state = inbox.state();
-        QueueState there = state == null ? null : state.queues().get(queue).getOrNull();
-        return there == null ? null : there.deadLettersAfter(attempts);
+        QueueState found = state == null ? null : state.queues().get(queue).getOrNull();
+        return found == null ? null : found.deadLettersAfter(attempts);
     }
 
     @Override
@@ -271,25 +249,25 @@ public final class LoopClient implements GridClient {
 
     private <T> CompletableFuture<T> submit(Pending<T> call, boolean interruptible) {
         try {
-            long patience = onCallbackThread() || CallbackExecutor.isCallbackThread()
+            long maxWaitNanos = onCallbackThread() || CallbackExecutor.isCallbackThread()
                     ? 0
                     : call.definiteDeadline() - nanoTime.getAsLong();
-            if (!budget.take(call.bytes(), patience, interruptible)) {
+            if (!limiter.take(call.bytes(), maxWaitNanos, interruptible)) {
                 return CompletableFuture.failedFuture(new OverloadedException(
-                        "not executed: too many operations of this node's callers are pending"));
+                        "not executed: too many operations are pending on this node"));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return CompletableFuture.failedFuture(new CancellationException("interrupted before it was sent"));
         }
         if (!inbox.submit(call)) {
-            budget.giveBack(call.bytes());
+            limiter.giveBack(call.bytes());
             return CompletableFuture.failedFuture(new NodeClosedException("not executed: the node is closed"));
         }
         return call;
     }
 
-    private static long bounded(long nanos) {
-        return Math.max(0, Math.min(nanos, LONGEST_NANOS));
+    private static long clamp(long nanos) {
+        return Math.max(0, Math.min(nanos, MAX_NANOS));
     }
 }

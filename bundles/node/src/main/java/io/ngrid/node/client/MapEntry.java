@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An entry as it was read; a change goes to the map. */
+/** A copy of an entry as it was read. {@link #setValue} writes through to the map. */
 final class MapEntry<K, V> implements Map.Entry<K, V> {
     private final ClusterMap<K, V> map;
     private final MapPages.Stored stored;
@@ -29,11 +29,11 @@ final class MapEntry<K, V> implements Map.Entry<K, V> {
     }
 
     @Override
-    public V setValue(V next) {
-        map.set(stored, next);
-        V before = value;
-        value = next;
-        return before;
+    public V setValue(V newValue) {
+        map.set(stored, newValue);
+        V previous = value;
+        value = newValue;
+        return previous;
     }
 
     @Override

@@ -80,7 +80,7 @@ final class MapFollower<K, V> implements MapSubscription, MapWatch.Sink {
         return thread.call(() -> decoded = decode(change), retry) && thread.call(decoded, retry);
     }
 
-    /** A change that the codec refuses is skipped, because a retry would fail again. */
+    /** A change that cannot be decoded is skipped, because a retry would fail again. */
     private ListenerThread.Call decode(MapChange change) {
         byte[] keyBytes = change.key();
         byte[] valueBytes = change.value();
@@ -96,7 +96,7 @@ final class MapFollower<K, V> implements MapSubscription, MapWatch.Sink {
             return () -> listener.onPut(key, value, change.index());
         } catch (CodecException e) {
             LOG.error(
-                    "event=listener_skips map={} index={}: the change cannot be decoded here",
+                    "event=listener_skips map={} index={}: the change cannot be decoded on this node",
                     change.map(),
                     change.index(),
                     Printable.trace(e));

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 final class MapPages implements Iterator<MapPages.Stored> {
     private static final int PAGE = 1_000;
 
-    /** No version of the leader ends a page early before it has this size. */
+    /** No version of the leader cuts a page short before it reaches this size. */
     private static final long PAGE_BYTES = 1 << 20;
 
-    /** An entry as it was read: its key is used as it is stored, since a decoded one may encode to other bytes. */
+    /** An entry in its stored form. The stored key bytes are reused, because a decoded key may encode differently. */
     static final class Stored {
         final byte[] key;
         byte[] value;
-        /** 0 if it is not known, as after a change by way of the entry. */
+        /** 0 if unknown, for example after {@code setValue}. */
         long version;
 
         private Stored(byte[] key, byte[] value, long version) {
@@ -34,17 +34,17 @@ final class MapPages implements Iterator<MapPages.Stored> {
     }
 
     private final String map;
-    private final ClusterCalls door;
+    private final ClusterCalls calls;
     private final @Nullable GridState snapshot;
     private Answer.Page page;
     private int position;
 
-    MapPages(String map, ClusterCalls door, ClusterMap.Local local) {
+    MapPages(String map, ClusterCalls calls, ClusterMap.Local local) {
         this.map = map;
-        this.door = door;
-        this.page = Failures.expect(Answer.Page.class, door.read(new Query.MapPage(map, null, PAGE)));
+        this.calls = calls;
+        this.page = Failures.expect(Answer.Page.class, calls.read(new Query.MapPage(map, null, PAGE)));
         // A second read, because the index of the first may precede the caller's own asynchronous writes.
-        long index = isFull(page) ? door.read(new Query.MapSize(map)).index() : 0;
+        long index = isFull(page) ? calls.read(new Query.MapSize(map)).index() : 0;
         this.snapshot = index > 0 ? local.stateIncluding(index) : null;
         if (snapshot != null) {
             this.page = read(null);
@@ -85,6 +85,6 @@ final class MapPages implements Iterator<MapPages.Stored> {
         Query query = new Query.MapPage(map, after, PAGE);
         return snapshot != null && snapshot.query(query) instanceof Answer.Page found
                 ? found
-                : Failures.expect(Answer.Page.class, door.read(query));
+                : Failures.expect(Answer.Page.class, calls.read(query));
     }
 }

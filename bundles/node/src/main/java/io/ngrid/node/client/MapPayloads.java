@@ -8,12 +8,7 @@ import java.util.Objects;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keys and values of a map, as objects and as bytes.
- *
- * @param <K> type of the keys
- * @param <V> type of the values
- */
+/** Encodes and decodes the keys and values of a map. */
 final class MapPayloads<K, V> {
     private final String map;
     private final Codec<K> keys;
@@ -22,10 +17,10 @@ final class MapPayloads<K, V> {
     private final IntSupplier level;
 
     /**
-     * Encodes and decodes.
+     * Creates the codec.
      *
-     * @param keyLevel the feature level for which keys are encoded; may ask the cluster
-     * @param level the one for which values are encoded
+     * @param keyLevel supplies the feature level for keys; may block on the cluster
+     * @param level supplies the feature level for values
      */
     MapPayloads(String map, Codec<K> keys, Codec<V> values, IntSupplier keyLevel, IntSupplier level) {
         this.map = map;
@@ -45,7 +40,7 @@ final class MapPayloads<K, V> {
         return Payloads.encode(keys, (K) Objects.requireNonNull(key, "key"), forLevel, "a key");
     }
 
-    /** A value for a key: together they must fit one operation. */
+    /** Encodes a value, and checks that it fits into one operation together with its key. */
     byte[] encodeValue(V value, byte[] key) {
         return encodeValue(value, key, level.getAsInt());
     }
@@ -64,7 +59,7 @@ final class MapPayloads<K, V> {
         return decode(values, bytes, "a value of map " + map);
     }
 
-    /** The value before a write. If it cannot be decoded, the exception says whether the write took effect. */
+    /** Decodes the value that a write replaced. If that fails, the exception states whether the write took effect. */
     @Nullable
     V decodeFormer(Result.Previous previous) {
         byte[] bytes = previous.value();
@@ -75,16 +70,16 @@ final class MapPayloads<K, V> {
                 values,
                 bytes,
                 previous.done()
-                        ? "the write took effect, do not repeat it; only the former value of map " + map
-                        : "nothing was written: the present value of map " + map);
+                        ? "the write took effect, so do not repeat it, but the previous value of map " + map
+                        : "nothing was written: the current value of map " + map);
     }
 
-    private static <T> T decode(Codec<T> codec, byte[] bytes, String what) {
+    private static <T> T decode(Codec<T> codec, byte[] bytes, String description) {
         try {
             return codec.decode(bytes);
         } catch (RuntimeException | LinkageError e) {
             throw new CodecException(
-                    what + " (" + bytes.length + " bytes) cannot be decoded by codec " + codec.name() + ": "
+                    description + " (" + bytes.length + " bytes) cannot be decoded by codec " + codec.name() + ": "
                             + e.getMessage(),
                     e);
         }
@@ -95,8 +90,8 @@ final class MapPayloads<K, V> {
     }
 
     /**
-     * A value that a caller looks for. It is the stored one if {@code equals} says so or if its bytes are the same: every
-     * value that callers get is a copy, so one without {@code equals}, such as an array, would never be found.
+     * Matches stored values against a value by {@code equals} or by their bytes. Callers always get copies, so a value
+     * without {@code equals}, such as an array, would otherwise never match.
      */
     final class Sought {
         private final Object value;
@@ -119,11 +114,11 @@ final class MapPayloads<K, V> {
                     || bytes != null && Arrays.equals(bytes, encoded(decoded)); // stored in an older format
         }
 
-        @SuppressWarnings("unchecked") // what is no V cannot be encoded
+        @SuppressWarnings("unchecked") // encoding fails for an object that is not a V
         private byte @Nullable [] encoded(Object object) {
             try {
                 return Payloads.encode(values, (V) object, level.getAsInt(), "a value");
-            } catch (RuntimeException e) { // it may be of any type: then no value has its bytes
+            } catch (RuntimeException e) { // the object may be of any type, in which case no stored value has its bytes
                 return null;
             }
         }

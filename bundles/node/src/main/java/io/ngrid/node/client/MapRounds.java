@@ -9,58 +9,53 @@ import io.ngrid.node.state.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rounds of one call on one key, within one time-out: read, decide here, and write if the value is still the one that
- * was read. Functions and {@code equals} never run on replicas.
+ * An optimistic update of one key, with one timeout for all attempts: read, compute locally, and write if the version
+ * is unchanged. Functions and {@code equals} never run on replicas.
  */
 final class MapRounds {
-    /**
-     * What a key has.
-     *
-     * @param value the value, or null
-     * @param version its version, 0 if absent
-     */
+    /** The value of a key and its version; null and 0 if the key is absent. */
     record Present(byte @Nullable [] value, long version) {}
 
     private final String map;
-    private final ClusterCalls door;
+    private final ClusterCalls calls;
     private final byte[] key;
     private final long deadline;
 
-    MapRounds(String map, ClusterCalls door, byte[] key) {
+    MapRounds(String map, ClusterCalls calls, byte[] key) {
         this.map = map;
-        this.door = door;
+        this.calls = calls;
         this.key = key;
-        this.deadline = System.nanoTime() + door.timeoutNanos();
+        this.deadline = System.nanoTime() + calls.timeoutNanos();
     }
 
     Present read() {
-        Answer.Value answer = Failures.expect(Answer.Value.class, door.read(new Query.Get(map, key), left()));
+        Answer.Value answer = Failures.expect(Answer.Value.class, calls.read(new Query.Get(map, key), remainingNanos()));
         return new Present(answer.value(), answer.version());
     }
 
-    /** Puts a value; false if others were faster. */
-    boolean put(Present present, byte[] value) {
+    /** Puts a value. Returns false if the key was changed concurrently. */
+    boolean put(Present current, byte[] value) {
         MapAction.Condition condition =
-                present.value() == null ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
-        return isDone(new MapAction.Put(map, key, value, condition, present.version()));
+                current.value() == null ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
+        return tryWrite(new MapAction.Put(map, key, value, condition, current.version()));
     }
 
-    /** Removes the value, if there is one; false if others were faster. */
-    boolean remove(Present present) {
-        return present.value() == null || isDone(new MapAction.Remove(map, key, present.version()));
+    /** Removes the value, if there is one. Returns false if the key was changed concurrently. */
+    boolean remove(Present current) {
+        return current.value() == null || tryWrite(new MapAction.Remove(map, key, current.version()));
     }
 
-    private boolean isDone(Action action) {
-        return Failures.expect(Result.Previous.class, door.write(action, left()))
+    private boolean tryWrite(Action action) {
+        return Failures.expect(Result.Previous.class, calls.write(action, remainingNanos()))
                 .done();
     }
 
-    private long left() {
-        long left = deadline - System.nanoTime();
-        if (left <= 0) {
+    private long remainingNanos() {
+        long remaining = deadline - System.nanoTime();
+        if (remaining <= 0) {
             throw new NotExecutedException(
-                    "not executed: others changed the key of map " + map + " again and again until the time-out");
+                    "not executed: timed out because the key in map " + map + " kept being changed concurrently");
         }
-        return left;
+        return remaining;
     }
 }

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Live, weakly consistent views of a map. What is removed by way of a value or an entry goes only while it is still there:
- * a value that others have put meanwhile stays.
+ * Live, weakly consistent views of a map. Removal through a value or an entry is conditional: a value that another
+ * caller has put in the meantime stays.
  */
 final class MapViews {
     private static final int CHARACTERISTICS = Spliterator.CONCURRENT | Spliterator.NONNULL;
@@ -33,7 +33,7 @@ final class MapViews {
 
         @Override
         public Iterator<K> iterator() {
-            return new Elements<>(
+            return new ViewIterator<>(
                     map.pages(), entry -> map.payloads().decodeKey(entry.key), entry -> map.removeKey(entry.key));
         }
 
@@ -82,7 +82,7 @@ final class MapViews {
 
         @Override
         public Iterator<V> iterator() {
-            return new Elements<>(map.pages(), this::value, map::removeUnchanged);
+            return new ViewIterator<>(map.pages(), this::value, map::removeUnchanged);
         }
 
         @Override
@@ -105,11 +105,11 @@ final class MapViews {
             if (value == null) {
                 return false;
             }
-            MapPayloads<K, V>.Sought sought = map.payloads().sought(value);
+            MapPayloads<K, V>.Sought matcher = map.payloads().sought(value);
             MapPages pages = map.pages();
             while (pages.hasNext()) {
                 MapPages.Stored entry = pages.next();
-                if (sought.is(entry.value) && map.removeUnchanged(entry)) {
+                if (matcher.is(entry.value) && map.removeUnchanged(entry)) {
                     return true;
                 }
             }
@@ -119,7 +119,7 @@ final class MapViews {
         @Override
         public boolean removeIf(Predicate<? super V> filter) {
             Objects.requireNonNull(filter, "filter");
-            return removeAllOf(map, entry -> filter.test(value(entry)));
+            return removeMatching(map, entry -> filter.test(value(entry)));
         }
 
         @Override
@@ -153,7 +153,7 @@ final class MapViews {
 
         @Override
         public Iterator<Map.Entry<K, V>> iterator() {
-            return new Elements<>(map.pages(), entry -> new MapEntry<>(map, entry), map::removeUnchanged);
+            return new ViewIterator<>(map.pages(), entry -> new MapEntry<>(map, entry), map::removeUnchanged);
         }
 
         @Override
@@ -185,7 +185,7 @@ final class MapViews {
         @Override
         public boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
             Objects.requireNonNull(filter, "filter");
-            return removeAllOf(map, entry -> filter.test(new MapEntry<>(map, entry)));
+            return removeMatching(map, entry -> filter.test(new MapEntry<>(map, entry)));
         }
 
         @Override
@@ -204,7 +204,7 @@ final class MapViews {
         }
     }
 
-    private static boolean removeAllOf(ClusterMap<?, ?> map, Predicate<MapPages.Stored> filter) {
+    private static boolean removeMatching(ClusterMap<?, ?> map, Predicate<MapPages.Stored> filter) {
         boolean removed = false;
         MapPages pages = map.pages();
         while (pages.hasNext()) {
@@ -214,7 +214,7 @@ final class MapViews {
         return removed;
     }
 
-    /** As AbstractSet's, but in one pass over the map instead of a question to the cluster for each element. */
+    /** Like {@link AbstractSet#equals}, but in one pass over the map instead of one request per element. */
     private static boolean isEqual(Set<?> view, @Nullable Object object) {
         if (object == view) {
             return true;
@@ -240,14 +240,14 @@ final class MapViews {
         }
     }
 
-    /** The elements of a view. One that cannot be decoded throws from {@link #next}, is passed over, and can be removed. */
-    private static final class Elements<T> implements Iterator<T> {
+    /** If an element cannot be decoded, {@link #next} throws and moves past it. It can still be removed. */
+    private static final class ViewIterator<T> implements Iterator<T> {
         private final MapPages pages;
         private final Function<MapPages.Stored, T> element;
         private final Consumer<MapPages.Stored> removal;
         private MapPages.@Nullable Stored last;
 
-        Elements(MapPages pages, Function<MapPages.Stored, T> element, Consumer<MapPages.Stored> removal) {
+        ViewIterator(MapPages pages, Function<MapPages.Stored, T> element, Consumer<MapPages.Stored> removal) {
             this.pages = pages;
             this.element = element;
             this.removal = removal;

@@ -38,7 +38,6 @@ public final class MapWatch {
         /**
          * Handles a change.
          *
-         * @param change the change
          * @throws InterruptedException if the sink was closed before it handled the change
          */
         void tell(MapChange change) throws InterruptedException;
@@ -50,7 +49,7 @@ public final class MapWatch {
     private final NodeId node;
 
     // Guarded by this, including the fields of the subscriptions.
-    private final List<Subscription> all = new ArrayList<>();
+    private final List<Subscription> subscriptions = new ArrayList<>();
     private GridState latest = GridState.EMPTY;
     private boolean replaying;
     private boolean closed;
@@ -59,12 +58,7 @@ public final class MapWatch {
         this.node = node;
     }
 
-    /**
-     * A batch was applied.
-     *
-     * @param state the state after it
-     * @param changes what it did to maps
-     */
+    /** Publishes the state after a batch of entries, and the changes that the batch made to maps. */
     public synchronized void applied(GridState state, List<MapChange> changes) {
         if (replaying) {
             long published = latest.appliedIndex();
@@ -79,16 +73,16 @@ public final class MapWatch {
             return;
         }
         publish(state);
-        if (changes.isEmpty() || all.isEmpty()) {
+        if (changes.isEmpty() || subscriptions.isEmpty()) {
             return;
         }
         long upperBound = 0;
-        for (Subscription subscription : all) {
+        for (Subscription subscription : subscriptions) {
             subscription.add(changes);
             upperBound += subscription.bytes;
         }
         while (upperBound > MAX_BYTES && bufferedBytes() > MAX_BYTES) {
-            Collections.max(all, Comparator.comparingLong(subscription -> subscription.bytes))
+            Collections.max(subscriptions, Comparator.comparingLong(subscription -> subscription.bytes))
                     .overflow();
         }
     }
@@ -96,25 +90,20 @@ public final class MapWatch {
     /** The listeners of one map share their changes, so only the longest buffer of each map counts. */
     private long bufferedBytes() {
         Map<String, Long> longest = new HashMap<>();
-        all.forEach(subscription -> longest.merge(subscription.map, subscription.bytes, Math::max));
+        subscriptions.forEach(subscription -> longest.merge(subscription.map, subscription.bytes, Math::max));
         return longest.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /**
-     * The node continues with another state, without having applied the entries in between.
-     *
-     * @param state the state
-     */
+    /** Switches to another state, without the entries in between having been applied. */
     public synchronized void jumped(GridState state) {
         replaying = false;
         publish(state);
-        all.forEach(Subscription::fallBehind);
+        subscriptions.forEach(Subscription::fallBehind);
     }
 
     /**
-     * The node has reopened its files. If it replays its log from an earlier state, listeners do not receive those changes twice.
-     *
-     * @param state the state of its checkpoint
+     * Called with the checkpoint's state after the node has reopened its files. If the node replays its log from an
+     * earlier state, listeners do not receive those changes twice.
      */
     public synchronized void reopened(GridState state) {
         if (state.appliedIndex() > latest.appliedIndex()) {
@@ -128,7 +117,7 @@ public final class MapWatch {
         boolean otherCluster = !clusterOf(state).equals(clusterOf(latest));
         latest = state;
         if (otherCluster) {
-            all.forEach(Subscription::checkCluster);
+            subscriptions.forEach(Subscription::checkCluster);
         }
         notifyAll();
     }
@@ -141,7 +130,7 @@ public final class MapWatch {
     /** Ends all subscriptions. */
     public synchronized void close() {
         closed = true;
-        List.copyOf(all).forEach(Subscription::close);
+        List.copyOf(subscriptions).forEach(Subscription::close);
         notifyAll();
     }
 
@@ -152,8 +141,6 @@ public final class MapWatch {
     /**
      * Waits until this node has applied an entry. Preserves the interrupt flag.
      *
-     * @param index the entry's index
-     * @param timeoutNanos how long to wait
      * @return a state that includes the entry, or null after the timeout
      */
     public synchronized @Nullable GridState awaitApplied(long index, long timeoutNanos) {
@@ -175,10 +162,7 @@ public final class MapWatch {
     /**
      * Subscribes to the changes after an index of this cluster, which this node may not have applied yet.
      *
-     * @param map name of the map
-     * @param after the index
      * @param sink receives the changes during {@link Subscription#tellNews}
-     * @return the subscription
      */
     public Subscription follow(String map, long after, Sink sink) {
         return follow(map, new MapPosition(UNKNOWN_CLUSTER, after), false, sink);
@@ -189,7 +173,11 @@ public final class MapWatch {
         return follow(map, Math.max(atLeastAfter, latest.appliedIndex()), sink);
     }
 
-    /** @param reset whether the position is known to be invalid; the cluster ID is checked here */
+    /**
+     * Subscribes to the changes after a position.
+     *
+     * @param reset whether the position is known to be invalid; the cluster ID is checked here
+     */
     synchronized Subscription follow(String map, MapPosition after, boolean reset, Sink sink) {
         if (closed) {
             throw new NodeClosedException("not executed: the node " + node + " is closed");
@@ -197,7 +185,7 @@ public final class MapWatch {
         Subscription added = new Subscription(map, after, reset, sink);
         added.checkCluster();
         added.catchUp();
-        all.add(added);
+        subscriptions.add(added);
         return added;
     }
 
@@ -229,7 +217,7 @@ public final class MapWatch {
         private boolean reset;
 
         private boolean lagLogged;
-        private boolean ended;
+        private boolean cancelled;
 
         private Subscription(String map, MapPosition after, boolean reset, Sink sink) {
             this.map = map;
@@ -239,11 +227,7 @@ public final class MapWatch {
             this.sink = sink;
         }
 
-        /**
-         * The sink's progress.
-         *
-         * @return all changes up to this index were handled
-         */
+        /** The index up to which the sink has handled all changes. */
         public long index() {
             synchronized (MapWatch.this) {
                 return index;
@@ -258,8 +242,8 @@ public final class MapWatch {
 
         void close() {
             synchronized (MapWatch.this) {
-                ended = true;
-                all.remove(this);
+                cancelled = true;
+                subscriptions.remove(this);
                 fallBehind();
             }
         }
@@ -359,7 +343,7 @@ public final class MapWatch {
             boolean resets;
             long after;
             synchronized (MapWatch.this) {
-                if (ended) {
+                if (cancelled) {
                     return null;
                 }
                 if (behind) {
@@ -380,7 +364,7 @@ public final class MapWatch {
             } else if (after > 0
                     && after < state.appliedIndex()
                     && !state.maps().containsKey(map)) {
-                changes.add(new MapChange(map, state.appliedIndex(), null, null)); // deleted meanwhile
+                changes.add(new MapChange(map, state.appliedIndex(), null, null)); // deleted in the meantime
             }
             return new Batch(changes, clusterOf(state), state.appliedIndex(), resets);
         }

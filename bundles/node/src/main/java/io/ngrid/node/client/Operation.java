@@ -14,10 +14,11 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation on a queue or map, held back until that is created. Cancelling it stops the wait, not the operation.
+ * An operation on a queue or map, which may be queued until that object is created. Cancelling it stops the wait, not
+ * the operation.
  *
- * @param <R> what the cluster answers
- * @param <T> what the caller gets
+ * @param <R> the cluster's result
+ * @param <T> the value returned to the caller
  */
 final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T> {
     private final GridClient client;
@@ -32,13 +33,10 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
     private @Nullable CompletableFuture<R> sent;
 
     /**
-     * Makes an operation; nothing is sent yet.
+     * Creates an operation without sending it.
      *
-     * @param client where it goes
-     * @param bytes what it counts while it is held back
-     * @param timeoutNanos time until it ends
-     * @param request sends it, within the nanoseconds given
-     * @param mapping what the caller gets
+     * @param bytes its size, counted while it is queued
+     * @param request sends it, given the remaining timeout in nanoseconds
      * @param callbacks runs the mapping and completes this future; null if neither runs application code
      */
     Operation(
@@ -74,11 +72,11 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
     }
 
     /**
-     * Sends it.
+     * Sends the operation.
      *
-     * @param unknownName what to do instead of ending if the cluster knows no such queue or map, or null
+     * @param onUnknownName runs instead of completing it if the queue or map does not exist; may be null
      */
-    void send(@Nullable Runnable unknownName) {
+    void send(@Nullable Runnable onUnknownName) {
         CompletableFuture<R> call;
         synchronized (this) {
             if (withdrawn || isDone()) {
@@ -86,21 +84,21 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
             }
             try {
                 call = request.apply(Math.max(1, deadline - System.nanoTime()));
-            } catch (CodecException e) { // a key that the format of its map cannot hold
+            } catch (CodecException e) { // the map's key format cannot encode this key
                 call = CompletableFuture.failedFuture(e);
             }
             sent = call;
         }
         if (callbacks != null) {
-            client.awaited(call); // its result only wakes the executor, so it need not pass through the lane
+            client.awaited(call); // its result only wakes the executor, so it can bypass the completion lane
         }
         call.whenComplete((answer, error) -> {
             if (error != null) {
                 fail(error instanceof CompletionException e && e.getCause() != null ? e.getCause() : error);
-            } else if (unknownName != null && isUnknownName(answer) && forget()) {
-                unknownName.run();
+            } else if (onUnknownName != null && isUnknownName(answer) && detach()) {
+                onUnknownName.run();
             } else {
-                end(answer);
+                deliver(answer);
             }
         });
     }
@@ -114,11 +112,11 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
         }
     }
 
-    private void end(R answer) {
+    private void deliver(R answer) {
         if (callbacks == null) {
             map(answer);
         } else if (answer instanceof GridClient.Read && callbacks.shouldShed(caller)) {
-            forget();
+            detach();
             fail(callbacks.overloaded());
         } else {
             callbacks.execute(caller, bytes + sizeOf(answer), () -> map(answer));
@@ -144,7 +142,7 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
     private void map(R answer) {
         try {
             complete(mapping.apply(answer));
-        } catch (Throwable e) { // an Error of the codec too: the caller would wait forever
+        } catch (Throwable e) { // includes Errors from the codec, or the caller would wait forever
             completeExceptionally(e);
         }
     }
@@ -175,7 +173,7 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
         }
     }
 
-    private synchronized boolean forget() {
+    private synchronized boolean detach() {
         sent = null;
         return !withdrawn;
     }
@@ -185,7 +183,7 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
                         && done.result() instanceof Result.Failed failed
                         && failed.reason() == Result.Reason.UNKNOWN_NAME)
                 || (answer instanceof GridClient.Read read
-                        && read.answer() instanceof Answer.Failed refused
-                        && refused.reason() == Result.Reason.UNKNOWN_NAME);
+                        && read.answer() instanceof Answer.Failed failedRead
+                        && failedRead.reason() == Result.Reason.UNKNOWN_NAME);
     }
 }

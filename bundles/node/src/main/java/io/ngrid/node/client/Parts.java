@@ -3,19 +3,22 @@ package io.ngrid.node.client;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Bodies of a batch that is answered in parts. A repeated answer may overlap one that was cut off; both are the same. */
+/**
+ * Collects the bodies of a result that arrives in several responses. A repeated response may overlap one that was cut
+ * off; the overlapping bodies are identical.
+ */
 final class Parts {
     private List<byte[]> bodies = List.of();
 
     void add(int from, List<byte[]> more) {
         if (from <= bodies.size()) {
-            List<byte[]> together = new ArrayList<>(bodies.subList(0, from));
-            together.addAll(more);
-            bodies = together;
+            List<byte[]> merged = new ArrayList<>(bodies.subList(0, from));
+            merged.addAll(more);
+            bodies = merged;
         }
     }
 
-    /** All bodies, the last ones added; forgets the others. */
+    /** Returns all bodies, followed by the final ones, and resets the assembler. */
     List<byte[]> with(List<byte[]> last) {
         List<byte[]> all = bodies.isEmpty() ? last : new ArrayList<>(bodies);
         if (!bodies.isEmpty()) {

@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
 
-/**
- * Encodes what goes into one operation, within what fits a frame, for readers that know a feature level [U1].
- */
+/** Encodes the payload of one operation for a feature level [U1], and checks that it fits into a frame. */
 final class Payloads {
-    /** Most bytes of one operation, every part counted with {@value #PART_OVERHEAD} bytes more. */
+    /** Maximum size of one operation. Each part counts {@value #PART_OVERHEAD} extra bytes. */
     static final int MAX_BYTES = Action.MAX_BYTES;
 
     static final int PART_OVERHEAD = 16;
@@ -22,33 +20,33 @@ final class Payloads {
 
     private Payloads() {}
 
-    static <T> byte[] encode(Codec<T> codec, T object, int level, String what) {
+    static <T> byte[] encode(Codec<T> codec, T object, int level, String description) {
         byte[] bytes = codec.encode(object, level);
         if (bytes.length > MAX_BYTES) {
-            throw tooLarge(what, bytes.length);
+            throw tooLarge(description, bytes.length);
         }
         return bytes;
     }
 
-    static <T> List<byte[]> encodeEach(Codec<T> codec, Collection<? extends T> objects, int level, String what) {
+    static <T> List<byte[]> encodeEach(Codec<T> codec, Collection<? extends T> objects, int level, String description) {
         List<byte[]> all = new ArrayList<>();
         for (T object : objects) {
-            all.add(encode(codec, Objects.requireNonNull(object, what), level, what));
+            all.add(encode(codec, Objects.requireNonNull(object, description), level, description));
         }
         return all;
     }
 
-    /** Encodes what goes into one operation together. */
-    static <T> List<byte[]> encodeAll(Codec<T> codec, Collection<? extends T> objects, int level, String what) {
-        List<byte[]> all = encodeEach(codec, objects, level, what);
+    /** Encodes objects that must fit into one operation together. */
+    static <T> List<byte[]> encodeAll(Codec<T> codec, Collection<? extends T> objects, int level, String description) {
+        List<byte[]> all = encodeEach(codec, objects, level, description);
         long total = all.stream().mapToLong(Payloads::size).sum();
         if (total > MAX_BYTES && all.size() > 1) {
-            throw tooLarge(all.size() + " elements together, " + PART_OVERHEAD + " bytes more for each,", total);
+            throw tooLarge(all.size() + " elements (with " + PART_OVERHEAD + " bytes of overhead each)", total);
         }
         return all;
     }
 
-    /** Splits parts into operations of a MiB; one that is larger has an operation of its own. */
+    /** Splits parts into chunks of at most 1 MiB. A larger part forms a chunk by itself. */
     static <T> List<List<T>> chunks(List<T> parts, ToLongFunction<T> size) {
         List<List<T>> chunks = new ArrayList<>();
         int first = 0;
@@ -75,13 +73,13 @@ final class Payloads {
         }
     }
 
-    /** Refuses a step of several parts that is too large. */
+    /** Rejects an atomic step that is too large. */
     static void checkStep(CompositeAction.Atomically step) {
         long bytes = step.bytes()
                 + (long) PART_OVERHEAD
                         * (step.conditions().size() + step.steps().size());
         if (bytes > MAX_BYTES) {
-            throw tooLarge("the parts of a step together, " + PART_OVERHEAD + " bytes more for each,", bytes);
+            throw tooLarge("an atomic step (with " + PART_OVERHEAD + " bytes of overhead per part)", bytes);
         }
     }
 
@@ -89,8 +87,8 @@ final class Payloads {
         return (long) part.length + PART_OVERHEAD;
     }
 
-    private static IllegalArgumentException tooLarge(String what, long bytes) {
+    private static IllegalArgumentException tooLarge(String description, long bytes) {
         return new IllegalArgumentException(
-                what + " of " + bytes + " bytes: one operation takes at most " + MAX_BYTES + " bytes (8 MiB)");
+                description + " of " + bytes + " bytes: one operation is limited to " + MAX_BYTES + " bytes (8 MiB)");
     }
 }

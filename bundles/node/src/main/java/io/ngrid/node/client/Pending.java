@@ -6,44 +6,30 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of this node's callers, from its submission to its end; the caller holds it as a future. What is not final
- * belongs to the event loop.
+ * A call from its submission to its completion. The caller holds it as a future. Only the event loop accesses the
+ * non-final fields.
  *
- * @param <T> what it ends with
+ * @param <T> type of the result
  */
 public abstract sealed class Pending<T> extends CompletableFuture<T> permits PendingWrite, PendingRead {
-    /** Whom a call tells about its fate. */
+    /** Is notified of the progress of calls. */
     interface Owner {
-        /**
-         * The call has ended; its future completes next. Callback thread, or the calling thread.
-         *
-         * @param call the call
-         */
+        /** Called just before the future completes, on the callback thread or the calling thread. */
         void ended(Pending<?> call);
 
-        /**
-         * The caller has cancelled the future. Caller's thread.
-         *
-         * @param call the call
-         */
+        /** Called on the caller's thread after it has cancelled the future. */
         void cancelled(Pending<?> call);
 
-        /**
-         * The thread that makes a call.
-         *
-         * @return its number
-         */
+        /** The ID of the calling thread. */
         long thread();
 
         /**
-         * A poll has removed elements that its caller no longer waits for. Any thread except the event loop.
-         *
-         * @param poll the poll
-         * @param done its result
+         * Called when a poll has removed elements that its caller no longer waits for. Any thread except the event
+         * loop.
          */
         default void unclaimed(QueueAction.Poll poll, GridClient.Done done) {}
 
-        /** One that need not hear of its calls. */
+        /** An owner that ignores all notifications. */
         static Owner unconcerned(long thread) {
             return new Owner() {
                 @Override
@@ -65,22 +51,25 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
     final long timeoutNanos;
     final long startNanos;
 
-    /** Number of the thread that has made it. */
+    /** ID of the calling thread. */
     final long thread;
 
     final Owner owner;
 
-    /** Whether only a thread waits for its result. Set by that thread, when the call may have ended already. */
+    /** Whether completing it only unblocks a thread. Set by that thread, possibly after the call has completed. */
     volatile boolean awaited;
 
-    /** Order of submission; set once, by the proxy. */
+    /** Submission order. Set once, by the proxy. */
     long id;
-    /** Place in the one order of what is issued: reads see the writes below theirs. New with every proposal. */
+    /**
+     * Position in the issue order of all calls: a read sees the writes with a lower position. Reassigned for each
+     * proposal.
+     */
     long arrival;
-    /** When the event loop looks at it next. */
+    /** When the event loop next examines it. */
     long due;
 
-    /** Its neighbours in the list of the {@link DeadlineQueue}, if it is there. */
+    /** Its neighbours in the linked list of the {@link DeadlineQueue}, if it is in that list. */
     @Nullable
     Pending<?> dueBefore;
 
@@ -98,10 +87,13 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
         this.owner = owner;
     }
 
-    /** What it counts against bounds in bytes. */
+    /** Its size for the purpose of byte limits. */
     abstract long bytes();
 
-    /** When a call that is known not executed ends: early enough for its caller to see why within the time-out. */
+    /**
+     * The deadline if the call is known not to be executed. Slightly early, so that the caller gets the reason within
+     * its timeout.
+     */
     final long definiteDeadline() {
         return deadline - Math.min(MAX_MARGIN_NANOS, timeoutNanos / 20);
     }
@@ -116,16 +108,16 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
         completeExceptionally(error);
     }
 
-    /** Ends a call that its caller has withdrawn. */
+    /** Fails a call that its caller has withdrawn. */
     final void withdraw() {
         fail(new CancellationException("withdrawn before it took effect"));
     }
 
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
-        boolean before = isDone();
+        boolean wasDone = isDone();
         boolean cancelled = super.cancel(mayInterruptIfRunning);
-        if (cancelled && !before) {
+        if (cancelled && !wasDone) {
             owner.cancelled(this);
         }
         return cancelled;

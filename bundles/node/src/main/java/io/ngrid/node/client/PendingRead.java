@@ -2,14 +2,14 @@ package io.ngrid.node.client;
 
 import io.ngrid.node.state.Query;
 
-/** A read under way. */
+/** A read that has not completed. */
 public final class PendingRead extends Pending<GridClient.Read> {
     final Query query;
 
     boolean sent;
-    /** Answered as not answered; to be sent again. */
+    /** Whether the leader has rejected it, so that it must be resent. */
     boolean again;
-    /** The {@code after} last sent. */
+    /** The value of {@code after} in the last request. */
     long sentAfter;
 
     LastRefusal refusal = LastRefusal.NONE;

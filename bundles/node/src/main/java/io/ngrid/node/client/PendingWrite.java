@@ -3,15 +3,14 @@ package io.ngrid.node.client;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.QueueAction;
 
-/** A write under way, or a poll or offer that waits [S5]. */
+/** A write that has not completed, including a poll, receive or offer that waits [S5]. */
 public final class PendingWrite extends Pending<GridClient.Done> {
-    /** Where it is. */
     enum Place {
-        /** To be sent; has no sequence. */
+        /** Not sent yet; has no sequence. */
         LINE,
-        /** Sent under its sequence, not settled. */
+        /** Sent with its sequence, and not settled. */
         IN_FLIGHT,
-        /** Waits for an element or for room; has no sequence. */
+        /** Waiting for an element or for free capacity; has no sequence. */
         WAITING
     }
 
@@ -21,26 +20,26 @@ public final class PendingWrite extends Pending<GridClient.Done> {
 
     Place place = Place.LINE;
     long sequence;
-    /** Attempts sent under the present sequence. */
+    /** Attempts sent with the current sequence. */
     int attempts;
-    /** Attempts among them that are known not executed. */
+    /** How many of those attempts the leader has rejected. */
     int refused;
 
     LastRefusal refusal = LastRefusal.NONE;
     boolean again;
-    /** The caller wants out: ends as soon as it is known not to take effect. */
+    /** Whether the caller has withdrawn it. It then completes as soon as it is known to have no effect. */
     boolean withdrawn;
     /** A poll that has timed out, and stays in flight only to recover the elements that it may have removed [S3]. */
     boolean orphaned;
-    /** The wake that the present proposal follows, of {@link #wakeConnection}; 0 for none. */
+    /** The wake that triggered the current proposal, or 0. Valid only on {@link #wakeConnection}. */
     long wake;
 
     long wakeConnection;
-    /** Bodies that have come so far. */
+    /** Bodies received so far. */
     final Parts parts = new Parts();
-    /** Place in the waiting list. */
+    /** Position in the wait list. */
     long position;
-    /** Whether it was on the waiting list before. */
+    /** Whether it has been on the wait list before. */
     boolean waitedBefore;
 
     PendingWrite(Action action, long startNanos, long waitNanos, long timeoutNanos, Owner owner) {
@@ -50,21 +49,21 @@ public final class PendingWrite extends Pending<GridClient.Done> {
         this.bytes = Request.OVERHEAD_BYTES + action.bytes();
     }
 
-    /** A call that has waited proposes again, under a new sequence. */
-    void propose(long now, long followedWake, long connection) {
+    /** Prepares a woken call for another proposal, with a new sequence. */
+    void propose(long now, long wakeNumber, long connection) {
         sequence = 0;
         attempts = 0;
         refused = 0;
         refusal = LastRefusal.NONE;
         again = false;
-        wake = followedWake;
+        wake = wakeNumber;
         wakeConnection = connection;
         deadline = now + timeoutNanos;
     }
 
     /**
-     * What to send. An orphaned poll asks for zero elements: the state returns the stored result if the poll was executed, and otherwise
-     * refuses it, so that nothing more is removed for a caller that has gone.
+     * The action to send. An orphaned poll asks for zero elements: the state machine returns the stored result if the
+     * poll was executed, and otherwise rejects it, so that nothing more is removed for a caller that has gone.
      */
     Action request() {
         return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
@@ -78,7 +77,7 @@ public final class PendingWrite extends Pending<GridClient.Done> {
         return startNanos + waitNanos;
     }
 
-    /** Whether every attempt ever made under its sequence is known not executed [S4]. */
+    /** Whether every attempt with its sequence is known not to have been executed [S4]. */
     boolean knownNotExecuted() {
         return attempts == refused;
     }

@@ -10,22 +10,23 @@ import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves elements of a queue into a caller's collection. An element is taken first and added then, since it would be doubled
- * the other way round while others take too; so what the collection refuses goes to the caller in the exception.
+ * Moves elements from a queue into a caller's collection. Each element is polled before it is added, because the
+ * opposite order would duplicate elements under concurrent polls. Elements that the collection rejects are therefore
+ * returned in the exception.
  */
 final class QueueDrain<E> {
     static final int BATCH = 1_000;
 
-    /** Takes elements from the head of the queue. */
+    /** Polls elements from the head of the queue. */
     interface Source<E> {
         Taken<E> take(int max);
     }
 
     /**
-     * Elements that were taken together.
+     * Elements that were polled together.
      *
      * @param elements those that could be decoded
-     * @param undecodable tells of the others; null if there are none
+     * @param undecodable describes the others; null if there are none
      */
     record Taken<E>(List<E> elements, @Nullable CodecException undecodable) {}
 
@@ -40,21 +41,20 @@ final class QueueDrain<E> {
     }
 
     /**
-     * Moves elements until there are none.
+     * Moves elements until the queue is empty or {@code max} is reached, and returns their number.
      *
-     * @param max how many at most: no more than there are when it begins, or a target that leads back to the queue would
-     *     keep it busy for ever
-     * @return how many the target has got
+     * @param max must not exceed the initial size of the queue, or a target that feeds back into the queue would loop
+     *     forever
      */
     int run(int max) {
-        target.addAll(List.of()); // a collection that cannot be changed refuses this too, before anything is taken
+        target.addAll(List.of()); // an unmodifiable collection throws here, before anything is polled
         int drained = 0;
         while (drained < max) {
-            Taken<E> batch = source.take(Math.min(max - drained, room()));
+            Taken<E> batch = source.take(Math.min(max - drained, batchSize()));
             if (batch.elements().isEmpty() && batch.undecodable() == null) {
                 break;
             }
-            handOver(batch);
+            addToTarget(batch);
             if (batch.undecodable() != null) {
                 throw batch.undecodable();
             }
@@ -63,42 +63,42 @@ final class QueueDrain<E> {
         return drained;
     }
 
-    /** No more than a bounded target has room for: the others stay in the queue. */
-    private int room() {
+    /** Polls no more than a bounded target can accept, so that the rest stays in the queue. */
+    private int batchSize() {
         if (!(target instanceof BlockingQueue<?> bounded)) {
             return BATCH;
         }
-        int room = bounded.remainingCapacity();
-        if (room > 0) {
-            return Math.min(room, BATCH);
+        int remaining = bounded.remainingCapacity();
+        if (remaining > 0) {
+            return Math.min(remaining, BATCH);
         }
         if (bounded instanceof DistributedQueue<?>) {
-            return 1; // it may drop its oldest element for it
+            return 1; // it may drop its oldest element to make room
         }
         throw new DrainException(
-                "the collection is full: what it did not take stays in queue " + queue, null, List.of());
+                "the collection is full; the remaining elements stay in queue " + queue, null, List.of());
     }
 
-    private void handOver(Taken<E> batch) {
+    private void addToTarget(Taken<E> batch) {
         List<E> elements = batch.elements();
         for (int i = 0; i < elements.size(); i++) {
             try {
                 target.add(elements.get(i));
-            } catch (RuntimeException | Error e) { // an Error too: the elements are nowhere else
-                throw refused(e, elements.subList(i, elements.size()), batch.undecodable());
+            } catch (RuntimeException | Error e) { // includes Errors, because these are the only copies of the elements
+                throw rejected(e, elements.subList(i, elements.size()), batch.undecodable());
             }
         }
     }
 
-    private DrainException refused(Throwable cause, List<E> rest, @Nullable CodecException undecodable) {
-        DrainException told = new DrainException(
-                "the collection refused an element of queue " + queue + ": " + Printable.value(cause) + "; "
-                        + rest.size() + " that were taken for it are in this exception (elements) and nowhere else",
+    private DrainException rejected(Throwable cause, List<E> rest, @Nullable CodecException undecodable) {
+        DrainException exception = new DrainException(
+                "the collection rejected an element of queue " + queue + ": " + Printable.value(cause) + "; "
+                        + rest.size() + " polled elements exist only in this exception (see elements())",
                 cause,
                 rest);
         if (undecodable != null) {
-            told.addSuppressed(undecodable);
+            exception.addSuppressed(undecodable);
         }
-        return told;
+        return exception;
     }
 }

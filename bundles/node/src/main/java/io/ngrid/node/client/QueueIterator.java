@@ -6,28 +6,27 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Weakly consistent: reads pages, and omits elements that were offered after its creation.
- * An element that cannot be decoded throws from {@link #next}, stays
- * where it is, and is passed over.
+ * A weakly consistent iterator that reads pages and omits elements offered after its creation. If an element cannot be
+ * decoded, {@link #next} throws and moves past it; the element stays in the queue.
  */
 final class QueueIterator<E> implements Iterator<E> {
     private static final int PAGE = 100;
 
     private final String queue;
-    private final ClusterCalls door;
+    private final ClusterCalls calls;
     private final ElementDecoder<E> decoder;
     private final long end;
     private GridClient.Read page;
     private Answer.Elements elements;
     private int position;
 
-    QueueIterator(String queue, ClusterCalls door, ElementDecoder<E> decoder) {
+    QueueIterator(String queue, ClusterCalls calls, ElementDecoder<E> decoder) {
         this.queue = queue;
-        this.door = door;
+        this.calls = calls;
         this.decoder = decoder;
         page = read(0);
         elements = Failures.expect(Answer.Elements.class, page);
-        end = elements.sequences().isEmpty() ? 0 : new QueueBounds(queue, door).end(afterPage());
+        end = elements.sequences().isEmpty() ? 0 : new QueueBounds(queue, calls).end(afterPage());
     }
 
     private long afterPage() {
@@ -55,6 +54,6 @@ final class QueueIterator<E> implements Iterator<E> {
     }
 
     private GridClient.Read read(long sequence) {
-        return door.read(new Query.BrowseFrom(queue, sequence, PAGE));
+        return calls.read(new Query.BrowseFrom(queue, sequence, PAGE));
     }
 }

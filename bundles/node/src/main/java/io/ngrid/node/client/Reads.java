@@ -5,52 +5,52 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads to be sent and reads under way [L1]. A read waits in line behind the writes issued before it, until they have
- * their sequences; it may be sent as often as need be.
+ * The queued and in-flight reads of a proxy [L1]. A read stays queued until all writes issued before it have their
+ * sequences. It may be resent any number of times.
  */
 final class Reads {
     static final int MAX_IN_FLIGHT = 1_024;
     static final long MAX_BYTES = 8 << 20;
 
-    /** Sends a read of the present session. */
+    /** Sends a read in the current session. */
     interface Sender {
         void send(PendingRead read, long after);
     }
 
     private final Sender sender;
-    private final TreeMap<Long, PendingRead> line = new TreeMap<>();
+    private final TreeMap<Long, PendingRead> queue = new TreeMap<>();
     private final TreeMap<Long, PendingRead> inFlight = new TreeMap<>();
-    private final ResendTimer backoff = new ResendTimer();
-    private long bytes; // in flight
-    private long linedBytes;
+    private final ResendTimer resendTimer = new ResendTimer();
+    private long bytes; // of the reads in flight
+    private long queuedBytes;
 
     Reads(Sender sender) {
         this.sender = sender;
     }
 
     void add(PendingRead read) {
-        line.put(read.arrival, read);
-        linedBytes += read.bytes();
+        queue.put(read.arrival, read);
+        queuedBytes += read.bytes();
     }
 
     @Nullable
     PendingRead first() {
-        return line.isEmpty() || !admits(line.firstEntry().getValue())
+        return queue.isEmpty() || !admits(queue.firstEntry().getValue())
                 ? null
-                : line.firstEntry().getValue();
+                : queue.firstEntry().getValue();
     }
 
-    /** Whether one more may be sent. One that is larger than the bound goes alone. */
+    /** Whether another read may be sent. One that exceeds the byte limit is sent alone. */
     private boolean admits(PendingRead read) {
         return inFlight.size() < MAX_IN_FLIGHT && (inFlight.isEmpty() || bytes + read.bytes() <= MAX_BYTES);
     }
 
     int lined() {
-        return line.size();
+        return queue.size();
     }
 
     long linedBytes() {
-        return linedBytes;
+        return queuedBytes;
     }
 
     int underWay() {
@@ -63,8 +63,8 @@ final class Reads {
     }
 
     void sendFirst(Window window) {
-        PendingRead read = line.pollFirstEntry().getValue();
-        linedBytes -= read.bytes();
+        PendingRead read = queue.pollFirstEntry().getValue();
+        queuedBytes -= read.bytes();
         read.sent = true;
         inFlight.put(read.id, read);
         bytes += read.bytes();
@@ -72,35 +72,35 @@ final class Reads {
     }
 
     void remove(PendingRead read) {
-        boolean removed = read.sent ? inFlight.remove(read.id) == read : line.remove(read.arrival) == read;
+        boolean removed = read.sent ? inFlight.remove(read.id) == read : queue.remove(read.arrival) == read;
         if (!removed) {
-            throw new IllegalStateException("read " + read.id + " is not where it should be, sent=" + read.sent);
+            throw new IllegalStateException("read " + read.id + " is not tracked, sent=" + read.sent);
         }
         if (read.sent) {
             bytes -= read.bytes();
         } else {
-            linedBytes -= read.bytes();
+            queuedBytes -= read.bytes();
         }
     }
 
     void refused(PendingRead read, LastRefusal refusal, long now) {
         read.refusal = refusal;
         read.again = true;
-        backoff.later(now);
+        resendTimer.later(now);
     }
 
     void answered() {
-        backoff.succeeded();
+        resendTimer.succeeded();
     }
 
-    /** A new leader, connection or session. */
+    /** Resends all reads in flight, after a change of leader, connection or session. */
     void sendAll(Window window) {
-        backoff.reset();
+        resendTimer.reset();
         new ArrayList<>(inFlight.values()).forEach(read -> send(read, window));
     }
 
     void tick(Window window, long now) {
-        if (backoff.fires(now)) {
+        if (resendTimer.fires(now)) {
             for (PendingRead read : new ArrayList<>(inFlight.values())) {
                 if (read.again) {
                     send(read, window);
@@ -110,7 +110,8 @@ final class Reads {
     }
 
     /**
-     * A sequence was settled without the state knowing yet: a read that waits for it could wait for ever.
+     * Resends the reads that wait for a sequence which was settled locally. The state machine does not know that yet,
+     * so they could wait forever.
      */
     void closed(long sequence, Window window) {
         for (PendingRead read : new ArrayList<>(inFlight.values())) {
@@ -120,8 +121,8 @@ final class Reads {
         }
     }
 
-    long earlier(long than) {
-        return backoff.earlier(than);
+    long earlier(long limit) {
+        return resendTimer.earlier(limit);
     }
 
     private void send(PendingRead read, Window window) {

@@ -8,36 +8,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The body of a CLIENT_REQUEST: what a node's proxy asks the leader. */
+/** The body of a CLIENT_REQUEST, sent by a node's proxy to the leader. */
 public sealed interface Request {
-    /** What a request counts against bounds in bytes besides its payload. */
+    /** Added to the payload size of each request for the purpose of byte limits. */
     long OVERHEAD_BYTES = 128;
 
     /** Size of the sequence window of a session [S1]. */
     int MAX_WRITES_IN_FLIGHT = 1_024;
 
-    /**
-     * What it counts against bounds in bytes.
-     *
-     * @return about its size
-     */
+    /** Its approximate size, for the purpose of byte limits. */
     default long bytes() {
         return OVERHEAD_BYTES;
     }
 
-    /**
-     * How many operations it counts against bounds.
-     *
-     * @return the number
-     */
+    /** The number of operations in it, for the purpose of limits. */
     default int operations() {
         return 1;
     }
 
     /**
-     * Opens the node's session; sent first to every new leader and on every new connection to it.
+     * Opens the node's session. The first request to every new leader and on every new connection.
      *
-     * @param session the session's ID
      * @param start the node's start number
      */
     record Open(UUID session, long start) implements Request {}
@@ -45,13 +36,10 @@ public sealed interface Request {
     /**
      * A write.
      *
-     * @param session the session's ID
-     * @param sequence the operation's sequence
-     * @param floor lowest sequence not settled
-     * @param closed settled sequences above the floor
-     * @param resent whether this is not the first attempt under that sequence
-     * @param wake number of the wake that it follows, 0 for none [S5]
-     * @param action what to do
+     * @param floor the lowest sequence that is not settled
+     * @param closed the settled sequences above the floor
+     * @param resent whether an earlier attempt had the same sequence
+     * @param wake the number of the wake that triggered it, or 0 [S5]
      */
     record Write(UUID session, long sequence, long floor, List<Long> closed, boolean resent, long wake, Action action)
             implements Request {
@@ -62,18 +50,12 @@ public sealed interface Request {
     }
 
     /**
-     * Writes that follow each other, none of them sent before; they become one entry. From feature level 3 on.
+     * First attempts of consecutive writes, which become one log entry. Requires feature level 3.
      *
-     * @param command what they are as a command
-     * @param payload its bytes
+     * @param payload the encoded command
      */
     record Batch(Command.Batch command, byte[] payload) implements Request {
-        /**
-         * Puts writes together.
-         *
-         * @param writes at least one; their sequences follow each other
-         * @return the batch
-         */
+        /** Combines one or more writes with consecutive sequences. */
         static Batch of(List<Write> writes) {
             Write last = writes.get(writes.size() - 1);
             Command.Batch command = new Command.Batch(
@@ -86,19 +68,14 @@ public sealed interface Request {
             return new Batch(command, CommandCodec.encode(command));
         }
 
-        /** Reads a batch. */
         static Batch of(byte[] payload) {
             if (CommandCodec.decode(payload) instanceof Command.Batch command) {
                 return new Batch(command, payload);
             }
-            throw new IllegalArgumentException("a batch of writes with another command in it");
+            throw new IllegalArgumentException("a batch request contains a command that is not a batch");
         }
 
-        /**
-         * The writes one by one.
-         *
-         * @return the writes
-         */
+        /** Splits the batch into its writes. */
         public List<Write> writes() {
             List<Write> writes = new ArrayList<>();
             for (Command.Step step : command.steps()) {
@@ -125,13 +102,11 @@ public sealed interface Request {
     }
 
     /**
-     * A read [L1].
+     * A linearizable read [L1].
      *
-     * @param session the session's ID
-     * @param read the proxy's number for it
-     * @param after highest sequence that was issued before it and is not answered yet, 0 for none
-     * @param timeoutMillis the leader may forget it after so long
-     * @param query what it asks
+     * @param read the ID that the proxy has assigned to it
+     * @param after the highest unanswered sequence that was issued before it, or 0
+     * @param timeoutMillis the time after which the leader may discard it
      */
     record Read(UUID session, long read, long after, long timeoutMillis, Query query) implements Request {
         @Override
@@ -141,20 +116,12 @@ public sealed interface Request {
     }
 
     /**
-     * How many callers on this node wait for a queue now; replaces what was said before [S5].
+     * Reports how many callers on this node are waiting on a queue, and replaces the previous report [S5].
      *
-     * @param queue name of the queue
-     * @param room false: they wait for elements; true: they wait for room
-     * @param waiters how many
+     * @param room true if they wait for free capacity, false if they wait for elements
      */
     record Interest(String queue, boolean room, int waiters) implements Request {}
 
-    /**
-     * Gives wakes back, because their callers are gone.
-     *
-     * @param queue name of the queue
-     * @param room as in the wake
-     * @param wake number of the wake
-     */
+    /** Returns a wake that no caller needs any longer. The components are those of the {@link Response.Wake}. */
     record Decline(String queue, boolean room, long wake) implements Request {}
 }

@@ -1,56 +1,55 @@
 package io.ngrid.node.client;
 
-/** When to send again what was refused: after 25 ms, doubling to 400 ms until something succeeds. */
+/** Schedules the resending of rejected requests. The backoff doubles from 25 ms to 400 ms until a request succeeds. */
 final class ResendTimer {
     static final long FIRST_NANOS = 25_000_000;
     static final long LAST_NANOS = 400_000_000;
 
     private long step = FIRST_NANOS;
-    private boolean running;
-    private long at;
+    private boolean scheduled;
+    private long dueNanos;
     private boolean fired;
-    private long lastFired;
+    private long lastFiredNanos;
 
-    /** Asks for another try after the back-off; joins one that is already under way. */
+    /** Schedules a resend after the backoff, unless one is already scheduled. */
     void later(long now) {
-        if (!running) {
-            running = true;
-            at = now + step;
+        if (!scheduled) {
+            scheduled = true;
+            dueNanos = now + step;
             step = Math.min(2 * step, LAST_NANOS);
         }
     }
 
-    /** Asks for another try at once, unless the last one is so recent that answers from before it may still come in. */
+    /** Schedules an immediate resend, unless the last one is so recent that older responses may still arrive. */
     void soon(long now) {
-        if (!running) {
-            running = true;
-            at = fired && now - lastFired < FIRST_NANOS ? lastFired + FIRST_NANOS : now;
+        if (!scheduled) {
+            scheduled = true;
+            dueNanos = fired && now - lastFiredNanos < FIRST_NANOS ? lastFiredNanos + FIRST_NANOS : now;
         }
     }
 
-    /** Whether the try is due; if so, the time is over until the next one is asked for. */
+    /** Returns whether the resend is due, and if so stops the timer. */
     boolean fires(long now) {
-        if (!running || at - now > 0) {
+        if (!scheduled || dueNanos - now > 0) {
             return false;
         }
-        running = false;
+        scheduled = false;
         fired = true;
-        lastFired = now;
+        lastFiredNanos = now;
         return true;
     }
 
-    long earlier(long than) {
-        return running && at - than < 0 ? at : than;
+    long earlier(long limit) {
+        return scheduled && dueNanos - limit < 0 ? dueNanos : limit;
     }
 
-    /** Something succeeded. */
     void succeeded() {
         step = FIRST_NANOS;
     }
 
-    /** A new connection: everything is sent anyway. */
+    /** Cancels the timer for a new connection, on which everything is resent anyway. */
     void reset() {
-        running = false;
+        scheduled = false;
         step = FIRST_NANOS;
     }
 }

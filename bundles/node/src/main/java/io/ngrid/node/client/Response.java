@@ -6,133 +6,99 @@ import io.ngrid.node.state.Result;
 import java.util.List;
 import java.util.UUID;
 
-/** The body of a CLIENT_RESPONSE: what the leader answers a node's proxy. */
+/** The body of a CLIENT_RESPONSE, sent by the leader to a node's proxy. */
 public sealed interface Response {
-    /**
-     * The session is open.
-     *
-     * @param session the session
-     */
+    /** The session is open. */
     record Opened(UUID session) implements Response {}
 
     /**
-     * An operation was executed, and is on W disks.
+     * An operation was executed and is on W disks.
      *
-     * @param session its session
-     * @param sequence its sequence
-     * @param result its result
-     * @param bodies bodies of a {@link Result.Polled}, in order, those of earlier {@link Part}s left out; otherwise empty
+     * @param bodies the bodies of the elements in the result, in order, except those sent in earlier {@link Part}s
      */
     record Executed(UUID session, long sequence, Result result, List<byte[]> bodies) implements Response {}
 
     /**
-     * Operations in a row were executed, and are on W disks. From feature level 3 on.
+     * Consecutive operations were executed and are on W disks. Requires feature level 3.
      *
-     * @param session their session
-     * @param first sequence of the first one
-     * @param results their results, by runs of equal ones; none refers to elements
+     * @param first the sequence of the first operation
+     * @param results run-length encoded; none of them refers to elements
      */
     record Results(UUID session, long first, List<Outcome.Part> results) implements Response {}
 
     /**
-     * The first bodies of a batch too large for one response; an {@link Executed} with the last ones follows on the same
-     * connection.
+     * Some bodies of a result that is too large for one response. An {@link Executed} with the last bodies follows on
+     * the same connection.
      *
-     * @param session the operation's session
-     * @param sequence its sequence
-     * @param from position of the first of these bodies in the result
-     * @param bodies the bodies
+     * @param from the position of the first of these bodies in the result
      */
     record Part(UUID session, long sequence, int from, List<byte[]> bodies) implements Response {}
 
-    /**
-     * A poll was answered as empty by a read; counts only for the only attempt ever sent [L1].
-     *
-     * @param session its session
-     * @param sequence its sequence
-     */
+    /** A poll was served as a read and found the queue empty. Valid only if the poll was sent exactly once [L1]. */
     record ReadEmpty(UUID session, long sequence) implements Response {}
 
-    /**
-     * The operation was settled before: outcome unknown.
-     *
-     * @param session its session
-     * @param sequence its sequence
-     */
+    /** The operation was already settled, so its outcome is unknown. */
     record Settled(UUID session, long sequence) implements Response {}
 
     /**
-     * Not executed because a lower sequence is missing: send again from there.
+     * Not executed, because a lower sequence is missing. The proxy resends from there.
      *
-     * @param session its session
-     * @param sequence its sequence
-     * @param from the first missing one
+     * @param from the first missing sequence
      */
     record Gap(UUID session, long sequence, long from) implements Response {}
 
-    /**
-     * The cluster does not know the session: outcome unknown, open a new one [S2].
-     *
-     * @param session the session
-     * @param sequence the operation's sequence
-     */
+    /** The cluster does not know the session. The outcome is unknown, and the proxy must open a new session [S2]. */
     record SessionUnknown(UUID session, long sequence) implements Response {}
 
     /**
-     * This attempt was handed neither to the log nor to the network [S4].
+     * This attempt was neither appended to the log nor replicated [S4].
      *
-     * @param session the session
-     * @param sequence the operation's sequence
-     * @param reason why
-     * @param message one sentence for people
+     * @param message a human-readable sentence
      */
     record NotExecuted(UUID session, long sequence, Refused reason, String message) implements Response {}
 
     /**
-     * A read was answered.
+     * The answer to a read.
      *
-     * @param read the proxy's number for it
-     * @param answer the answer
-     * @param bodies bodies of {@link Answer.Elements}, in order; otherwise empty
-     * @param index everything acknowledged before the read came is at or below this index [L1]; 0 if the leader does not say, as
-     *     those of earlier versions
+     * @param read the ID that the proxy has assigned to the read
+     * @param bodies the bodies of {@link Answer.Elements}, in order; otherwise empty
+     * @param index every write acknowledged before the read arrived is at or below this index [L1]; 0 if not reported,
+     *     as by earlier versions
      */
     record Answered(long read, Answer answer, List<byte[]> bodies, long index) implements Response {
-        /** An answer without the index. */
+        /** An answer without an index. */
         public Answered(long read, Answer answer, List<byte[]> bodies) {
             this(read, answer, bodies, 0);
         }
     }
 
     /**
-     * A read was not answered here.
+     * A read was rejected.
      *
-     * @param read the proxy's number for it
-     * @param reason why
-     * @param message one sentence for people
+     * @param read the ID that the proxy has assigned to the read
+     * @param message a human-readable sentence
      */
     record NotAnswered(long read, Refused reason, String message) implements Response {}
 
     /**
-     * A caller that waits may propose now [S5].
+     * Allows one waiting caller to propose its operation again [S5].
      *
-     * @param queue name of the queue
-     * @param room as in the interest
-     * @param wake number of this wake, for one caller
+     * @param room as in {@link Request.Interest}
+     * @param wake the number of this wake
      */
     record Wake(String queue, boolean room, long wake) implements Response {}
 
-    /** Why an attempt was refused. The code is sent; never reuse one. */
+    /** The reason for rejecting an attempt. The codes are part of the wire format; never reuse one. */
     enum Refused {
-        /** Not the leader, or not any more, or not ready yet. */
+        /** The node is not the leader, or is not ready yet. */
         NOT_LEADER(1),
-        /** The leader hears fewer than W voters [E5]. */
+        /** Fewer than W voters are reachable from the leader [E5]. */
         NO_QUORUM(2),
-        /** Too much is pending [R7]. */
+        /** Too many operations are pending [R7]. */
         OVERLOADED(3),
-        /** The node stops. */
+        /** The node is stopping. */
         CLOSED(4),
-        /** The leader's disk is full, or nearly [D3]. */
+        /** The leader's disk is full or nearly full [D3]. */
         STORAGE_FULL(5);
 
         private final int code;
@@ -141,11 +107,6 @@ public sealed interface Response {
             this.code = code;
         }
 
-        /**
-         * The code sent.
-         *
-         * @return the code
-         */
         public int code() {
             return code;
         }

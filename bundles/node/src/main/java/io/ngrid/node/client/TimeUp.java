@@ -33,7 +33,7 @@ record TimeUp(@Nullable NodeId leader, String whyNone, boolean opened, LastRefus
         return ahead != null && ahead.refusal.isSome()
                 ? ahead.refusal.exception()
                 : new OverloadedException(
-                        "not executed: " + window.size() + " operations of this node wait for the leader's answer");
+                        "not executed: " + window.size() + " operations of this node are waiting for the leader's response");
     }
 
     /** A write of which every attempt was refused. */

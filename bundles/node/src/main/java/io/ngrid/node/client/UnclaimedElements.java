@@ -56,7 +56,7 @@ final class UnclaimedElements {
     private static void log(String queue, int count, boolean kept, @Nullable Throwable error) {
         if (kept) {
             LOG.warn(
-                    "queue={} dead_letters={} reason=\"{}\": use ngrid:queue-redrive to put them back",
+                    "queue={} dead_letters={} reason=\"{}\": use ngrid:queue-redrive to return them to the queue",
                     queue,
                     count,
                     REASON);

@@ -7,22 +7,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that a consumer which can read nothing, for lack of a class perhaps, does not make dead letters of a whole queue [Q15].
- * After {@value #IN_A_ROW} in a row it looks at others without taking them. If it can read one, the elements are bad, and not the
- * consumer: it goes on. Otherwise it gets one element a minute, and looks again, soon at first. Safe for any thread.
+ * Prevents a consumer that cannot decode anything, perhaps for lack of a class, from turning a whole queue into dead
+ * letters [Q15]. After {@value #IN_A_ROW} consecutive failures it probes other elements without receiving them. If one
+ * decodes, the elements are at fault and the consumer resumes. Otherwise the consumer is limited to one element a
+ * minute, and probes again with backoff. Thread-safe.
  */
 final class Unreadable {
-    /** So many elements that cannot be read in a row may be bad themselves. */
+    /** Number of consecutive failures that are blamed on the elements. */
     static final int IN_A_ROW = 10;
 
-    /** So many more may be, if others can be read; also how many of the next ones are looked at. */
+    /** Additional failures allowed after a successful probe; also the number of elements probed at the head. */
     static final int AHEAD = 100;
 
     static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    static final long FIRST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    static final long LONGEST_LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
+    static final long MIN_PROBE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    static final long MAX_PROBE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** What a caller that wants elements does next. */
+    /** The next step of a caller that wants to receive. */
     enum Turn {
         RECEIVE,
         LOOK,
@@ -33,13 +34,13 @@ final class Unreadable {
 
     private final String queue;
     private final LongSupplier nanoTime;
-    private int inARow;
-    private int mostInARow = IN_A_ROW;
-    private String why = "";
-    private boolean told;
-    private long nextNanos;
-    private long nextLookNanos;
-    private long lookPauseNanos;
+    private int failures;
+    private int maxFailures = IN_A_ROW;
+    private String lastError = "";
+    private boolean pauseLogged;
+    private long nextReceiveNanos;
+    private long nextProbeNanos;
+    private long probePauseNanos;
 
     Unreadable(String queue, LongSupplier nanoTime) {
         this.queue = queue;
@@ -47,92 +48,94 @@ final class Unreadable {
     }
 
     private boolean isPaused() {
-        return inARow >= mostInARow;
+        return failures >= maxFailures;
     }
 
     synchronized void readable() {
-        inARow = 0;
-        goOn(IN_A_ROW);
+        failures = 0;
+        resume(IN_A_ROW);
     }
 
-    /** Others can be read here, though not the last ones that were received. */
+    /** A probe has decoded an element, although the last ones received could not be decoded. */
     synchronized void othersAreReadable() {
-        goOn(inARow + AHEAD);
+        resume(failures + AHEAD);
     }
 
-    private void goOn(int most) {
-        mostInARow = most;
-        if (told) {
-            told = false;
-            LOG.info("queue={}: its elements can be read again", queue);
+    private void resume(int limit) {
+        maxFailures = limit;
+        if (pauseLogged) {
+            pauseLogged = false;
+            LOG.info("queue={}: its elements can be decoded again", queue);
         }
         notifyAll();
     }
 
-    /** None of the others that were looked at can be read here. */
+    /** A probe could not decode any element. */
     synchronized void noneIsReadable() {
-        if (!told && isPaused()) {
-            told = true;
+        if (!pauseLogged && isPaused()) {
+            pauseLogged = true;
             LOG.error(
-                    "queue={}: {} elements in a row cannot be read here, nor can others, so one a minute is taken until one can. See to it"
-                            + " that this consumer has the classes and the codec of the queue: {}",
+                    "queue={}: {} consecutive elements and a sample of others cannot be decoded, so only one a minute is received until one can." + " Make sure that this consumer has the classes and the codec of the queue: {}",
                     queue,
-                    inARow,
-                    why);
+                    failures,
+                    lastError);
         }
     }
 
-    /** There are no others: whoever waits for the next one looks at it soon. */
+    /** A probe has found the queue empty, so the next element should be probed without delay. */
     synchronized void noneIsThere() {
-        lookSoon(nanoTime.getAsLong());
+        probeSoon(nanoTime.getAsLong());
     }
 
-    private void lookSoon(long now) {
-        nextLookNanos = now;
-        lookPauseNanos = FIRST_LOOK_NANOS;
+    private void probeSoon(long now) {
+        nextProbeNanos = now;
+        probePauseNanos = MIN_PROBE_PAUSE_NANOS;
     }
 
-    /** Whether an element that cannot be read becomes a dead letter; otherwise it is left to others. */
+    /**
+     * Records a failure, and returns whether the element may become a dead letter. Otherwise it is left to other
+     * consumers.
+     */
     synchronized boolean mayReject(CodecException reason) {
         long now = nanoTime.getAsLong();
-        if (isPaused() && nextNanos - now > 0) {
+        if (isPaused() && nextReceiveNanos - now > 0) {
             return false;
         }
         boolean wasPaused = isPaused();
-        inARow++;
-        why = String.valueOf(reason.getMessage());
-        LOG.warn("queue={} dead_letters=1 reason=\"{}\"", queue, why);
+        failures++;
+        lastError = String.valueOf(reason.getMessage());
+        LOG.warn("queue={} dead_letters=1 reason=\"{}\"", queue, lastError);
         if (isPaused()) {
-            nextNanos = now + PAUSE_NANOS;
+            nextReceiveNanos = now + PAUSE_NANOS;
             if (!wasPaused) {
-                lookSoon(now);
+                probeSoon(now);
             }
         }
         return true;
     }
 
-    /** How many may be received at once: after one that cannot be read, no more than may become dead letters. */
+    /** The batch size. After a failure it is limited to the number of elements that may still become dead letters. */
     synchronized int allowed(int max) {
-        return inARow == 0 ? max : Math.max(1, Math.min(max, mostInARow - inARow));
+        return failures == 0 ? max : Math.max(1, Math.min(max, maxFailures - failures));
     }
 
-    /** Waits until an element may be received, or others are to be looked at; gives up at a time. */
-    synchronized Turn awaitTurn(long end) throws InterruptedException {
+    /** Waits until a receive is allowed, a probe is due, or the deadline passes. */
+    synchronized Turn awaitTurn(long deadline) throws InterruptedException {
         while (isPaused()) {
             long now = nanoTime.getAsLong();
-            if (nextLookNanos - now <= 0) {
-                nextLookNanos = now + lookPauseNanos;
-                lookPauseNanos = Math.min(2 * lookPauseNanos, LONGEST_LOOK_NANOS);
+            if (nextProbeNanos - now <= 0) {
+                nextProbeNanos = now + probePauseNanos;
+                probePauseNanos = Math.min(2 * probePauseNanos, MAX_PROBE_PAUSE_NANOS);
                 return Turn.LOOK;
             }
-            if (nextNanos - now <= 0) {
+            if (nextReceiveNanos - now <= 0) {
                 return Turn.RECEIVE;
             }
-            if (end - now <= 0) {
+            if (deadline - now <= 0) {
                 return Turn.GIVE_UP;
             }
-            long left = Math.min(end - now, Math.min(nextNanos, nextLookNanos) - now);
-            TimeUnit.NANOSECONDS.timedWait(this, Math.max(1_000_000, left));
+            long remaining = Math.min(deadline - now, Math.min(nextReceiveNanos, nextProbeNanos) - now);
+            TimeUnit.NANOSECONDS.timedWait(this, Math.max(1_000_000, remaining));
         }
         return Turn.RECEIVE;
     }

@@ -12,7 +12,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Calls that wait for an element or for room, in order, and what the leader was told of them [S5]. */
+/**
+ * The calls that wait for an element or for free capacity, in order, and the counts last reported to the leader [S5].
+ */
 final class WaitingCalls {
     private static final GridClient.Done EMPTY_POLL = new GridClient.Done(new Result.Polled(0, List.of()), List.of());
     private static final GridClient.Done NOTHING_RECEIVED = new GridClient.Done(Result.Received.NOTHING, List.of());
@@ -21,14 +23,14 @@ final class WaitingCalls {
     private record Key(String queue, boolean room) {}
 
     private final Map<Key, TreeMap<Long, PendingWrite>> lists = new LinkedHashMap<>();
-    private final Map<Key, Integer> told = new LinkedHashMap<>();
+    private final Map<Key, Integer> reported = new LinkedHashMap<>();
     private final Set<Key> changed = new LinkedHashSet<>();
     private long first;
     private long last;
 
     /**
-     * Joins at the end. A call that has waited for an element before joins in front, so that a vain proposal costs it no turn. Of
-     * those that wait for room, another may need less.
+     * Appends a call. One that has waited for an element before goes to the front, so that a failed proposal does not
+     * cost it its turn. One that waits for capacity goes to the back again, because the next may need less.
      */
     void join(PendingWrite call) {
         Key key = key(call);
@@ -42,7 +44,7 @@ final class WaitingCalls {
         Key key = key(call);
         TreeMap<Long, PendingWrite> list = lists.get(key);
         if (list == null || list.remove(call.position) != call) {
-            throw new IllegalStateException("call " + call.id + " does not wait for " + key);
+            throw new IllegalStateException("call " + call.id + " is not waiting for " + key);
         }
         if (list.isEmpty()) {
             lists.remove(key);
@@ -56,27 +58,27 @@ final class WaitingCalls {
         return list == null ? null : list.firstEntry().getValue();
     }
 
-    /** A new connection: nobody there knows of any waiting call. */
+    /** Called for a new connection, on which the leader knows of no waiting calls. */
     void forgetTold() {
-        told.clear();
+        reported.clear();
         changed.clear();
         changed.addAll(lists.keySet());
     }
 
-    /** Says what has changed since it was last said. */
+    /** Sends the counts that have changed since the last report. */
     void tell(Consumer<Request> leader) {
         for (Key key : changed) {
             TreeMap<Long, PendingWrite> list = lists.get(key);
             int waiters = list == null ? 0 : list.size();
-            Integer before = waiters == 0 ? told.remove(key) : told.put(key, waiters);
-            if ((before == null ? 0 : before) != waiters) {
+            Integer previous = waiters == 0 ? reported.remove(key) : reported.put(key, waiters);
+            if ((previous == null ? 0 : previous) != waiters) {
                 leader.accept(new Request.Interest(key.queue(), key.room(), waiters));
             }
         }
         changed.clear();
     }
 
-    /** How many calls wait, by queue. */
+    /** The number of waiting calls by queue name. */
     Map<String, Integer> counts() {
         Map<String, Integer> counts = new LinkedHashMap<>();
         lists.forEach((key, list) -> counts.merge(key.queue(), list.size(), Integer::sum));
@@ -87,7 +89,7 @@ final class WaitingCalls {
         return call.action instanceof QueueAction.Offer;
     }
 
-    /** What a call is told that has waited in vain. */
+    /** The result of a call whose wait has expired. */
     static GridClient.Done vain(PendingWrite call) {
         if (waitsForRoom(call)) {
             return FULL;

@@ -5,12 +5,12 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The sequences of one session: what is in flight, and what is settled above the floor [S1]. */
+/** The sequence window of a session: the writes in flight, and the settled sequences above the floor [S1]. */
 final class Window {
     static final int MAX_OPERATIONS = Request.MAX_WRITES_IN_FLIGHT;
     static final long MAX_BYTES = 8 << 20;
 
-    /** A ring of the sequences from the floor on; the place of a settled one is empty. */
+    /** A ring buffer indexed by sequence. The slot of a settled sequence is null. */
     private final @Nullable PendingWrite[] inFlight = new PendingWrite[MAX_OPERATIONS];
 
     private long floor = 1;
@@ -18,34 +18,34 @@ final class Window {
     private int size;
     private long bytes;
 
-    /** Every request names them, so they are listed once after a change. */
+    /** Cached, because every request includes the list. */
     private @Nullable List<Long> closed;
 
-    private static int place(long sequence) {
+    private static int slot(long sequence) {
         return (int) (sequence % MAX_OPERATIONS);
     }
 
-    /** Whether one more may be sent. One that is larger than the window goes alone. */
+    /** Whether another write may be sent. One that exceeds the byte limit is sent alone. */
     boolean admits(PendingWrite write) {
         return next - floor < MAX_OPERATIONS && (size == 0 || bytes + write.bytes() <= MAX_BYTES);
     }
 
     void enter(PendingWrite write) {
         if (!admits(write)) {
-            throw new IllegalStateException("sequence " + next + " has no room in a window from " + floor + " on");
+            throw new IllegalStateException("sequence " + next + " does not fit into the window that starts at " + floor);
         }
         write.sequence = next++;
-        inFlight[place(write.sequence)] = write;
+        inFlight[slot(write.sequence)] = write;
         size++;
         bytes += write.bytes();
     }
 
     @Nullable
     PendingWrite get(long sequence) {
-        return sequence < floor || sequence >= next ? null : inFlight[place(sequence)];
+        return sequence < floor || sequence >= next ? null : inFlight[slot(sequence)];
     }
 
-    /** Those in flight, in order; a copy. */
+    /** A copy of the writes in flight, in order, starting at a sequence. */
     List<PendingWrite> from(long sequence) {
         return LongStream.range(Math.max(floor, sequence), next)
                 .mapToObj(this::get)
@@ -53,17 +53,16 @@ final class Window {
                 .toList();
     }
 
-    /** How many are in flight. */
     int size() {
         return size;
     }
 
-    /** Settles a sequence: answered, or given up. No attempt under it is sent any more. */
+    /** Settles a sequence that was answered or abandoned. It is never sent again. */
     void settle(PendingWrite write) {
         if (get(write.sequence) != write) {
             throw new IllegalStateException("sequence " + write.sequence + " is settled twice");
         }
-        inFlight[place(write.sequence)] = null;
+        inFlight[slot(write.sequence)] = null;
         size--;
         bytes -= write.bytes();
         closed = null;
@@ -72,12 +71,12 @@ final class Window {
         }
     }
 
-    /** Lowest sequence not settled. */
+    /** The lowest sequence that is not settled. */
     long floor() {
         return floor;
     }
 
-    /** Settled sequences above the floor, rising. */
+    /** The settled sequences above the floor, in ascending order. */
     List<Long> closed() {
         if (next - floor == size) {
             return List.of();
@@ -91,7 +90,7 @@ final class Window {
         return closed;
     }
 
-    /** Highest sequence in flight that was issued before an arrival, 0 for none [L1]. */
+    /** The highest sequence in flight that was issued before {@code arrival}, or 0 [L1]. */
     long highestBefore(long arrival) {
         for (long sequence = next - 1; sequence >= floor; sequence--) {
             PendingWrite write = get(sequence);

@@ -10,43 +10,42 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Puts the writes of one turn of the event loop that follow each other into one request, of which the leader makes one entry. What is
- * sent again, or follows a wake, goes by itself. Event loop only.
+ * Combines the consecutive writes of one event loop iteration into one request, which the leader appends as one entry.
+ * A write that is resent or was triggered by a wake is sent alone. Event loop only.
  */
 public final class WriteBatches {
     static final long MAX_BYTES = 256 << 10;
 
-    private final BooleanSupplier areKnown;
+    private final BooleanSupplier supported;
     private final Consumer<Request> out;
-    private final List<Request.Write> waiting = new ArrayList<>();
-    private final Set<ByteBuffer> put = new HashSet<>();
+    private final List<Request.Write> buffered = new ArrayList<>();
+    private final Set<ByteBuffer> putKeys = new HashSet<>();
     private long bytes;
 
     /**
-     * Nothing waits.
+     * Creates an empty batcher.
      *
-     * @param areKnown whether the cluster's feature level has batches
-     * @param out sends a request
+     * @param supported whether the cluster's feature level supports batches
      */
-    public WriteBatches(BooleanSupplier areKnown, Consumer<Request> out) {
-        this.areKnown = areKnown;
+    public WriteBatches(BooleanSupplier supported, Consumer<Request> out) {
+        this.supported = supported;
         this.out = out;
     }
 
-    /** Sends a request, or keeps it until more have come. */
+    /** Sends a request, or buffers it for the current batch. */
     public void send(Request request) {
         if (request instanceof Request.Write write
                 && !write.resent()
                 && write.wake() == 0
                 && write.action().mayShareAnEntry()
-                && areKnown.getAsBoolean()) {
+                && supported.getAsBoolean()) {
             if (!fits(write)) {
                 flush();
             }
-            if (write.action() instanceof MapAction.Put wanted) {
-                put.add(ByteBuffer.wrap(wanted.key()));
+            if (write.action() instanceof MapAction.Put put) {
+                putKeys.add(ByteBuffer.wrap(put.key()));
             }
-            waiting.add(write);
+            buffered.add(write);
             bytes += write.bytes();
         } else {
             flush();
@@ -54,31 +53,33 @@ public final class WriteBatches {
         }
     }
 
-    /** A key is put once in an entry: its version is the entry's index, and two values must not share one. */
+    /**
+     * An entry may put a key only once: the version of a value is the entry's index, and two values must not share a
+     * version.
+     */
     private boolean fits(Request.Write write) {
-        if (waiting.isEmpty()) {
+        if (buffered.isEmpty()) {
             return true;
         }
-        Request.Write last = waiting.get(waiting.size() - 1);
+        Request.Write last = buffered.get(buffered.size() - 1);
         return last.sequence() + 1 == write.sequence()
                 && last.session().equals(write.session())
                 && bytes + write.bytes() <= MAX_BYTES
-                && !(write.action() instanceof MapAction.Put wanted && put.contains(ByteBuffer.wrap(wanted.key())));
+                && !(write.action() instanceof MapAction.Put put && putKeys.contains(ByteBuffer.wrap(put.key())));
     }
 
-    /** Sends what waits. */
     public void flush() {
-        if (!waiting.isEmpty()) {
-            Request next = waiting.size() == 1 ? waiting.get(0) : Request.Batch.of(waiting);
+        if (!buffered.isEmpty()) {
+            Request next = buffered.size() == 1 ? buffered.get(0) : Request.Batch.of(buffered);
             forget();
             out.accept(next);
         }
     }
 
-    /** Whoever was to get what waits is not the leader any more: all of it is sent again. */
+    /** Discards the buffered writes after a change of leader. The proxy resends them. */
     public void forget() {
-        waiting.clear();
-        put.clear();
+        buffered.clear();
+        putKeys.clear();
         bytes = 0;
     }
 }

@@ -8,17 +8,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes to be sent and writes under way in one session after the other: sequences, repeats, gaps [S1]. A write keeps its
- * sequence until it is settled [S3].
+ * The queued and in-flight writes of a proxy, across its sessions. Assigns sequences, resends, and fills gaps [S1]. A
+ * write keeps its sequence until it is settled [S3].
  */
 final class Writes {
     private final Consumer<Request> out;
-    private final TreeMap<Long, PendingWrite> line = new TreeMap<>();
-    private final ResendTimer backoff = new ResendTimer();
-    private long linedBytes;
+    private final TreeMap<Long, PendingWrite> queue = new TreeMap<>();
+    private final ResendTimer resendTimer = new ResendTimer();
+    private long queuedBytes;
     private UUID session;
     private Window window = new Window();
-    private int refusedOnes; // in flight, and to be sent again
+    private int resendCount; // writes in flight that must be resent
 
     Writes(UUID session, Consumer<Request> out) {
         this.session = session;
@@ -33,7 +33,7 @@ final class Writes {
         return window;
     }
 
-    /** A session that has nothing in flight; the line goes on in it. */
+    /** Switches to a new session. Nothing may be in flight; queued writes carry over. */
     void begin(UUID newSession) {
         if (window.size() > 0) {
             throw new IllegalStateException(
@@ -41,128 +41,129 @@ final class Writes {
         }
         session = newSession;
         window = new Window();
-        backoff.reset();
+        resendTimer.reset();
     }
 
-    // ---- the line
+    // ---- queued writes
 
     void add(PendingWrite write) {
         write.place = PendingWrite.Place.LINE;
-        line.put(write.arrival, write);
-        linedBytes += write.bytes();
+        queue.put(write.arrival, write);
+        queuedBytes += write.bytes();
     }
 
     int lined() {
-        return line.size();
+        return queue.size();
     }
 
     long linedBytes() {
-        return linedBytes;
+        return queuedBytes;
     }
 
     @Nullable
     PendingWrite first() {
-        return line.isEmpty() ? null : line.firstEntry().getValue();
+        return queue.isEmpty() ? null : queue.firstEntry().getValue();
     }
 
     /**
-     * Whether the first in line may be sent. While a refused one waits to be sent again, nothing overtakes it: it would only
-     * be a gap.
+     * Whether the first queued write may be sent. Nothing overtakes a write that awaits a resend, since that would only
+     * cause a gap.
      */
     boolean admits(PendingWrite first) {
-        return refusedOnes == 0 && window.admits(first);
+        return resendCount == 0 && window.admits(first);
     }
 
-    void sendFirst(long wakeConnection) {
-        PendingWrite write = line.pollFirstEntry().getValue();
-        linedBytes -= write.bytes();
+    void sendFirst(long connection) {
+        PendingWrite write = queue.pollFirstEntry().getValue();
+        queuedBytes -= write.bytes();
         window.enter(write);
         write.place = PendingWrite.Place.IN_FLIGHT;
-        send(write, wakeConnection);
+        send(write, connection);
     }
 
     void leaveLine(PendingWrite write) {
-        if (line.remove(write.arrival) != write) {
-            throw new IllegalStateException("write " + write.id + " is not in line");
+        if (queue.remove(write.arrival) != write) {
+            throw new IllegalStateException("write " + write.id + " is not queued");
         }
-        linedBytes -= write.bytes();
+        queuedBytes -= write.bytes();
     }
 
     // ---- in flight
 
     @Nullable
-    PendingWrite inFlight(UUID of, long sequence) {
-        return of.equals(session) ? window.get(sequence) : null;
+    PendingWrite inFlight(UUID sessionId, long sequence) {
+        return sessionId.equals(session) ? window.get(sequence) : null;
     }
 
-    /** A new leader or connection: everything again, in order. */
-    void sendAll(long wakeConnection) {
-        window.from(0).forEach(write -> send(write, wakeConnection));
+    /** Resends all writes in flight, in order, after a change of leader or connection. */
+    void sendAll(long connection) {
+        window.from(0).forEach(write -> send(write, connection));
     }
 
-    /** An attempt was not executed [S4]; to be repeated unless the write ends. */
+    /** Records that an attempt was not executed [S4]. */
     void refused(PendingWrite write, LastRefusal refusal) {
         if (write.knownNotExecuted()) {
             throw new IllegalStateException(
-                    "sequence " + write.sequence + " was sent " + write.attempts + " times and refused more often");
+                    "sequence " + write.sequence + " was sent " + write.attempts + " times but rejected more often");
         }
         write.refused++;
         write.refusal = refusal;
     }
 
     void later(PendingWrite write, long now) {
-        sendAgain(write);
-        backoff.later(now);
+        markForResend(write);
+        resendTimer.later(now);
     }
 
     void fillGap(long from, long now) {
-        window.from(from).forEach(this::sendAgain);
-        backoff.soon(now);
+        window.from(from).forEach(this::markForResend);
+        resendTimer.soon(now);
     }
 
-    private void sendAgain(PendingWrite write) {
-        refusedOnes += write.again ? 0 : 1;
+    private void markForResend(PendingWrite write) {
+        resendCount += write.again ? 0 : 1;
         write.again = true;
     }
 
-    private void notAgain(PendingWrite write) {
-        refusedOnes -= write.again ? 1 : 0;
+    private void clearResendMark(PendingWrite write) {
+        resendCount -= write.again ? 1 : 0;
         write.again = false;
     }
 
     void settled(PendingWrite write) {
-        notAgain(write);
+        clearResendMark(write);
         window.settle(write);
     }
 
     void succeeded() {
-        backoff.succeeded();
+        resendTimer.succeeded();
     }
 
-    /** Sends again what is due for it. */
-    void tick(long now, long wakeConnection) {
-        if (backoff.fires(now)) {
+    /** Resends the marked writes if the timer is due. */
+    void tick(long now, long connection) {
+        if (resendTimer.fires(now)) {
             for (PendingWrite write : window.from(0)) {
                 if (write.again) {
-                    send(write, wakeConnection);
+                    send(write, connection);
                 }
             }
         }
     }
 
     void resetBackoff() {
-        backoff.reset();
+        resendTimer.reset();
     }
 
-    long earlier(long than) {
-        return backoff.earlier(than);
+    long earlier(long limit) {
+        return resendTimer.earlier(limit);
     }
 
-    private void send(PendingWrite write, long wakeConnection) {
+    private void send(PendingWrite write, long connection) {
         boolean resent = write.attempts > 0;
         write.attempts++;
-        notAgain(write);
-        long wake = write.wakeConnection == wakeConnection ? write.wake : 0; // wakes end with their connection [S5]
+        clearResendMark(write);
+        // a wake is valid only on its connection [S5]
+        long wake = write.wakeConnection == connection ? write.wake : 0;
         List<Long> closed = window.closed();
         Action action = write.request();
         out.accept(new Request.Write(session, write.sequence, window.floor(), closed, resent, wake, action));

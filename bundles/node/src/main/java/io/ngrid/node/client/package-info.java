@@ -1,7 +1,8 @@
 /**
- * The node's own callers: queues and maps over a proxy that asks the leader and keeps each operation's identity.
+ * The code that all queue and map handles share: the {@link io.ngrid.node.client.GridClient} interface to the cluster,
+ * lazy creation, blocking calls, payload limits and the mapping of failures to exceptions.
  *
- * <p>Numbers such as [S5] are the rules of docs/protocol.md.
+ * <p>Tags such as [S5] refer to the rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.node.client;

@@ -3,14 +3,12 @@ package io.ngrid.node.loop.leader;
 import io.ngrid.node.client.Request;
 
 /**
- * The bound of what a leader has taken on and not answered yet, in operations and bytes [R7]. Over it the proxy is told
- * *not executed* at once; it tries again until its caller's time is up. Event loop only.
+ * Limits the number and total size of the operations that a leader has accepted and not yet answered [R7]. Beyond the
+ * limit, requests are rejected immediately, and the proxy retries until its caller's timeout. Event loop only.
  */
 public final class Admission {
-    /** Default bound in operations. */
     static final int MAX_OPERATIONS = 65_536;
 
-    /** Default bound in bytes. */
     static final long MAX_BYTES = 64L << 20;
 
     private final int maxOperations;
@@ -27,7 +25,10 @@ public final class Admission {
         return new Admission(MAX_OPERATIONS, MAX_BYTES);
     }
 
-    /** Takes a request on, or says no. One that is larger than the whole is taken on alone. */
+    /**
+     * Acquires capacity for a request, or returns false. One that exceeds the limits is accepted when no other is
+     * pending.
+     */
     boolean take(Request request) {
         long size = request.bytes();
         boolean fits =
@@ -39,7 +40,6 @@ public final class Admission {
         return fits;
     }
 
-    /** A request was answered. */
     void giveBack(Request request) {
         giveBack(request.operations(), request.bytes());
     }
@@ -49,11 +49,11 @@ public final class Admission {
         bytes -= size;
         if (operations < 0 || bytes < 0) {
             throw new IllegalStateException(
-                    "given back more than taken: operations=" + operations + ", bytes=" + bytes);
+                    "released more than acquired: operations=" + operations + ", bytes=" + bytes);
         }
     }
 
-    /** A proposal was answered, or cannot be for now: it counts no more. */
+    /** Releases the capacity of a proposal that was answered or cannot be answered for now. Idempotent. */
     void giveBack(Proposal proposal) {
         if (proposal.from != null && proposal.counts) {
             proposal.counts = false;

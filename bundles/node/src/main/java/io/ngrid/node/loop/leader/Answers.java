@@ -20,25 +20,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns outcomes and answers into responses, with the bodies that they refer to. For each node only a few responses with
- * bodies are read and kept at a time, until there is room for them on their way [R7]. Event loop only.
+ * Turns outcomes and answers into responses, and attaches the bodies that they refer to. For backpressure, only a few
+ * responses with bodies per node are being read or waiting for the send buffer at any time [R7]. Event loop only.
  */
 final class Answers {
     private static final Logger LOG = LoggerFactory.getLogger(Answers.class);
 
-    /** Bound of the bodies in one response, in bytes; passed by at most one element. */
+    /** Maximum size of the bodies in one response. The last element may exceed it. */
     private static final long MAX_BODIES_BYTES = 4L << 20;
 
-    /** Bound of the responses with bodies that are read, or wait for room, for one node. */
-    private static final int MAX_UNDER_WAY = 4;
+    /** Maximum number of responses with bodies, per node, that are being read or waiting for the send buffer. */
+    private static final int MAX_ACTIVE = 4;
 
-    /** Whose results are still asked for. */
+    /** Reports which results callers may still be waiting for. */
     @FunctionalInterface
     interface Waiting {
-        /** Whether the state still holds the result of an operation, so that its caller may wait for it [S3]. */
+        /** Whether the state still holds the result of an operation, so that its caller may be waiting for it [S3]. */
         boolean waits(UUID session, long sequence);
 
-        /** Whether all elements of a result are still there for its caller: not so if a lease is over [Q9]. */
+        /** Whether all elements of a result still belong to its caller. False once a lease has expired [Q9]. */
         default boolean has(Result result) {
             return true;
         }
@@ -46,13 +46,13 @@ final class Answers {
 
     private final Leadership.Out out;
     private final ElementReader bodies;
-    private final Waiting waiting;
-    private final Map<Member, Line> lines = new HashMap<>();
+    private final Waiting retention;
+    private final Map<Member, NodeQueue> queues = new HashMap<>();
 
-    Answers(Leadership.Out out, ElementReader bodies, Waiting waiting) {
+    Answers(Leadership.Out out, ElementReader bodies, Waiting retention) {
         this.out = out;
         this.bodies = bodies;
-        this.waiting = waiting;
+        this.retention = retention;
     }
 
     void answer(Member to, Proposal proposal, Outcome outcome) {
@@ -60,23 +60,23 @@ final class Answers {
             answer(to, proposal.session, batch);
             return;
         }
-        for (int i = 0; i < proposal.count; i++) { // more than one only if their session is unknown
+        for (int i = 0; i < proposal.count; i++) { // more than one only if the session is unknown
             answer(to, proposal.session, proposal.sequence + i, outcome);
         }
     }
 
-    /** Results that refer to no elements go together. */
+    /** Consecutive results without elements share one response. */
     private void answer(Member to, UUID session, Outcome.Batch batch) {
         long sequence = batch.first();
         long first = sequence;
-        List<Outcome.Part> together = new ArrayList<>();
+        List<Outcome.Part> run = new ArrayList<>();
         for (Outcome.Part part : batch.parts()) {
             boolean hasResult = part.outcome() instanceof Outcome.Executed executed && !hasBodies(executed.result());
             if (hasResult) {
-                together.add(part);
+                run.add(part);
             } else {
-                results(to, session, first, together);
-                together = new ArrayList<>();
+                sendResults(to, session, first, run);
+                run = new ArrayList<>();
                 for (int i = 0; i < part.count(); i++) {
                     answer(to, session, sequence + i, part.outcome());
                 }
@@ -84,10 +84,10 @@ final class Answers {
             }
             sequence += part.count();
         }
-        results(to, session, first, together);
+        sendResults(to, session, first, run);
     }
 
-    private void results(Member to, UUID session, long first, List<Outcome.Part> results) {
+    private void sendResults(Member to, UUID session, long first, List<Outcome.Part> results) {
         if (!results.isEmpty()) {
             out.respond(to, new Response.Results(session, first, results));
         }
@@ -107,22 +107,25 @@ final class Answers {
         } else if (outcome instanceof Outcome.SessionUnknown) {
             out.respond(to, new Response.SessionUnknown(session, sequence));
         } else if (outcome instanceof Outcome.Executed executed) {
-            executed(to, session, sequence, executed.result());
+            sendExecuted(to, session, sequence, executed.result());
         }
     }
 
-    private void executed(Member to, UUID session, long sequence, Result result) {
+    private void sendExecuted(Member to, UUID session, long sequence, Result result) {
         if (hasBodies(result)) {
-            queue(to, line -> part(line, session, sequence, result, 0));
+            enqueue(to, queue -> sendPart(queue, session, sequence, result, 0));
         } else {
             out.respond(to, new Response.Executed(session, sequence, result, List.of()));
         }
     }
 
-    /** The bodies of a large batch go in several responses, the last one with the result. Others may go in between. */
-    private void part(Line line, UUID session, long sequence, Result result, int from) {
-        if (!waiting.waits(session, sequence)) {
-            line.ended();
+    /**
+     * Sends the bodies of a large result in several responses, the last of which carries the result. Other responses
+     * may be interleaved.
+     */
+    private void sendPart(NodeQueue queue, UUID session, long sequence, Result result, int from) {
+        if (!retention.waits(session, sequence)) {
+            queue.onSent();
             return;
         }
         List<Long> rest = result.elements().subList(from, result.elements().size());
@@ -133,126 +136,136 @@ final class Answers {
                 found -> {
                     if (found.size() < rest.size()) {
                         int next = from + found.size();
-                        line.respond(
+                        queue.respond(
                                 new Response.Part(session, sequence, from, found),
-                                () -> line.add(again -> part(again, session, sequence, result, next)));
+                                () -> queue.add(same -> sendPart(same, session, sequence, result, next)));
                     } else {
-                        line.respond(new Response.Executed(session, sequence, result, found), () -> {});
+                        queue.respond(new Response.Executed(session, sequence, result, found), () -> {});
                     }
                 },
                 e -> {
-                    if (!waiting.has(result)) { // without its bodies it is asked for again, and then gets what is left
-                        line.respond(new Response.Executed(session, sequence, result, List.of()), () -> {});
+                    // the proxy resends a request whose bodies are missing, and then gets the remaining elements
+                    if (!retention.has(result)) {
+                        queue.respond(new Response.Executed(session, sequence, result, List.of()), () -> {});
                         return;
                     }
-                    if (waiting.waits(session, sequence)) {
-                        throw e; // this node is no good [D2]; the proxy gets the same elements from another one
+                    if (retention.waits(session, sequence)) {
+                        throw e; // this node is faulty [D2]; the proxy gets the same elements from another one
                     }
-                    LOG.debug("bodies of a poll that nobody waits for are gone: {}", e.getMessage());
-                    line.ended();
+                    LOG.debug("the bodies of an abandoned poll were already released: {}", e.getMessage());
+                    queue.onSent();
                 });
     }
 
-    /** @param index the commit index that was noted for the read [L1] */
+    /**
+     * Answers a read.
+     *
+     * @param index the commit index that was recorded for the read [L1]
+     */
     void answer(Member to, Request.Read read, Answer answer, long index) {
         if (answer instanceof Answer.Elements elements && !elements.sequences().isEmpty()) {
-            queue(to, line -> elements(line, read, elements));
+            enqueue(to, queue -> sendElements(queue, read, elements));
         } else {
             out.respond(to, new Response.Answered(read.read(), answer, List.of(), index));
         }
     }
 
-    private void elements(Line line, Request.Read read, Answer.Elements elements) {
+    private void sendElements(NodeQueue queue, Request.Read read, Answer.Elements elements) {
         bodies.read(
                 elements.queue(),
                 elements.sequences(),
                 MAX_BODIES_BYTES,
                 found -> {
                     List<Long> sequences = elements.sequences().subList(0, found.size());
-                    line.respond(
+                    queue.respond(
                             new Response.Answered(read.read(), new Answer.Elements(elements.queue(), sequences), found),
                             () -> {});
                 },
                 e -> {
                     if (e instanceof CorruptionException) {
-                        throw e; // [D2]; one that has merely been released is no damage
+                        throw e; // [D2]; a body that was merely released is not corruption
                     }
-                    line.respond(
+                    queue.respond(
                             new Response.NotAnswered(read.read(), Refused.NOT_LEADER, String.valueOf(e.getMessage())),
                             () -> {});
                 });
     }
 
-    private void queue(Member to, Consumer<Line> answer) {
-        Line line = lines.computeIfAbsent(to, Line::new);
-        line.add(answer);
-        line.goOn();
+    private void enqueue(Member to, Consumer<NodeQueue> answer) {
+        NodeQueue queue = queues.computeIfAbsent(to, NodeQueue::new);
+        queue.add(answer);
+        queue.drain();
     }
 
-    /** What a node that went away has not got yet is not read any more; its proxy asks again. */
+    /** Drops the unsent responses for a node. Its proxy resends the requests. */
     void disconnected(Member member) {
-        Line line = lines.get(member);
-        if (line != null) {
-            line.end();
+        NodeQueue queue = queues.get(member);
+        if (queue != null) {
+            queue.close();
         }
     }
 
-    /** The answers with bodies for one node, in turn; each one is read when it is its turn. */
-    private final class Line {
+    /**
+     * The responses with bodies for one node, in FIFO order. Bodies are read only when a response reaches the front.
+     */
+    private final class NodeQueue {
         private final Member to;
-        private final Deque<Consumer<Line>> waiting = new ArrayDeque<>();
-        private int underWay;
-        private boolean goingOn;
-        private boolean over;
+        private final Deque<Consumer<NodeQueue>> queued = new ArrayDeque<>();
+        private int active;
+        private boolean draining;
+        private boolean closed;
 
-        Line(Member to) {
+        NodeQueue(Member to) {
             this.to = to;
         }
 
-        void add(Consumer<Line> answer) {
-            waiting.add(answer);
+        void add(Consumer<NodeQueue> answer) {
+            queued.add(answer);
         }
 
-        /** An answer has been read; the rest of it takes its turn behind the others, when there was room for this. */
+        /**
+         * Sends a response. Once the send buffer accepts it, {@code then} may queue the next part after the other
+         * responses.
+         */
         void respond(Response response, Runnable then) {
-            if (!over) {
+            if (!closed) {
                 out.respond(to, response, () -> {
-                    if (!over) {
+                    if (!closed) {
                         then.run();
-                        ended();
+                        onSent();
                     }
                 });
             }
         }
 
-        void ended() {
-            underWay--;
-            goOn();
+        void onSent() {
+            active--;
+            drain();
         }
 
-        /** Reads as much as may be under way; a loop, as what it starts may end at once. */
-        void goOn() {
-            if (goingOn || over) {
+        /** Starts reads up to the limit. Iterative, because a read may complete synchronously. */
+        void drain() {
+            if (draining || closed) {
                 return;
             }
-            goingOn = true;
+            draining = true;
             try {
-                while (underWay < MAX_UNDER_WAY && !waiting.isEmpty() && out.reaches(to)) {
-                    underWay++;
-                    waiting.remove().accept(this);
+                while (active < MAX_ACTIVE && !queued.isEmpty() && out.reaches(to)) {
+                    active++;
+                    queued.remove().accept(this);
                 }
             } finally {
-                goingOn = false;
+                draining = false;
             }
-            if (!out.reaches(to) || underWay == 0 && waiting.isEmpty()) {
-                end();
+            if (!out.reaches(to) || active == 0 && queued.isEmpty()) {
+                close();
             }
         }
 
-        void end() {
-            over = true;
-            waiting.clear();
-            lines.remove(to, this);
+        void close() {
+            closed = true;
+            queued.clear();
+            queues.remove(to, this);
         }
     }
 }

@@ -5,36 +5,39 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which node's callers write most. Judged anew now and then, and another node needs twice as much to take the place of one. */
+/**
+ * Tracks which node sends the most writes. Reevaluated periodically; a node needs more than twice the writes of the
+ * current one to replace it.
+ */
 final class Callers {
     private static final long PERIOD_NANOS = 100_000_000L;
 
     private final Map<Member, Long> writes = new HashMap<>();
     private @Nullable Member busiest;
-    private long judgedNanos;
+    private long evaluatedNanos;
 
     void wrote(Member node, int count) {
         writes.merge(node, (long) count, Long::sum);
     }
 
-    /** The node, if it is another one than before; otherwise null. */
+    /** Returns the busiest node if it has changed, otherwise null. */
     @Nullable
     Member next(long nowNanos) {
-        boolean isEarly = busiest != null && nowNanos - judgedNanos < PERIOD_NANOS; // the clock may begin anywhere
-        if (writes.isEmpty() || isEarly) {
+        boolean tooEarly = busiest != null && nowNanos - evaluatedNanos < PERIOD_NANOS; // the clock has an arbitrary origin
+        if (writes.isEmpty() || tooEarly) {
             return null;
         }
-        judgedNanos = nowNanos;
-        Member most = null;
-        long least = busiest == null ? 0 : 2 * writes.getOrDefault(busiest, 0L);
+        evaluatedNanos = nowNanos;
+        Member candidate = null;
+        long threshold = busiest == null ? 0 : 2 * writes.getOrDefault(busiest, 0L);
         for (Map.Entry<Member, Long> node : writes.entrySet()) {
-            if (node.getValue() > least && !node.getKey().equals(busiest)) {
-                most = node.getKey();
-                least = node.getValue();
+            if (node.getValue() > threshold && !node.getKey().equals(busiest)) {
+                candidate = node.getKey();
+                threshold = node.getValue();
             }
         }
         writes.clear();
-        busiest = most == null ? busiest : most;
-        return most;
+        busiest = candidate == null ? busiest : candidate;
+        return candidate;
     }
 }

@@ -17,13 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads bodies for answers: at once on the event loop if all are in memory, otherwise on the reader lane. That one reads on behind a
- * few elements, since old ones are asked for in their order; so most of them cost no turn of another thread.
+ * Reads element bodies for responses: inline on the event loop if all are in memory, otherwise on the reader lane.
+ * After a small read, the lane also reads ahead, because old elements are requested in order. Most reads then need no
+ * thread switch.
  */
 public final class ElementReader {
-    private static final int FEW = 16;
-    private static final long AHEAD_BYTES = 64 << 10;
-    private static final int AHEAD_QUEUES = 64;
+    private static final int MAX_READ_AHEAD_BATCH = 16;
+    private static final long READ_AHEAD_BYTES = 64 << 10;
+    private static final int MAX_CACHED_QUEUES = 64;
     private static final long RETRY_NANOS = 100_000_000L;
     private static final Logger LOG = LoggerFactory.getLogger(ElementReader.class);
 
@@ -32,10 +33,10 @@ public final class ElementReader {
     private final Lane apply;
     private final Lane loop;
 
-    /** What was read ahead, by queue, the one used last at the end. Event loop only. */
-    private final Map<Long, Map<Long, byte[]>> ahead = new LinkedHashMap<>(AHEAD_QUEUES, 0.75f, true);
+    /** Bodies that were read ahead, by queue, in LRU order. Event loop only. */
+    private final Map<Long, Map<Long, byte[]>> cache = new LinkedHashMap<>(MAX_CACHED_QUEUES, 0.75f, true);
 
-    /** Queues that are being read ahead. Event loop only. */
+    /** Queues with a read-ahead in progress. Event loop only. */
     private final Set<Long> readingAhead = new HashSet<>();
 
     /** Reads that failed in a shortage [D3]. {@link Answers} bounds their number. Event loop only. */
@@ -56,11 +57,9 @@ public final class ElementReader {
      * Reads bodies. Event loop only.
      *
      * @param queue the queue's creation index
-     * @param sequences the elements' sequences
-     * @param maxBytes stop behind the element that passes this bound; at least one body is read
-     * @param done told the bodies, on the event loop
-     * @param failed told why they cannot be read, on the event loop, when that knows the state in which they may have been
-     *     released
+     * @param maxBytes stops after the element that exceeds this size; at least one body is read
+     * @param done receives the bodies, on the event loop
+     * @param failed receives the error, on the event loop, after the loop has seen any state that released the bodies
      */
     void read(
             long queue,
@@ -72,17 +71,17 @@ public final class ElementReader {
             readNow(queue, sequences, maxBytes, true, done, failed);
             return;
         }
-        byte[] known = sequences.size() == 1 ? takeAhead(queue, sequences.get(0)) : null;
-        if (known != null) {
-            done.accept(List.of(known));
+        byte[] cached = sequences.size() == 1 ? takeCached(queue, sequences.get(0)) : null;
+        if (cached != null) {
+            done.accept(List.of(cached));
             return;
         }
-        boolean readsOn = sequences.size() <= FEW && readingAhead.add(queue);
+        boolean readsAhead = sequences.size() <= MAX_READ_AHEAD_BATCH && readingAhead.add(queue);
         reader.execute(() -> {
             readNow(queue, sequences, maxBytes, false, done, failed);
-            if (readsOn) {
-                Map<Long, byte[]> next = bodies.readAhead(queue, sequences.get(sequences.size() - 1) + 1, AHEAD_BYTES);
-                loop.execute(() -> keepAhead(queue, next));
+            if (readsAhead) {
+                Map<Long, byte[]> next = bodies.readAhead(queue, sequences.get(sequences.size() - 1) + 1, READ_AHEAD_BYTES);
+                loop.execute(() -> addToCache(queue, next));
             }
         });
     }
@@ -124,16 +123,16 @@ public final class ElementReader {
         deferred.add(read);
     }
 
-    private byte @Nullable [] takeAhead(long queue, long sequence) {
-        Map<Long, byte[]> bodiesAhead = ahead.get(queue);
-        return bodiesAhead == null ? null : bodiesAhead.remove(sequence);
+    private byte @Nullable [] takeCached(long queue, long sequence) {
+        Map<Long, byte[]> cachedBodies = cache.get(queue);
+        return cachedBodies == null ? null : cachedBodies.remove(sequence);
     }
 
-    private void keepAhead(long queue, Map<Long, byte[]> next) {
+    private void addToCache(long queue, Map<Long, byte[]> next) {
         readingAhead.remove(queue);
-        ahead.put(queue, new HashMap<>(next));
-        if (ahead.size() > AHEAD_QUEUES) {
-            ahead.remove(ahead.keySet().iterator().next());
+        cache.put(queue, new HashMap<>(next));
+        if (cache.size() > MAX_CACHED_QUEUES) {
+            cache.remove(cache.keySet().iterator().next());
         }
     }
 
@@ -159,7 +158,8 @@ public final class ElementReader {
             loop.execute(() -> defer(() -> readNow(queue, sequences, maxBytes, false, done, failed), e));
             return;
         } catch (StorageException e) {
-            // the apply lane releases bodies in the middle of its turn, at the end of which it tells the event loop why
+            // The apply lane releases bodies in the middle of a task and publishes the new state at its end, so queue
+            // the failure after that task.
             apply.execute(() -> loop.execute(() -> failed.accept(e)));
             return;
         }

@@ -4,23 +4,23 @@ import io.ngrid.node.client.Request;
 import io.ngrid.spi.Member;
 import org.jspecify.annotations.Nullable;
 
-/** A read that waits for its confirmation and for the state to be applied far enough [L1]. */
+/** A read that waits for leadership to be confirmed, and then for the state to reach its read index [L1]. */
 final class LeaderRead {
     private static final long MAX_MILLIS = 3_600_000;
 
     final Member from;
     final long expiresNanos;
 
-    /** A caller's read, or null. */
+    /** The request if this is a caller's read, otherwise null. */
     final Request.@Nullable Read read;
 
-    /** A poll of a queue that looked empty, or null. */
+    /** The request if this is a poll of a queue that looked empty, otherwise null. */
     final Request.@Nullable Write poll;
 
-    /** Its number at the leader. */
+    /** Assigned by the leader, in arrival order. */
     long number;
 
-    /** Index that the state must have applied; -1 until confirmed. */
+    /** The read index; -1 until confirmed. */
     long index = -1;
 
     private LeaderRead(Member from, Request.@Nullable Read read, Request.@Nullable Write poll, long expiresNanos) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * [R2] allows it. Dropped with the leadership; nothing in it is durable. Event loop only.
  */
 public final class Leadership {
-    private static final String OVERLOADED = "too many operations wait for the leader's answer";
+    private static final String OVERLOADED = "too many operations are pending on the leader";
 
     /** So long a write waits for a voter that is too far behind, in lifetimes of a wake. */
     private static final int WAIT_WAKES = 2;
@@ -593,7 +593,7 @@ public final class Leadership {
     /** Whether W voters are heard changed [E5]. */
     public void writesAllowed(boolean allowed, List<NodeId> heard, int needed) {
         writesAllowed = allowed;
-        whyNoWrites = "writes need " + needed + " nodes, the leader hears only " + heard;
+        whyNoWrites = "writes need " + needed + " nodes, but the leader can reach only " + heard;
         if (!allowed) { // their answers may take for ever: they must not keep reads out
             batch.forEach(admission::giveBack);
             proposed.forEach(admission::giveBack);
@@ -647,7 +647,7 @@ public final class Leadership {
                     waiting.from(),
                     waiting.request(),
                     Refused.OVERLOADED,
-                    "writes wait for " + log.awaited() + ", too far behind the leader");
+                    "writes are waiting for " + log.awaited() + " to catch up with the leader");
         }
         reads.removeIf(read -> read.read != null && read.expiresNanos - now <= 0)
                 .forEach(this::giveBack);

@@ -5,9 +5,12 @@ import io.ngrid.node.client.Response;
 import io.ngrid.node.client.Response.Refused;
 import io.ngrid.spi.Member;
 
-/** How a node that does not lead answers proxies that think it does: at once, so that they ask the right one [S4]. */
+/**
+ * Rejects requests on a node that is not the leader, so that their proxies can retry with the right one immediately
+ * [S4].
+ */
 public final class NotLeading {
-    private static final String MESSAGE = "this node does not lead";
+    private static final String MESSAGE = "this node is not the leader";
 
     private NotLeading() {}
 

@@ -5,33 +5,33 @@ import io.ngrid.spi.Member;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A command that this leader proposed and has not answered yet. */
+/** A command that this leader has proposed and not yet answered. */
 public final class Proposal {
-    /** Who is answered, null for nobody. */
+    /** The node to respond to; null for a command of the leader itself. */
     final @Nullable Member from;
 
     final UUID session;
     final long sequence;
 
-    /** So many operations, with sequences in a row. */
+    /** Number of operations. Their sequences are consecutive. */
     final int count;
 
     final long wake;
-    /** What it counts in the admission. */
+    /** Its size in the {@link Admission}. */
     final long bytes;
 
     final byte[] payload;
 
-    /** Whether the admission counts it. */
+    /** Whether it still holds capacity in the {@link Admission}. */
     boolean counts = true;
 
-    /** Index of its entry, 0 until it is in the log. */
+    /** Index of its entry; 0 until it is appended. */
     long index;
 
-    /** When it is answered at the latest, if a follower has answered it already. */
+    /** When to send the deferred response, if the follower has already completed the call locally. */
     long dueNanos;
 
-    /** What it came to, null until it is applied. */
+    /** Null until it is applied. */
     @Nullable
     Outcome outcome;
 
@@ -45,7 +45,7 @@ public final class Proposal {
         this.payload = payload;
     }
 
-    /** One that the leader makes of itself. */
+    /** A proposal of the leader itself, which needs no response. */
     static Proposal unasked(UUID session, byte[] payload) {
         return new Proposal(null, session, 0, 0, 0, 0, payload);
     }

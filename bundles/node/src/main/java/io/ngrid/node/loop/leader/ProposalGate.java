@@ -9,43 +9,43 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Whether what a leader has taken on may go into its log; what may not waits here, in its order: while the leadership is being
- * handed over [E6], and while a connected voter is too far behind [R7]. Event loop only.
+ * Holds accepted requests back from the log, in order, during a leadership transfer [E6] and while a connected voter
+ * lags too far [R7]. Event loop only.
  */
 final class ProposalGate {
     private static final long UNKNOWN = Long.MIN_VALUE;
 
     record Waiting(Member from, Request request, long sinceNanos) {}
 
-    private final LongSupplier log;
-    private final long patienceNanos;
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final LongSupplier logCapacity;
+    private final long maxWaitNanos;
+    private final Deque<Waiting> queue = new ArrayDeque<>();
     private boolean holding;
-    private boolean lettingIn;
-    private long room = UNKNOWN;
+    private boolean releasing;
+    private long capacity = UNKNOWN;
     private long nowNanos;
 
     /**
-     * An open gate.
+     * Creates an open gate.
      *
-     * @param log how many bytes the log may take
-     * @param patienceNanos how long a request may wait for that
+     * @param logCapacity supplies how many bytes may be appended
+     * @param maxWaitNanos how long a request may wait for capacity
      */
-    ProposalGate(LongSupplier log, long patienceNanos) {
-        this.log = log;
-        this.patienceNanos = patienceNanos;
+    ProposalGate(LongSupplier logCapacity, long maxWaitNanos) {
+        this.logCapacity = logCapacity;
+        this.maxWaitNanos = maxWaitNanos;
     }
 
     void time(long now) {
         nowNanos = now;
     }
 
-    /** All that was let in is in the log. */
+    /** Called when all admitted requests have been appended, so that the capacity is queried again. */
     void proposed() {
-        room = UNKNOWN;
+        capacity = UNKNOWN;
     }
 
-    /** Nothing goes in until {@link #resume}. */
+    /** Admits nothing until {@link #resume}. */
     void hold() {
         holding = true;
     }
@@ -58,44 +58,44 @@ final class ProposalGate {
         return holding;
     }
 
-    /** Lets a request of some size in, or, if it has to wait, keeps it. */
+    /** Admits a request, or queues it and returns false. */
     boolean admits(Member from, Request request) {
-        boolean admitted = (lettingIn || waiting.isEmpty()) && isOpen();
+        boolean admitted = (releasing || queue.isEmpty()) && isOpen();
         if (admitted) {
-            room -= Math.min(room, request.bytes());
+            capacity -= Math.min(capacity, request.bytes());
         } else {
-            waiting.add(new Waiting(from, request, nowNanos));
+            queue.add(new Waiting(from, request, nowNanos));
         }
         return admitted;
     }
 
     private boolean isOpen() {
-        if (room == UNKNOWN) {
-            room = log.getAsLong();
+        if (capacity == UNKNOWN) {
+            capacity = logCapacity.getAsLong();
         }
-        return !holding && room > 0;
+        return !holding && capacity > 0;
     }
 
-    /** Serves again what has waited, in its order, as far as it may go in. */
-    void letIn(BiConsumer<Member, Request> serve) {
-        lettingIn = true;
-        while (!waiting.isEmpty() && isOpen()) {
-            Waiting next = waiting.remove();
-            serve.accept(next.from, next.request);
+    /** Resubmits the queued requests in order, while the gate is open. */
+    void letIn(BiConsumer<Member, Request> handler) {
+        releasing = true;
+        while (!queue.isEmpty() && isOpen()) {
+            Waiting next = queue.remove();
+            handler.accept(next.from, next.request);
         }
-        lettingIn = false;
+        releasing = false;
     }
 
-    /** All, if the first one has waited for too long; so nothing gets out of its order. */
+    /** If the first request has timed out, removes and returns all of them, so that none overtakes another. */
     List<Waiting> overdue() {
-        Waiting first = waiting.peek();
-        return first == null || holding || nowNanos - first.sinceNanos < patienceNanos ? List.of() : end();
+        Waiting first = queue.peek();
+        return first == null || holding || nowNanos - first.sinceNanos < maxWaitNanos ? List.of() : end();
     }
 
-    /** All that waits. */
+    /** Removes and returns all queued requests. */
     List<Waiting> end() {
-        List<Waiting> all = List.copyOf(waiting);
-        waiting.clear();
+        List<Waiting> all = List.copyOf(queue);
+        queue.clear();
         return all;
     }
 }

@@ -8,41 +8,36 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader keeps of one session's writes, so that they are proposed in their order although a poll of an empty queue
- * is not proposed at all: while such a poll waits for its read, those behind it stand in line.
+ * Keeps the writes of one session in order on the leader. A poll of an empty queue is served as a read instead of being
+ * proposed, and later writes are held until that read completes.
  */
 final class SessionLine {
-    /**
-     * A write in line.
-     *
-     * @param from its node
-     * @param write the write
-     */
     record Held(Member from, Request.Write write) {}
 
-    /** Writes behind the poll that waits for its read. */
+    /** Writes that follow the poll which is being read. */
     final Deque<Held> held = new ArrayDeque<>();
 
     /**
-     * Polls answered as empty here; told with the next write of the session, so that the state counts them as executed and
-     * sees no gap.
+     * Polls that this leader has answered as empty. They are attached to the session's next write, so that the state
+     * machine counts them as executed and sees no gap.
      */
     final TreeSet<Long> readEmpty = new TreeSet<>();
 
     /**
-     * The last of them that has not come again. What was issued before it was settled in the state then, or read as empty here: nothing of
-     * that takes effect any more. That its caller has given up says less: it may be under way.
+     * The last such poll that has not been resent. Every earlier sequence was then settled in the state or read as
+     * empty here, so none can still take effect. That the caller has abandoned a write does not guarantee this, since
+     * the write may be in flight.
      */
     long readUpTo;
 
-    /** The write proposed last; a poll's read must see it. */
+    /** The most recent proposal. The read of a poll must see it. */
     @Nullable
     Proposal last;
 
-    /** Whether a poll waits for its read. */
+    /** Whether a poll is being read. */
     boolean reading;
 
-    /** Whether nothing of it is under way. */
+    /** Whether nothing is in progress for the session. */
     boolean isIdle(long appliedIndex) {
         return !reading && held.isEmpty() && (last == null || last.index > 0 && last.index <= appliedIndex);
     }

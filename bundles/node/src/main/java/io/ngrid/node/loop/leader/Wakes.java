@@ -14,32 +14,32 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who waits for elements or for room, and who was woken [S5]. Volatile: belongs to one leadership, and is registered anew
- * with the next. A wake is a hint to propose, never a promise.
+ * Tracks which nodes wait for elements or for free capacity, and wakes them [S5]. Not durable: proxies register again
+ * with each new leader. A wake is a hint to propose, not a reservation.
  */
 final class Wakes {
-    /** So many wakes of a queue are on their way to a node: it has no more calls under way, whatever it says. */
+    /** Maximum outstanding wakes per queue and node. A node cannot have more calls in flight, whatever it reports. */
     static final int MOST_AT_ONCE = 1_024;
 
     /**
-     * So long nobody tries in vain again: room for one element may not be enough for a woken offer of several, or of a large one.
-     * Without a pause, callers that wait would write one entry after the other.
+     * The pause after a woken offer did not fit. Room for one element may not suffice for a batch or a large element,
+     * and without the pause the waiting callers would write one useless entry after another.
      */
     static final long PAUSE_NANOS = 50_000_000L;
 
     private record Key(String queue, boolean room) {}
 
-    /** Of an offer. */
+    /** The size of an offer. */
     private record Size(int count, long bytes) {}
 
-    /** A wake under way: until its proposal is applied, it is declined, its connection breaks, or it expires. */
+    /** A wake is outstanding until its proposal is applied, it is declined, its connection breaks, or it expires. */
     private static final class Outstanding {
         final Member member;
         final long expiresNanos;
         boolean proposed;
 
         @Nullable
-        Size offered; // what it proposes
+        Size offered; // if its proposal is an offer
 
         Outstanding(Member member, long expiresNanos) {
             this.member = member;
@@ -47,23 +47,23 @@ final class Wakes {
         }
     }
 
-    private static final class Waiting {
+    private static final class WaitList {
         final LinkedHashMap<Member, Integer> waiters = new LinkedHashMap<>();
         final Map<Long, Outstanding> outstanding = new LinkedHashMap<>();
         private final Map<Member, Integer> unproposed = new HashMap<>();
-        private @Nullable Size tooLarge; // the last woken offer, if there was too little room for it
+        private @Nullable Size tooLarge; // the last woken offer, if it did not fit
         private long pauseEndsNanos;
 
-        /** How many may be woken, of those for which there is something. */
+        /** The maximum number of outstanding wakes, given the available elements or capacity. */
         long limit(Key key, GridState state, long nowNanos) {
             long ready = state.awaitedCount(key.queue, key.room);
-            boolean mayTry = nowNanos - pauseEndsNanos >= 0;
-            tooLarge = mayTry && waiters.isEmpty() ? null : tooLarge; // nobody cares any more
+            boolean pauseExpired = nowNanos - pauseEndsNanos >= 0;
+            tooLarge = pauseExpired && waiters.isEmpty() ? null : tooLarge; // no waiters are left
             Size last = tooLarge;
             if (last == null || state.hasRoom(key.queue, last.count, last.bytes)) {
                 return ready;
             }
-            return mayTry ? Math.min(1, ready) : 0;
+            return pauseExpired ? Math.min(1, ready) : 0;
         }
 
         void wake(long number, Outstanding wake) {
@@ -85,9 +85,9 @@ final class Wakes {
             outstanding.remove(number);
         }
 
-        void applied(long number, boolean inVain, long nowNanos) {
+        void applied(long number, boolean noOp, long nowNanos) {
             Outstanding wake = outstanding.get(number);
-            tooLarge = inVain && wake != null ? wake.offered : null;
+            tooLarge = noOp && wake != null ? wake.offered : null;
             pauseEndsNanos = nowNanos + PAUSE_NANOS;
         }
 
@@ -102,7 +102,7 @@ final class Wakes {
 
     private final BiConsumer<Member, Response.Wake> out;
     private final long lifetimeNanos;
-    private final Map<Key, Waiting> queues = new LinkedHashMap<>();
+    private final Map<Key, WaitList> queues = new LinkedHashMap<>();
     private final Map<Long, Key> keys = new HashMap<>();
     private long lastNumber;
 
@@ -113,83 +113,83 @@ final class Wakes {
 
     void interest(Member from, String queue, boolean room, int waiters) {
         Key key = new Key(queue, room);
-        Waiting waiting = queues.computeIfAbsent(key, k -> new Waiting());
+        WaitList list = queues.computeIfAbsent(key, k -> new WaitList());
         if (waiters > 0) {
-            waiting.waiters.put(from, waiters);
+            list.waiters.put(from, waiters);
         } else {
-            waiting.waiters.remove(from);
+            list.waiters.remove(from);
         }
-        forgetIfEmpty(key, waiting);
+        removeIfEmpty(key, list);
     }
 
     void proposed(long number, Action action) {
         Key key = keys.get(number);
-        Waiting waiting = key == null ? null : queues.get(key);
-        if (waiting != null) {
-            Size offer = action instanceof QueueAction.Offer some
-                    ? new Size(some.bodies().size(), some.bytes())
+        WaitList list = key == null ? null : queues.get(key);
+        if (list != null) {
+            Size offer = action instanceof QueueAction.Offer queueOffer
+                    ? new Size(queueOffer.bodies().size(), queueOffer.bytes())
                     : null;
-            waiting.proposed(number, offer);
+            list.proposed(number, offer);
         }
     }
 
     /**
-     * A wake's proposal was applied.
+     * Completes a wake whose proposal was applied.
      *
-     * @param inVain whether it found too little
+     * @param noOp whether the proposal found no element or too little capacity
      */
-    void applied(long number, boolean inVain, long nowNanos) {
+    void applied(long number, boolean noOp, long nowNanos) {
         Key key = keys.get(number);
-        Waiting waiting = key == null ? null : queues.get(key);
-        if (waiting != null) {
-            waiting.applied(number, inVain, nowNanos);
+        WaitList list = key == null ? null : queues.get(key);
+        if (list != null) {
+            list.applied(number, noOp, nowNanos);
         }
         ended(number);
     }
 
-    /** A wake's proposal was refused, or the wake was declined. */
+    /** Completes a wake that was declined, or whose proposal was rejected. */
     void ended(long number) {
         Key key = keys.remove(number);
-        Waiting waiting = key == null ? null : queues.get(key);
-        if (key != null && waiting != null) {
-            waiting.end(number);
-            forgetIfEmpty(key, waiting);
+        WaitList list = key == null ? null : queues.get(key);
+        if (key != null && list != null) {
+            list.end(number);
+            removeIfEmpty(key, list);
         }
     }
 
     void disconnected(Member member) {
-        for (Map.Entry<Key, Waiting> entry : List.copyOf(queues.entrySet())) {
-            Waiting waiting = entry.getValue();
-            waiting.waiters.remove(member);
-            endThose(waiting, wake -> wake.member.equals(member));
-            forgetIfEmpty(entry.getKey(), waiting);
+        for (Map.Entry<Key, WaitList> entry : List.copyOf(queues.entrySet())) {
+            WaitList list = entry.getValue();
+            list.waiters.remove(member);
+            removeWakes(list, wake -> wake.member.equals(member));
+            removeIfEmpty(entry.getKey(), list);
         }
     }
 
-    /** Wakes as many as there are elements, or room, for. Called whenever something may have changed. */
+    /** Sends as many wakes as there are elements or free slots. Called whenever either may have changed. */
     void check(GridState state, long nowNanos) {
-        for (Map.Entry<Key, Waiting> entry : List.copyOf(queues.entrySet())) {
+        for (Map.Entry<Key, WaitList> entry : List.copyOf(queues.entrySet())) {
             Key key = entry.getKey();
-            Waiting waiting = entry.getValue();
-            endThose(waiting, wake -> wake.expiresNanos - nowNanos <= 0 && !wake.proposed);
-            long ready = waiting.limit(key, state, nowNanos);
-            while (waiting.outstanding.size() < ready && wakeNext(key, waiting, nowNanos)) {
-                // one more
+            WaitList list = entry.getValue();
+            removeWakes(list, wake -> wake.expiresNanos - nowNanos <= 0 && !wake.proposed);
+            long ready = list.limit(key, state, nowNanos);
+            while (list.outstanding.size() < ready && wakeNext(key, list, nowNanos)) {
+                // wake the next waiter
             }
-            forgetIfEmpty(key, waiting);
+            removeIfEmpty(key, list);
         }
     }
 
-    private boolean wakeNext(Key key, Waiting waiting, long nowNanos) {
-        for (Map.Entry<Member, Integer> entry : waiting.waiters.entrySet()) {
+    private boolean wakeNext(Key key, WaitList list, long nowNanos) {
+        for (Map.Entry<Member, Integer> entry : list.waiters.entrySet()) {
             Member member = entry.getKey();
-            if (waiting.available(member) > 0) {
+            if (list.available(member) > 0) {
                 long number = ++lastNumber;
-                waiting.wake(number, new Outstanding(member, nowNanos + lifetimeNanos));
+                list.wake(number, new Outstanding(member, nowNanos + lifetimeNanos));
                 keys.put(number, key);
                 Integer count = entry.getValue();
-                waiting.waiters.remove(member); // to the end of the line: nodes take turns
-                waiting.waiters.put(member, count);
+                list.waiters.remove(member); // round robin: move the node to the back
+                list.waiters.put(member, count);
                 out.accept(member, new Response.Wake(key.queue(), key.room(), number));
                 return true;
             }
@@ -197,26 +197,26 @@ final class Wakes {
         return false;
     }
 
-    private void endThose(Waiting waiting, java.util.function.Predicate<Outstanding> which) {
-        List<Long> gone = new ArrayList<>();
-        waiting.outstanding.forEach((number, wake) -> {
-            if (which.test(wake)) {
-                gone.add(number);
+    private void removeWakes(WaitList list, java.util.function.Predicate<Outstanding> condition) {
+        List<Long> matching = new ArrayList<>();
+        list.outstanding.forEach((number, wake) -> {
+            if (condition.test(wake)) {
+                matching.add(number);
             }
         });
-        gone.forEach(number -> {
-            waiting.end(number);
+        matching.forEach(number -> {
+            list.end(number);
             keys.remove(number);
         });
     }
 
-    private void forgetIfEmpty(Key key, Waiting waiting) {
-        if (waiting.isEmpty()) {
+    private void removeIfEmpty(Key key, WaitList list) {
+        if (list.isEmpty()) {
             queues.remove(key);
         }
     }
 
-    /** Whether somebody waits; then {@link #check} wants to be called now and then. */
+    /** Whether there are no waiters. While there are any, {@link #check} must be called periodically. */
     boolean isEmpty() {
         return queues.isEmpty();
     }
