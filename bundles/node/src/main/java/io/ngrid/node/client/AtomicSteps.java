@@ -91,7 +91,8 @@ public final class AtomicSteps {
                 case DONE -> AtomicResult.DONE;
                 case CHANGED -> new AtomicResult(AtomicResult.Status.CHANGED, conditionParts.get(step.position()));
                 case FULL -> new AtomicResult(AtomicResult.Status.FULL, stepParts.get(step.position()));
-                case STALE -> throw Failures.staleDelivery(((DeliveryAction.Ack) steps.get(step.position())).delivery());
+                case STALE ->
+                    throw Failures.staleDelivery(((DeliveryAction.Ack) steps.get(step.position())).delivery());
             };
         }
     }

@@ -60,7 +60,9 @@ record ClassList(String setting, List<String> declared, List<String> registered)
                 warnings.accept(renamed(object, known, i));
             }
         }
-        return startsWith(known, requested) ? resolved : requested; // the state machine rejects settings that contradict it
+        return startsWith(known, requested)
+                ? resolved
+                : requested; // the state machine rejects settings that contradict it
     }
 
     /** Replaces names that differ from the recorded ones only in how a nested class is written. */
@@ -84,7 +86,8 @@ record ClassList(String setting, List<String> declared, List<String> registered)
 
     private ConfigurationException moved(RecordedSettings object, List<String> known, int inCodec, int inCluster) {
         return new ConfigurationException(Printable.message(object.kind() + " " + object.name() + ": the codec has "
-                + registered.get(inCodec) + " at position " + (inCodec + 1) + ", but " + setting + " has it at position "
+                + registered.get(inCodec) + " at position " + (inCodec + 1) + ", but " + setting
+                + " has it at position "
                 + (inCluster + 1)
                 + ", so objects would be read as another class. Use this order, and add new classes at the end: "
                 + String.join(", ", known)));

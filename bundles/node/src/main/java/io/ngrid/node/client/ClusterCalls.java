@@ -64,7 +64,8 @@ final class ClusterCalls {
     /** Like {@link #level}, but interruptible. */
     int levelInterruptibly(Query probe) throws InterruptedException {
         if (client.level() == GridClient.UNKNOWN) {
-            awaitInterruptibly(blocking(client, probe.bytes(), timeoutNanos, remaining -> client.read(probe, remaining)), 0);
+            awaitInterruptibly(
+                    blocking(client, probe.bytes(), timeoutNanos, remaining -> client.read(probe, remaining)), 0);
         }
         return levelNow();
     }
@@ -82,7 +83,12 @@ final class ClusterCalls {
     <T extends @Nullable Object> Operation<GridClient.Done, T> writing(
             Action action, Function<GridClient.Done, T> mapping) {
         return start(new Operation<>(
-                client, action.bytes(), timeoutNanos, remaining -> client.write(action, remaining), mapping, callbacks));
+                client,
+                action.bytes(),
+                timeoutNanos,
+                remaining -> client.write(action, remaining),
+                mapping,
+                callbacks));
     }
 
     <T extends @Nullable Object> Operation<GridClient.Read, T> reading(
@@ -162,8 +168,8 @@ final class ClusterCalls {
     /** An internal write that does not create its queue or map first. */
     static <T extends @Nullable Object> CompletableFuture<T> writingInternally(
             GridClient client, Action action, long nanos, Function<GridClient.Done, T> mapping) {
-        Operation<GridClient.Done, T> operation =
-                new Operation<>(client, action.bytes(), nanos, remaining -> client.write(action, remaining), mapping, null);
+        Operation<GridClient.Done, T> operation = new Operation<>(
+                client, action.bytes(), nanos, remaining -> client.write(action, remaining), mapping, null);
         operation.send(null);
         return operation;
     }
@@ -219,7 +225,8 @@ final class ClusterCalls {
 
     GridClient.Read read(Query query, long nanos) {
         checkNotCallbackThread(client);
-        return awaitUninterruptibly(start(blocking(client, query.bytes(), nanos, remaining -> client.read(query, remaining))), nanos);
+        return awaitUninterruptibly(
+                start(blocking(client, query.bytes(), nanos, remaining -> client.read(query, remaining))), nanos);
     }
 
     GridClient.Done pollWaiting(QueueAction.Poll poll, long waitNanos) throws InterruptedException {
@@ -228,7 +235,9 @@ final class ClusterCalls {
                         client,
                         poll.bytes(),
                         timeoutNanos,
-                        remaining -> waitNanos > 0 ? client.pollWaiting(poll, waitNanos, remaining) : client.write(poll, remaining)),
+                        remaining -> waitNanos > 0
+                                ? client.pollWaiting(poll, waitNanos, remaining)
+                                : client.write(poll, remaining)),
                 waitNanos);
     }
 
@@ -336,13 +345,15 @@ final class ClusterCalls {
             throw new IllegalStateException("the call failed with " + e.getCause(), e);
         } catch (TimeoutException e) {
             operation.abandon();
-            throw new OperationTimeoutException("outcome unknown: this node's event loop did not complete the call in time", e);
+            throw new OperationTimeoutException(
+                    "outcome unknown: this node's event loop did not complete the call in time", e);
         }
     }
 
     private static void checkNotCallbackThread(GridClient client) {
         if (client.onCallbackThread()) {
-            throw new IllegalStateException("a blocking call on the callback thread would deadlock: use the asynchronous method");
+            throw new IllegalStateException(
+                    "a blocking call on the callback thread would deadlock: use the asynchronous method");
         }
     }
 }

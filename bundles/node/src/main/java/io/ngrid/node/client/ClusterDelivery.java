@@ -4,7 +4,6 @@ import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.Printable;
-import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.node.state.DeliveryAction;
 import io.ngrid.node.state.DeliveryId;
 import io.ngrid.node.state.Result;

@@ -121,7 +121,9 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     public Versioned<V> getVersioned(K key) {
         Answer.Value answer = Failures.expect(Answer.Value.class, calls.read(getQuery(key)));
         byte[] value = answer.value();
-        return value == null ? new Versioned<>(null, 0) : new Versioned<>(payloads.decodeValue(value), answer.version());
+        return value == null
+                ? new Versioned<>(null, 0)
+                : new Versioned<>(payloads.decodeValue(value), answer.version());
     }
 
     @Override
@@ -150,7 +152,8 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public MapSubscription addListener(MapListener<? super K, ? super V> listener, long afterIndex) {
         if (afterIndex < 0) {
-            throw new IllegalArgumentException("afterIndex = " + afterIndex + " is not allowed for a listener of map " + name + ": 0 or more");
+            throw new IllegalArgumentException(
+                    "afterIndex = " + afterIndex + " is not allowed for a listener of map " + name + ": 0 or more");
         }
         MapPosition after = new MapPosition(MapPosition.START.clusterId(), afterIndex);
         boolean reset = isAheadOfCluster(afterIndex);
@@ -214,7 +217,8 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public CompletableFuture<@Nullable V> getAsync(K key) {
-        return calls.reading(calls.byKeyLevel(level -> new Query.Get(name, payloads.encodeKey(key, level))), this::value);
+        return calls.reading(
+                calls.byKeyLevel(level -> new Query.Get(name, payloads.encodeKey(key, level))), this::value);
     }
 
     @Override
@@ -471,7 +475,8 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     boolean contains(Object key, Object value) {
         return payloads.sought(value)
-                .is(Failures.expect(Answer.Value.class, calls.read(getQuery(key))).value());
+                .is(Failures.expect(Answer.Value.class, calls.read(getQuery(key)))
+                        .value());
     }
 
     void set(MapPages.Stored entry, V value) {

@@ -482,7 +482,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     private E decode(byte[] body, long sequence, String disposition) {
         try {
             return Objects.requireNonNull(codec.decode(body), "the codec returned null");
-        // includes checked exceptions, which some JVM languages throw: the element was removed and must not be lost
+            // includes checked exceptions, which some JVM languages throw: the element was removed and must not be lost
         } catch (Throwable e) {
             throw new CodecException(
                     "element " + sequence + " of queue " + name + " (" + disposition + ", " + body.length

@@ -130,8 +130,8 @@ final class Creation {
         if (alreadyCreated) {
             operation.send(null);
         } else if (full) {
-            operation.fail(new OverloadedException("not executed: " + MAX_QUEUED + " operations, or "
-                    + MAX_QUEUED_BYTES + " bytes, are already waiting for their queue or map to be created"));
+            operation.fail(new OverloadedException("not executed: " + MAX_QUEUED + " operations, or " + MAX_QUEUED_BYTES
+                    + " bytes, are already waiting for their queue or map to be created"));
         } else if (propose) {
             propose();
         }
@@ -161,7 +161,10 @@ final class Creation {
                     : new Query.QueueSize(
                             ((CatalogAction.CreateQueue) create).settings().name());
             client.read(probe, timeoutNanos)
-                    .whenComplete((read, error) -> write(requested, withoutUnsupportedSettings(requested), done -> onSettingsConflict(requested, done)));
+                    .whenComplete((read, error) -> write(
+                            requested,
+                            withoutUnsupportedSettings(requested),
+                            done -> onSettingsConflict(requested, done)));
         } else {
             write(requested, requested, done -> onSettingsConflict(requested, done));
         }
@@ -212,7 +215,8 @@ final class Creation {
 
     /** The cluster's capacity and full policy take precedence. A different codec or class list is an error. */
     private void adopt(QueueSettings requested, GridClient.Done conflict, GridClient.@Nullable Read read) {
-        QueueSettings existing = read != null && read.answer() instanceof Answer.Queue queue ? queue.settings() : requested;
+        QueueSettings existing =
+                read != null && read.answer() instanceof Answer.Queue queue ? queue.settings() : requested;
         QueueSettings adopted = new QueueSettings(
                 requested.name(),
                 requested.codec(),
@@ -225,10 +229,12 @@ final class Creation {
             return;
         }
         QueueSettings defaults = QueueSettings.of(requested.name(), requested.codec());
-        boolean otherBounds = requested.capacity() != defaults.capacity() || requested.fullPolicy() != defaults.fullPolicy();
+        boolean otherBounds =
+                requested.capacity() != defaults.capacity() || requested.fullPolicy() != defaults.fullPolicy();
         if (otherBounds || !requested.deliveries().orElse(existing.deliveries()).equals(existing.deliveries())) {
             LOG.warn(
-                    "queue={} capacity={} full.policy={} {} asked_for={},{},{}: the cluster's settings take precedence; change them with" + " ngrid:queue-set, or correct the file or program that differs",
+                    "queue={} capacity={} full.policy={} {} asked_for={},{},{}: the cluster's settings take precedence; change them with"
+                            + " ngrid:queue-set, or correct the file or program that differs",
                     requested.name(),
                     existing.capacity(),
                     existing.fullPolicy(),

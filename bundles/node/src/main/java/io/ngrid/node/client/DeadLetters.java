@@ -74,7 +74,8 @@ final class DeadLetters {
                 queue,
                 letters.size(),
                 reason(letters),
-                where, failure);
+                where,
+                failure);
         return exception(
                 letters,
                 "; it could not be kept " + where + " (" + failure + "), so its bytes are in this exception only",

@@ -72,7 +72,9 @@ final class DeadlineQueue {
     }
 
     private @Nullable Pending<?> first() {
-        return outOfOrder.isEmpty() || (head != null && ORDER.compare(head, outOfOrder.first()) < 0) ? head : outOfOrder.first();
+        return outOfOrder.isEmpty() || (head != null && ORDER.compare(head, outOfOrder.first()) < 0)
+                ? head
+                : outOfOrder.first();
     }
 
     @Nullable

@@ -1,7 +1,7 @@
 package io.ngrid.node.client;
 
-import io.ngrid.api.Names;
 import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
@@ -48,7 +48,8 @@ public final class Definitions {
             QueueSettings requested = define.settings();
             RecordedSettings recorded = recorded(false, requested.name());
             return new CatalogAction.DefineQueue(
-                    requested.withClasses(classes(recorded.classesOf(0, requested.codec()), requested.classes())), define.exists());
+                    requested.withClasses(classes(recorded.classesOf(0, requested.codec()), requested.classes())),
+                    define.exists());
         }
         if (action instanceof CatalogAction.DefineMap define
                 && (ClassList.appliesTo(define.settings().keyCodec())

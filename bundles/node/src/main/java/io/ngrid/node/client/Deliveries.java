@@ -3,7 +3,6 @@ package io.ngrid.node.client;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.Printable;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.DeliveryAction;
@@ -11,7 +10,6 @@ import io.ngrid.node.state.DeliveryId;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.Result;
-import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +92,8 @@ final class Deliveries<E> {
             guard.noneIsThere();
             return true;
         }
-        if (canDecodeAny(0, Unreadable.AHEAD) || size > Unreadable.AHEAD && canDecodeAny(size - NEWEST_SAMPLE, NEWEST_SAMPLE)) {
+        if (canDecodeAny(0, Unreadable.AHEAD)
+                || size > Unreadable.AHEAD && canDecodeAny(size - NEWEST_SAMPLE, NEWEST_SAMPLE)) {
             guard.othersAreReadable();
             return true;
         }

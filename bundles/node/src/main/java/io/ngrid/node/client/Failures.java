@@ -1,8 +1,5 @@
 package io.ngrid.node.client;
 
-import io.ngrid.spi.FeatureLevel;
-import io.ngrid.node.state.DeliveryId;
-import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NoQuorumException;
@@ -10,9 +7,12 @@ import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.StorageFullException;
 import io.ngrid.node.state.Answer;
+import io.ngrid.node.state.DeliveryId;
 import io.ngrid.node.state.Result;
+import io.ngrid.spi.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**

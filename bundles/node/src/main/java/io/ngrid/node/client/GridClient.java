@@ -1,6 +1,5 @@
 package io.ngrid.node.client;
 
-import io.ngrid.spi.callback.CallbackExecutor;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
 import io.ngrid.node.state.CatalogAction;
@@ -9,6 +8,7 @@ import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.Query;
 import io.ngrid.node.state.QueueAction;
 import io.ngrid.node.state.Result;
+import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.ngrid.node.client;
 
-import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.state.Action;
 import io.ngrid.node.state.Answer;
@@ -17,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * {@code bytes}, created on first use. It remains an ordinary queue after the level rises.
  */
 final class LetterQueue {
-    
+
     private static final int PAGE = 1_000;
 
     private final String queue;

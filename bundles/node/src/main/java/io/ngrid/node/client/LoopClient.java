@@ -24,8 +24,6 @@ public final class LoopClient implements GridClient {
     /** Maximum number of pending calls. */
     public static final int MAX_CALLS = 65_536;
 
-    
-
     private static final long MAX_NANOS = Long.MAX_VALUE / 4;
 
     /** The event loop's inbox. Thread-safe; preserves the order of each thread's calls. */
@@ -253,8 +251,8 @@ public final class LoopClient implements GridClient {
                     ? 0
                     : call.definiteDeadline() - nanoTime.getAsLong();
             if (!limiter.take(call.bytes(), maxWaitNanos, interruptible)) {
-                return CompletableFuture.failedFuture(new OverloadedException(
-                        "not executed: too many operations are pending on this node"));
+                return CompletableFuture.failedFuture(
+                        new OverloadedException("not executed: too many operations are pending on this node"));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -29,7 +29,8 @@ final class MapRounds {
     }
 
     Present read() {
-        Answer.Value answer = Failures.expect(Answer.Value.class, calls.read(new Query.Get(map, key), remainingNanos()));
+        Answer.Value answer =
+                Failures.expect(Answer.Value.class, calls.read(new Query.Get(map, key), remainingNanos()));
         return new Present(answer.value(), answer.version());
     }
 

@@ -32,8 +32,8 @@ record TimeUp(@Nullable NodeId leader, String whyNone, boolean opened, LastRefus
         PendingWrite ahead = window.get(window.floor());
         return ahead != null && ahead.refusal.isSome()
                 ? ahead.refusal.exception()
-                : new OverloadedException(
-                        "not executed: " + window.size() + " operations of this node are waiting for the leader's response");
+                : new OverloadedException("not executed: " + window.size()
+                        + " operations of this node are waiting for the leader's response");
     }
 
     /** A write of which every attempt was refused. */

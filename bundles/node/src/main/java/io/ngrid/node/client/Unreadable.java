@@ -75,7 +75,8 @@ final class Unreadable {
         if (!pauseLogged && isPaused()) {
             pauseLogged = true;
             LOG.error(
-                    "queue={}: {} consecutive elements and a sample of others cannot be decoded, so only one a minute is received until one can." + " Make sure that this consumer has the classes and the codec of the queue: {}",
+                    "queue={}: {} consecutive elements and a sample of others cannot be decoded, so only one a minute is received until one can."
+                            + " Make sure that this consumer has the classes and the codec of the queue: {}",
                     queue,
                     failures,
                     lastError);

@@ -32,7 +32,8 @@ final class Window {
 
     void enter(PendingWrite write) {
         if (!admits(write)) {
-            throw new IllegalStateException("sequence " + next + " does not fit into the window that starts at " + floor);
+            throw new IllegalStateException(
+                    "sequence " + next + " does not fit into the window that starts at " + floor);
         }
         write.sequence = next++;
         inFlight[slot(write.sequence)] = write;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A polled element reaches its caller or the dead letters. */
+/** Every polled element either reaches its caller or becomes a dead letter. */
 class AbandonedPollsTest {
     private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
@@ -31,7 +31,7 @@ class AbandonedPollsTest {
         queue.offerAll(List.of("a", "b", "c"));
     }
 
-    /** Makes a call, and returns when the leader has its request but has not answered. */
+    /** Starts a call, and returns once the leader has received its request but not answered it. */
     private <T> T inFlight(Supplier<T> call) {
         grid.silence(true);
         long writes = grid.count(Request.Write.class);
@@ -40,14 +40,14 @@ class AbandonedPollsTest {
         return result;
     }
 
-    private void assertRedriveGives(String... elements) {
+    private void assertQueueAfterRedrive(String... elements) {
         grid.silence(false);
         await().until(() -> queue.redrive(10) > 0);
         assertThat(queue).containsExactly(elements);
     }
 
     @Test
-    void a_sent_poll_cannot_be_cancelled() {
+    void sentPollCannotBeCancelled() {
         fill(FeatureLevel.LATEST);
         var one = inFlight(queue::pollAsync);
         var batch = queue.pollBatchAsync(2);
@@ -60,25 +60,25 @@ class AbandonedPollsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {FeatureLevel.DELIVERIES - 1, FeatureLevel.LATEST})
-    void elements_that_arrive_after_orTimeout_become_dead_letters(int level) {
+    void elementsArrivingAfterOrTimeoutBecomeDeadLetters(int level) {
         fill(level);
         var batch = inFlight(() -> queue.pollBatchAsync(2)).orTimeout(1, TimeUnit.MILLISECONDS);
         assertThatThrownBy(batch::join).hasCauseInstanceOf(TimeoutException.class);
-        assertRedriveGives("c", "a", "b");
+        assertQueueAfterRedrive("c", "a", "b");
     }
 
     @Test
-    void an_unclaimed_dead_letter_stays_a_dead_letter() throws Exception {
+    void unclaimedDeadLetterStaysDeadLetter() throws Exception {
         fill(FeatureLevel.LATEST);
         queue.receive(Duration.ZERO, Duration.ofMinutes(1)).orElseThrow().reject("no");
         ClusterQueue<String> letters = grid.queue("q.dlq");
         assertThat(letters).containsExactly("a");
         assertThat(inFlight(letters::pollAsync).complete("fallback")).isTrue();
-        assertRedriveGives("b", "c", "a");
+        assertQueueAfterRedrive("b", "c", "a");
     }
 
     @Test
-    void a_poll_that_times_out_before_it_is_sent_takes_nothing() {
+    void pollTimingOutBeforeItIsSentRemovesNothing() {
         fill(FeatureLevel.LATEST);
         grid.loseLeader();
         queue.pollAsync().completeExceptionally(new TimeoutException());
@@ -95,22 +95,22 @@ class AbandonedPollsTest {
     }
 
     @Test
-    void an_element_that_arrives_after_the_operation_timeout_becomes_a_dead_letter() {
+    void elementArrivingAfterOperationTimeoutBecomesDeadLetter() {
         timeOutBlockingPoll();
-        assertRedriveGives("b", "c", "a");
+        assertQueueAfterRedrive("b", "c", "a");
     }
 
     @Test
-    void the_next_leader_supplies_an_element_whose_response_was_lost() {
+    void nextLeaderSuppliesElementWhoseResponseWasLost() {
         timeOutBlockingPoll();
         grid.executeWithoutResponding();
         grid.loseLeader();
         grid.findLeader();
-        assertRedriveGives("b", "c", "a");
+        assertQueueAfterRedrive("b", "c", "a");
     }
 
     @Test
-    void the_next_leader_does_not_execute_a_poll_that_has_timed_out() {
+    void nextLeaderDoesNotExecuteTimedOutPoll() {
         timeOutBlockingPoll();
         grid.loseLeader();
         grid.findLeader();

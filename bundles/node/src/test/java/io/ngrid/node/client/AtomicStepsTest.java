@@ -37,15 +37,15 @@ class AtomicStepsTest {
         grid.close();
     }
 
-    private Delivery<String> received(String order) throws InterruptedException {
+    private Delivery<String> offerAndReceive(String order) throws InterruptedException {
         orders.offer(order);
         return orders.receive(Duration.ZERO, LEASE).orElseThrow();
     }
 
     @Test
-    void all_of_it_happens_in_queues_and_maps_that_need_not_exist_before() throws Exception {
+    void executesAllPartsAndCreatesMissingQueuesAndMaps() throws Exception {
         totals.put("old", "1");
-        Delivery<String> order = received("a");
+        Delivery<String> order = offerAndReceive("a");
         assertThat(steps.run(
                         null,
                         List.of(
@@ -65,12 +65,12 @@ class AtomicStepsTest {
     }
 
     @Test
-    void nothing_happens_if_a_value_has_changed_or_a_queue_is_full() throws Exception {
+    void executesNothingWhenValueHasChangedOrQueueIsFull() throws Exception {
         totals.put("k", "1");
         Versioned<String> before = totals.getVersioned("k");
         totals.put("k", "1");
         invoices.offer("x");
-        Delivery<String> order = received("a");
+        Delivery<String> order = offerAndReceive("a");
         assertThat(order.ackWith(
                         invoices.offering("b"), totals.putting("k", "2"), totals.expecting("k", before.version())))
                 .isEqualTo(new AtomicResult(AtomicResult.Status.CHANGED, 2));
@@ -88,7 +88,7 @@ class AtomicStepsTest {
     }
 
     @Test
-    void a_step_with_an_id_happens_once() {
+    void stepWithIdIsIdempotent() {
         OperationId id = new OperationId("shop", 7);
         List<AtomicPart> parts = List.of(invoices.offering("b"));
         assertThat(steps.run(id, parts).isDone()).isTrue();
@@ -97,7 +97,7 @@ class AtomicStepsTest {
     }
 
     @Test
-    void limits_are_refused_before_anything_is_sent() {
+    void rejectsStepsOverTheLimitsBeforeSending() {
         AtomicPart part = totals.removing("k");
         assertThat(steps.run(null, Collections.nCopies(1_000, part)).isDone()).isTrue();
         for (int count : new int[] {0, 1_001}) {
@@ -112,7 +112,7 @@ class AtomicStepsTest {
     }
 
     @Test
-    void below_its_feature_level_nothing_is_sent() {
+    void rejectsStepsBelowTheirFeatureLevel() {
         try (OneNodeGrid older = new OneNodeGrid()) {
             AtomicPart part = older.queue("q").offering("a");
             assertThatThrownBy(() -> new AtomicSteps(older.client, older.timeoutNanos).run(null, List.of(part)))
@@ -121,7 +121,7 @@ class AtomicStepsTest {
     }
 
     @Test
-    void a_value_is_replaced_only_if_it_has_the_version() {
+    void replacesValueOnlyIfVersionMatches() {
         assertThat(totals.getVersioned("k")).isEqualTo(new Versioned<>(null, 0));
         assertThat(totals.replaceIfVersion("k", 5, "a")).isFalse();
         assertThat(totals.replaceIfVersion("k", 0, "a")).isTrue();

@@ -107,7 +107,7 @@ class ClassListsTest {
                 .toList();
     }
 
-    private static void assertRefused(ThrowingCallable call) {
+    private static void assertRejected(ThrowingCallable call) {
         assertThatThrownBy(call).isInstanceOf(ConfigurationException.class).hasMessageContaining("at position");
     }
 
@@ -117,22 +117,22 @@ class ClassListsTest {
 
     @ParameterizedTest
     @MethodSource("levels")
-    void anotherOrderIsRefusedAtEveryLevel(int level) {
+    void rejectsAnotherClassOrderAtEveryLevel(int level) {
         grid.raise(level);
         ClusterQueue<Object> openedEarlier = queue(SWAPPED);
         queue(RIGHT).offer(DEBIT);
         map(RIGHT, RIGHT).put(DEBIT, DEBIT);
 
-        assertRefused(openedEarlier::poll);
-        assertRefused(() -> openedEarlier.offer(DEBIT));
-        assertRefused(() -> openedEarlier.offering(DEBIT));
-        assertRefused(queue(kryo(Credit.class))::poll);
-        assertRefused(queue(kryo(Charge.class, Refund.class, Debit.class))::poll);
+        assertRejected(openedEarlier::poll);
+        assertRejected(() -> openedEarlier.offer(DEBIT));
+        assertRejected(() -> openedEarlier.offering(DEBIT));
+        assertRejected(queue(kryo(Credit.class))::poll);
+        assertRejected(queue(kryo(Charge.class, Refund.class, Debit.class))::poll);
         for (ClusterMap<Object, Object> wrong : List.of(map(SWAPPED, RIGHT), map(RIGHT, SWAPPED))) {
-            assertRefused(() -> wrong.get(DEBIT));
-            assertRefused(() -> wrong.getLocal(DEBIT));
-            assertRefused(() -> wrong.putting(DEBIT, DEBIT));
-            assertRefused(() -> wrong.addListener((key, value, index) -> {}));
+            assertRejected(() -> wrong.get(DEBIT));
+            assertRejected(() -> wrong.getLocal(DEBIT));
+            assertRejected(() -> wrong.putting(DEBIT, DEBIT));
+            assertRejected(() -> wrong.addListener((key, value, index) -> {}));
         }
         assertThat(queue(Codecs.bytes()).poll()).isEqualTo(RIGHT.encode(DEBIT, level));
         assertThat(recordedQueue().classes()).isEqualTo(NAMES);
@@ -141,13 +141,13 @@ class ClassListsTest {
     }
 
     @Test
-    void aCodecThatContradictsItsOwnSettingsCreatesNothing() {
-        assertRefused(queue(QUEUE.withClasses(NAMES), SWAPPED)::size);
+    void codecContradictingItsSettingsCreatesNothing() {
+        assertRejected(queue(QUEUE.withClasses(NAMES), SWAPPED)::size);
         assertThat(grid.state().queues()).isEmpty();
     }
 
     @Test
-    void ofTwoConcurrentCreatorsTheSecondIsCheckedAgainstTheFirst() {
+    void checksSecondConcurrentCreatorAgainstFirst() {
         grid.silence(true);
         CompletableFuture<Boolean> first = queue(RIGHT).offerAsync(DEBIT);
         CompletableFuture<Boolean> swapped = queue(SWAPPED).offerAsync(DEBIT);
@@ -161,7 +161,7 @@ class ClassListsTest {
     }
 
     @Test
-    void anObjectDefinedWithoutAListGetsThatOfItsFirstCodec() {
+    void objectDefinedWithoutListAdoptsListOfFirstCodec() {
         grid.raise();
         QueueSettings bounded = new QueueSettings("q", "kryo", List.of(), 10, FullPolicy.REJECT);
         definitions.define(new CatalogAction.DefineQueue(bounded, false));
@@ -173,8 +173,8 @@ class ClassListsTest {
         assertThat(recordedQueue()).isEqualTo(bounded.withClasses(NAMES));
         assertThat(recordedMap().keyClasses()).isEqualTo(NAMES);
         assertThat(recordedMap().valueClasses()).isEqualTo(names(Credit.class, Debit.class));
-        assertRefused(queue(SWAPPED)::poll);
-        assertRefused(queue(QueueSettings.of("q.dlq", "kryo"), SWAPPED)::poll);
+        assertRejected(queue(SWAPPED)::poll);
+        assertRejected(queue(QueueSettings.of("q.dlq", "kryo"), SWAPPED)::poll);
     }
 
     @Test
@@ -210,7 +210,7 @@ class ClassListsTest {
     void aNewClassMayTakeTheNameOfARenamedOneIfTheCodecDeclaresIt() {
         queue(kryo(Debit.class)).offer(DEBIT);
         Codec<Object> codec = kryo(Charge.class, Debit.class);
-        assertRefused(queue(codec)::peek);
+        assertRejected(queue(codec)::peek);
 
         Codec<Object> declared = Codecs.withClassNames(codec, List.of(Debit.class.getName(), "Debit2"));
 
@@ -221,7 +221,7 @@ class ClassListsTest {
     }
 
     @Test
-    void differentAppendsAreReportedAndRefusedOnceBothClassesAreKnown() {
+    void warnsOfDifferentAppendsAndRejectsThemOnceBothClassesAreKnown() {
         queue(RIGHT).offer(DEBIT);
         Codec<Object> other = kryo(Debit.class, Refund.class);
         assertThatThrownBy(queue(QUEUE.withClasses(other.registeredClassNames()), other)::peek)
@@ -232,7 +232,7 @@ class ClassListsTest {
 
         queue(kryo(Debit.class, Credit.class, Refund.class)).peek();
 
-        assertRefused(undeclared::peek);
+        assertRejected(undeclared::peek);
     }
 
     @Test
@@ -265,7 +265,7 @@ class ClassListsTest {
         definitions.define(new CatalogAction.DefineQueue(QUEUE.withClasses(NAMES), true));
 
         log.reset();
-        assertRefused(wrong::poll);
+        assertRejected(wrong::poll);
         assertThat(queue(kryo(Debit.class)).poll()).isEqualTo(DEBIT);
         assertThat(warnings()).isEmpty();
     }
@@ -281,7 +281,7 @@ class ClassListsTest {
 
         definitions.define(new CatalogAction.DefineMap(new MapSettings("m", "kryo", NAMES, "kryo", NAMES), true));
 
-        assertRefused(() -> wrong.get(DEBIT));
+        assertRejected(() -> wrong.get(DEBIT));
         assertThat(map(RIGHT, RIGHT).get(DEBIT)).isEqualTo(DEBIT);
     }
 
@@ -293,11 +293,11 @@ class ClassListsTest {
 
         assertThat(queue(QUEUE.withClasses(NAMES), RIGHT).peek()).isEqualTo(DEBIT);
 
-        assertRefused(wrong::poll);
+        assertRejected(wrong::poll);
     }
 
     @Test
-    void aChangeThatNamesNoClassesKeepsTheList() {
+    void changeWithoutClassesKeepsTheList() {
         grid.raise();
         queue(RIGHT).offer(DEBIT);
         map(RIGHT, RIGHT).put(DEBIT, DEBIT);

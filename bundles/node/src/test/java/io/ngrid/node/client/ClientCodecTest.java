@@ -20,53 +20,53 @@ import org.junit.jupiter.api.Test;
 
 class ClientCodecTest {
     @Property
-    void H11_requestsComeBackEqual(@ForAll long seed) {
+    void H11_requestsRoundTrip(@ForAll long seed) {
         Request request = request(new Samples(seed));
-        Request back = ClientCodec.decodeRequest(ClientCodec.encode(request));
-        assertThat(back).isInstanceOf(request.getClass());
-        assertThat(back)
+        Request decoded = ClientCodec.decodeRequest(ClientCodec.encode(request));
+        assertThat(decoded).isInstanceOf(request.getClass());
+        assertThat(decoded)
                 .usingRecursiveComparison()
                 .withEqualsForType(Elements::equals, Elements.class)
                 .isEqualTo(request);
     }
 
     @Property
-    void H11_responsesComeBackEqual(@ForAll long seed) {
+    void H11_responsesRoundTrip(@ForAll long seed) {
         Response response = response(new Samples(seed));
-        Response back = ClientCodec.decodeResponse(ClientCodec.encode(response));
-        assertThat(back).isInstanceOf(response.getClass());
-        assertThat(back).usingRecursiveComparison().isEqualTo(response);
+        Response decoded = ClientCodec.decodeResponse(ClientCodec.encode(response));
+        assertThat(decoded).isInstanceOf(response.getClass());
+        assertThat(decoded).usingRecursiveComparison().isEqualTo(response);
     }
 
     @Property
-    void bodiesCutShortAreRefusedAndLongerOnesRead(@ForAll long seed) {
+    void rejectsTruncatedBodiesAndIgnoresTrailingBytes(@ForAll long seed) {
         byte[] request = ClientCodec.encode(request(new Samples(seed)));
         for (int length = 0; length < request.length; length++) {
-            byte[] cut = Arrays.copyOf(request, length);
-            assertThatIllegalArgumentException().isThrownBy(() -> ClientCodec.decodeRequest(cut));
+            byte[] truncated = Arrays.copyOf(request, length);
+            assertThatIllegalArgumentException().isThrownBy(() -> ClientCodec.decodeRequest(truncated));
         }
         ClientCodec.decodeRequest(Arrays.copyOf(request, request.length + 3));
         Response sample = response(new Samples(seed));
         byte[] response = ClientCodec.encode(sample);
         int needed = response.length - (sample instanceof Response.Answered ? 1 : 0); // the index may be missing
         for (int length = 0; length < needed; length++) {
-            byte[] cut = Arrays.copyOf(response, length);
-            assertThatIllegalArgumentException().isThrownBy(() -> ClientCodec.decodeResponse(cut));
+            byte[] truncated = Arrays.copyOf(response, length);
+            assertThatIllegalArgumentException().isThrownBy(() -> ClientCodec.decodeResponse(truncated));
         }
         ClientCodec.decodeResponse(Arrays.copyOf(response, response.length + 3));
     }
 
     @Property
-    void H11_joinedBodiesComeBackInOrder(@ForAll long seed) {
-        Samples some = new Samples(seed);
-        List<Response> responses = List.of(response(some), response(some), response(some));
+    void H11_joinedBodiesRoundTripInOrder(@ForAll long seed) {
+        Samples samples = new Samples(seed);
+        List<Response> responses = List.of(response(samples), response(samples), response(samples));
         byte[] body =
                 ClientCodec.join(responses.stream().map(ClientCodec::encode).toList());
         assertThat(ClientCodec.decodeResponses(body)).usingRecursiveComparison().isEqualTo(responses);
     }
 
     @Test
-    void joinedBodiesAreRefusedIfThereAreNoneTooManyOrNestedOnes() {
+    void rejectsEmptyOversizedAndNestedJoins() {
         byte[] one = ClientCodec.encode(new Request.Open(new UUID(0, 1), 1));
         for (List<byte[]> bodies : List.of(
                 List.<byte[]>of(),
@@ -78,7 +78,7 @@ class ClientCodecTest {
     }
 
     @Test
-    void anAnswerOfAnEarlierVersionHasNoIndex() {
+    void answerFromEarlierVersionHasNoIndex() {
         Response.Answered answered = new Response.Answered(5, new Answer.Count(1), List.of(), 77);
         byte[] body = ClientCodec.encode(answered);
         assertThat(ClientCodec.decodeResponse(body)).isEqualTo(answered);
@@ -87,12 +87,12 @@ class ClientCodecTest {
     }
 
     @Property
-    void spoiledBodiesGiveAValueOrIllegalArgument(
-            @ForAll long seed, @ForAll @IntRange(max = 1000) int at, @ForAll byte spoil) {
+    void corruptBodiesDecodeOrThrowIllegalArgument(
+            @ForAll long seed, @ForAll @IntRange(max = 1000) int at, @ForAll byte corruption) {
         byte[] request = ClientCodec.encode(request(new Samples(seed)));
-        request[at % request.length] = spoil;
+        request[at % request.length] = corruption;
         byte[] response = ClientCodec.encode(response(new Samples(seed)));
-        response[at % response.length] = spoil;
+        response[at % response.length] = corruption;
         try {
             ClientCodec.decodeRequest(request);
         } catch (IllegalArgumentException e) {
@@ -105,50 +105,55 @@ class ClientCodecTest {
         }
     }
 
-    private static Request request(Samples some) {
-        return switch (some.below(6)) {
-            case 0 -> new Request.Open(some.uuid(), some.number());
+    private static Request request(Samples samples) {
+        return switch (samples.below(6)) {
+            case 0 -> new Request.Open(samples.uuid(), samples.number());
             case 1 ->
                 new Request.Write(
-                        some.uuid(),
-                        some.sequence(),
-                        some.sequence(),
-                        some.list(some::sequence),
-                        some.below(2) == 0,
-                        some.number(),
-                        some.action());
-            case 2 -> new Request.Read(some.uuid(), some.number(), some.number(), some.number(), some.query());
-            case 3 -> new Request.Interest(some.text(), some.below(2) == 0, some.below(100));
+                        samples.uuid(),
+                        samples.sequence(),
+                        samples.sequence(),
+                        samples.list(samples::sequence),
+                        samples.below(2) == 0,
+                        samples.number(),
+                        samples.action());
+            case 2 ->
+                new Request.Read(samples.uuid(), samples.number(), samples.number(), samples.number(), samples.query());
+            case 3 -> new Request.Interest(samples.text(), samples.below(2) == 0, samples.below(100));
             case 4 -> {
-                UUID session = some.uuid();
-                List<Action> actions = some.operations();
+                UUID session = samples.uuid();
+                List<Action> actions = samples.operations();
                 yield Request.Batch.of(IntStream.range(0, actions.size())
                         .mapToObj(i -> new Request.Write(session, 9 + i, 7, List.of(8L), false, 0, actions.get(i)))
                         .toList());
             }
-            default -> new Request.Decline(some.text(), some.below(2) == 0, some.number());
+            default -> new Request.Decline(samples.text(), samples.below(2) == 0, samples.number());
         };
     }
 
-    private static Response response(Samples some) {
-        Response.Refused refused = some.pick(Response.Refused.values());
-        return switch (some.below(12)) {
-            case 0 -> new Response.Opened(some.uuid());
-            case 1 -> new Response.Executed(some.uuid(), some.sequence(), some.result(), some.list(some::bytes));
-            case 2 -> new Response.ReadEmpty(some.uuid(), some.sequence());
-            case 3 -> new Response.Settled(some.uuid(), some.sequence());
-            case 4 -> new Response.Gap(some.uuid(), some.sequence(), some.sequence());
-            case 5 -> new Response.SessionUnknown(some.uuid(), some.sequence());
-            case 6 -> new Response.NotExecuted(some.uuid(), some.sequence(), refused, some.text());
-            case 7 -> new Response.Answered(some.number(), some.answer(), some.list(some::bytes));
-            case 8 -> new Response.NotAnswered(some.number(), refused, some.text());
+    private static Response response(Samples samples) {
+        Response.Refused reason = samples.pick(Response.Refused.values());
+        return switch (samples.below(12)) {
+            case 0 -> new Response.Opened(samples.uuid());
+            case 1 ->
+                new Response.Executed(
+                        samples.uuid(), samples.sequence(), samples.result(), samples.list(samples::bytes));
+            case 2 -> new Response.ReadEmpty(samples.uuid(), samples.sequence());
+            case 3 -> new Response.Settled(samples.uuid(), samples.sequence());
+            case 4 -> new Response.Gap(samples.uuid(), samples.sequence(), samples.sequence());
+            case 5 -> new Response.SessionUnknown(samples.uuid(), samples.sequence());
+            case 6 -> new Response.NotExecuted(samples.uuid(), samples.sequence(), reason, samples.text());
+            case 7 -> new Response.Answered(samples.number(), samples.answer(), samples.list(samples::bytes));
+            case 8 -> new Response.NotAnswered(samples.number(), reason, samples.text());
             case 10 ->
                 new Response.Results(
-                        some.uuid(),
-                        some.sequence(),
-                        some.list(() -> new Outcome.Part(1 + some.below(9), new Outcome.Executed(some.result()))));
-            case 9 -> new Response.Part(some.uuid(), some.sequence(), some.below(100), some.list(some::bytes));
-            default -> new Response.Wake(some.text(), some.below(2) == 0, some.number());
+                        samples.uuid(),
+                        samples.sequence(),
+                        samples.list(
+                                () -> new Outcome.Part(1 + samples.below(9), new Outcome.Executed(samples.result()))));
+            case 9 ->
+                new Response.Part(samples.uuid(), samples.sequence(), samples.below(100), samples.list(samples::bytes));
+            default -> new Response.Wake(samples.text(), samples.below(2) == 0, samples.number());
         };
     }
 }

@@ -27,15 +27,15 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /**
- * Random schedules: leaders change, connections break, attempts are refused, answers come late, sessions end. Whatever
- * happens, each call ends once, by its deadline, and with the truth.
+ * Runs random schedules in which leaders change, connections break, attempts are rejected, responses are delayed and
+ * sessions expire. Every call must complete exactly once, by its deadline, and report its outcome correctly.
  */
 class ClientProxyRandomTest {
     private static final long MILLI = 1_000_000;
     private static final int STEPS = 600;
 
     @Property(tries = 400)
-    void H02_H34_everyCallEndsByItsDeadlineWithTheTruth(@ForAll long seed) {
+    void H02_H34_everyCallCompletesByItsDeadlineWithCorrectOutcome(@ForAll long seed) {
         new Run(seed).play();
     }
 
@@ -49,12 +49,12 @@ class ClientProxyRandomTest {
         private final FakeCluster cluster;
         private final ClientProxy proxy;
         private final List<Pending<?>> calls = new ArrayList<>();
-        private final Map<Pending<?>, Integer> ends = new LinkedHashMap<>();
-        private final Map<Pending<?>, Long> endTimes = new HashMap<>();
-        private final Map<Pending<?>, Set<String>> before = new HashMap<>();
+        private final Map<Pending<?>, Integer> completions = new LinkedHashMap<>();
+        private final Map<Pending<?>, Long> completionTimes = new HashMap<>();
+        private final Map<Pending<?>, Set<String>> issuedBefore = new HashMap<>();
         private final Map<String, Set<String>> sentAs = new HashMap<>();
         private final Map<Action, Set<String>> pollSentAs = new IdentityHashMap<>();
-        private final Set<Pending<?>> leftByCaller = new HashSet<>();
+        private final Set<Pending<?>> cancelledByCaller = new HashSet<>();
         private final List<String> issued = new ArrayList<>();
         private final List<UUID> sessions = new ArrayList<>();
         private final int threads;
@@ -82,19 +82,19 @@ class ClientProxyRandomTest {
             }
             boolean heal = random.nextBoolean();
             for (int i = 0; i < 3_000; i++) {
-                if (heal && i == 1_500) { // all deadlines have passed; timed-out polls still need an answer
+                if (heal && i == 1_500) { // all deadlines have passed; timed-out polls still need a response
                     cluster.refusePercent = 0;
                 }
                 if (heal && !connected) {
                     connect(true);
                 }
-                carry();
+                exchangeMessages();
                 while (heal && i >= 1_500 && cluster.requests.size() + cluster.responses.size() > 0) {
-                    carry(); // at the usual rate, a backlog of retries can outlast the run
+                    exchangeMessages(); // at the usual rate, a backlog of retries can outlast the run
                 }
                 advance(10 * MILLI);
             }
-            assertThat(proxy.pendingCount()).as("[H02] all calls have ended").isZero();
+            assertThat(proxy.pendingCount()).as("[H02] pending calls").isZero();
             cluster.drain();
             recoversAll = heal && !expired;
             check();
@@ -105,7 +105,7 @@ class ClientProxyRandomTest {
             if (kind < 30) {
                 submit();
             } else if (kind < 85) {
-                carry();
+                exchangeMessages();
             } else if (kind < 88) {
                 connect(random.nextBoolean());
             } else if (kind < 89) {
@@ -116,7 +116,7 @@ class ClientProxyRandomTest {
                 Pending<?> call = calls.get(random.nextInt(calls.size()));
                 if (random.nextBoolean()) {
                     proxy.cancel(call, now);
-                } else if (leave(call) && random.nextBoolean()) {
+                } else if (cancelFuture(call) && random.nextBoolean()) {
                     proxy.cancel(call, now);
                 }
             } else if (kind < 96) {
@@ -129,15 +129,15 @@ class ClientProxyRandomTest {
             }
         }
 
-        private boolean leave(Pending<?> call) {
-            boolean left = call.cancel(false);
-            if (left) {
-                leftByCaller.add(call);
+        private boolean cancelFuture(Pending<?> call) {
+            boolean wasCancelled = call.cancel(false);
+            if (wasCancelled) {
+                cancelledByCaller.add(call);
             }
-            return left;
+            return wasCancelled;
         }
 
-        private void carry() {
+        private void exchangeMessages() {
             for (int i = random.nextInt(6); i >= 0; i--) {
                 switch (random.nextInt(4)) {
                     case 0 -> cluster.handle();
@@ -167,7 +167,7 @@ class ClientProxyRandomTest {
             }
             connected = false;
             if (random.nextBoolean()) {
-                proxy.leader(null, epoch, "nobody", now);
+                proxy.leader(null, epoch, "no leader", now);
             }
         }
 
@@ -191,15 +191,15 @@ class ClientProxyRandomTest {
                 default -> new PendingRead(new Query.QueueSize("q"), now, timeout, this);
             };
             calls.add(call);
-            ends.put(call, 0);
-            before.put(call, new HashSet<>(issued));
+            completions.put(call, 0);
+            issuedBefore.put(call, new HashSet<>(issued));
             proxy.submit(call, now);
         }
 
         private void advance(long nanos) {
             long end = now + nanos;
             for (int ticks = 0; proxy.nextTickNanos() - end <= 0; ticks++) {
-                assertThat(ticks).as("ticks without an end").isLessThan(100_000);
+                assertThat(ticks).as("number of consecutive ticks").isLessThan(100_000);
                 long next = proxy.nextTickNanos();
                 now = next - now > 0 ? next : now;
                 proxy.tick(now);
@@ -207,17 +207,19 @@ class ClientProxyRandomTest {
             now = end;
         }
 
-        // ---- what must hold
+        // ---- invariants
 
         private void check() {
             Set<String> taken = new HashSet<>();
             for (Pending<?> call : calls) {
-                assertThat(ends.get(call)).as("[H02] ends exactly once").isEqualTo(1);
+                assertThat(completions.get(call))
+                        .as("[H02] completes exactly once")
+                        .isEqualTo(1);
                 long latest = call instanceof PendingWrite write && write.waits()
                         ? write.waitEnd() + 2 * write.timeoutNanos
                         : call.startNanos + call.timeoutNanos;
-                assertThat(endTimes.get(call) - latest)
-                        .as("[H02] ends by its deadline")
+                assertThat(completionTimes.get(call) - latest)
+                        .as("[H02] completes by its deadline")
                         .isLessThanOrEqualTo(0);
                 Throwable error = call.handle((value, e) -> e).join();
                 if (call instanceof PendingWrite write) {
@@ -230,7 +232,9 @@ class ClientProxyRandomTest {
                     checkRead(read);
                 }
             }
-            assertThat(cluster.polled.keySet()).as("invented").containsAll(taken);
+            assertThat(cluster.polled.keySet())
+                    .as("only consumed elements are returned")
+                    .containsAll(taken);
             checkOrder();
         }
 
@@ -238,7 +242,7 @@ class ClientProxyRandomTest {
             boolean executed = cluster.executed.contains(element);
             if (error == null) {
                 assertThat(executed)
-                        .as("the answer to offer " + element)
+                        .as("the result of offer " + element)
                         .isEqualTo(write.join().result().equals(new Result.Flag(true)));
             } else if (error instanceof NotExecutedException) {
                 assertThat(executed)
@@ -256,7 +260,7 @@ class ClientProxyRandomTest {
             }
         }
 
-        /** Every element that was consumed went to its caller, or to one that knows that it may have been. */
+        /** Every consumed element reached its caller, or the caller was told that the outcome is unknown. */
         private void checkPoll(PendingWrite write, Throwable error, Set<String> taken) {
             Set<String> consumed = new HashSet<>();
             Set<String> names = pollSentAs.getOrDefault(write.action, Set.of());
@@ -265,24 +269,26 @@ class ClientProxyRandomTest {
                     consumed.add(element);
                 }
             });
-            Set<String> got = new HashSet<>();
+            Set<String> returned = new HashSet<>();
             if (error == null) {
-                write.join().bodies().forEach(body -> got.add(FakeCluster.text(body)));
-                assertThat(got).as("[S3] consumed and got").isEqualTo(consumed);
+                write.join().bodies().forEach(body -> returned.add(FakeCluster.text(body)));
+                assertThat(returned)
+                        .as("[S3] returned elements equal consumed elements")
+                        .isEqualTo(consumed);
             } else if (isDefinite(write, error)) {
                 assertThat(consumed).as("[S4] not executed: " + error).isEmpty();
             } else if (error instanceof OperationTimeoutException && recoversAll) {
                 assertThat(unclaimed).as("[S3] recovered after a timeout").containsAll(consumed);
             }
-            assertThat(got).as("delivered and unclaimed").noneMatch(unclaimed::contains);
-            for (String element : got) {
+            assertThat(returned).as("delivered and unclaimed").noneMatch(unclaimed::contains);
+            for (String element : returned) {
                 assertThat(taken.add(element)).as("taken once").isTrue();
             }
         }
 
         private boolean isDefinite(Pending<?> call, Throwable error) {
             return error instanceof NotExecutedException
-                    || (error instanceof CancellationException && !leftByCaller.contains(call));
+                    || (error instanceof CancellationException && !cancelledByCaller.contains(call));
         }
 
         /** Offers that did not wait took effect in the order in which they were issued. */
@@ -296,7 +302,7 @@ class ClientProxyRandomTest {
 
         /** A read sees every offer that was issued before it and succeeded. */
         private void checkRead(PendingRead read) {
-            Set<String> expected = new HashSet<>(before.get(read));
+            Set<String> expected = new HashSet<>(issuedBefore.get(read));
             expected.retainAll(cluster.executed);
             expected.removeIf(element -> !succeeded(element));
             assertThat(cluster.readSaw.get(read.id)).as("[L1] a read sees").containsAll(expected);
@@ -310,7 +316,7 @@ class ClientProxyRandomTest {
                             && !write.isCompletedExceptionally());
         }
 
-        // ---- the proxy's surroundings
+        // ---- the proxy's environment
 
         @Override
         public void send(Request request) {
@@ -341,8 +347,8 @@ class ClientProxyRandomTest {
 
         @Override
         public void ended(Pending<?> call) {
-            ends.merge(call, 1, Integer::sum);
-            endTimes.put(call, now);
+            completions.merge(call, 1, Integer::sum);
+            completionTimes.put(call, now);
         }
 
         @Override

@@ -29,7 +29,7 @@ class ClientProxyTest {
     // ---- session and sequences [S1]
 
     @Test
-    void nothingIsSentBeforeTheClusterKnowsTheSession() {
+    void sendsNoWritesBeforeSessionIsOpen() {
         CompletableFuture<?> a = script.offer("a");
         script.leader("n3");
         CompletableFuture<?> b = script.offer("b");
@@ -44,7 +44,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void whatThisNodeHasAppliedNeedsNoAnswerOfTheLeader() {
+    void completesLocallyAppliedWriteWithoutResponse() {
         script.led();
         PendingWrite offer = script.offer("a");
         PendingWrite poll = script.poll();
@@ -52,13 +52,13 @@ class ClientProxyTest {
         assertThat(offer).as("another session").isNotDone();
         script.applied(1, 1, new Result.Flag(true));
         assertThat(offer).isCompletedWithValue(new GridClient.Done(new Result.Flag(true), List.of()));
-        script.executed(1); // the leader's answer comes later
+        script.executed(1); // the leader's response arrives later
         script.polled(2, "a");
         assertThat(poll).isCompleted();
     }
 
     @Test
-    void outOfServiceEndsAtOnceWhatIsKnownNotExecuted() {
+    void failsUnexecutedCallsImmediatelyWhenOutOfService() {
         script.led();
         PendingWrite sent = script.offer("a");
         script.noLeader("lost");
@@ -77,7 +77,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void anOpenThatIsRefusedOrLostIsSentAgain() {
+    void resendsRejectedOrLostOpen() {
         script.leader("n3");
         script.refused(0, Refused.NO_QUORUM);
         script.sent();
@@ -90,7 +90,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aRequestCarriesTheFloorAndWhatIsSettledAboveIt() {
+    void requestCarriesFloorAndSettledSequences() {
         script.led();
         script.offer("a");
         script.offer("b");
@@ -106,7 +106,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void theWindowHolds1024OperationsAndTheRestWaitsInOrder() {
+    void windowHolds1024WritesAndQueuesTheRest() {
         script.led();
         for (int i = 1; i <= 1_026; i++) {
             script.offer("" + i);
@@ -119,7 +119,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void theWindowHoldsEightMebibytesAndALargerOneGoesAlone() {
+    void windowHoldsEightMebibytesOrOneLargerWrite() {
         script.led();
         script.offerOfBytes(5 << 20);
         script.offerOfBytes(5 << 20);
@@ -132,7 +132,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void readsInFlightHoldEightMebibytesBesideTheWritesAndALargerOneGoesAlone() {
+    void readsHaveSeparateLimitOfEightMebibytesOrOneLargerRead() {
         script.led();
         PendingRead first = script.get(3 << 20);
         PendingRead second = script.get(3 << 20);
@@ -151,7 +151,7 @@ class ClientProxyTest {
     // ---- leaders and connections [S3]
 
     @Test
-    void aNewLeaderGetsEverythingUnansweredInOrder() {
+    void resendsUnansweredCallsToNewLeaderInOrder() {
         script.led();
         script.offer("a");
         script.poll();
@@ -186,11 +186,11 @@ class ClientProxyTest {
     }
 
     @Test
-    void whatComesTooLateForTheCallerOfAReceiveIsGivenBack() {
+    void releasesElementsOfTimedOutReceive() {
         script.led();
         PendingWrite inTime = script.receive();
         script.received(1, 7);
-        script.received(1, 7); // the answer to another attempt
+        script.received(1, 7); // the response to another attempt
         assertThat(inTime).isCompleted();
         PendingWrite late = script.receive();
         script.pass(ProxyScript.TIMEOUT);
@@ -204,7 +204,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void lateAndForeignAnswersAreIgnored() {
+    void ignoresLateResponsesAndThoseOfOtherSessions() {
         script.led();
         script.executed(1);
         script.gap(1, 1);
@@ -221,7 +221,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aGapIsFilledFromWhereItBegins() {
+    void resendsFromStartOfGap() {
         script.led();
         script.offer("a");
         script.offer("b");
@@ -233,7 +233,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void manyGapsOfOneCauseDoNotMultiply() {
+    void coalescesGapResponsesWithOneCause() {
         script.led();
         for (int i = 1; i <= 100; i++) {
             script.offer("" + i);
@@ -246,7 +246,7 @@ class ClientProxyTest {
         script.pass(24);
         assertThat(script.sent()).isEmpty();
         script.pass(1);
-        assertThat(script.sent()).as("once more, for those still unanswered").hasSize(100);
+        assertThat(script.sent()).as("one more resend of the unanswered writes").hasSize(100);
         script.pass(1_000);
         assertThat(script.sent()).isEmpty();
     }
@@ -254,7 +254,7 @@ class ClientProxyTest {
     // ---- not executed [S4]
 
     @Test
-    void aRefusedAttemptIsRepeatedUnderItsSequenceWithBackOff() {
+    void retriesRejectedWriteWithSameSequenceAndBackoff() {
         script.led();
         script.offer("a");
         script.sent();
@@ -274,7 +274,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void refusedOnesAreRepeatedInOrderAndNothingOvertakesThem() {
+    void resendsRejectedWritesInOrderBeforeNewOnes() {
         script.led();
         script.offer("a");
         script.offer("b");
@@ -290,7 +290,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void whatWasRefusedAndHasEndedHoldsNobodyBack() {
+    void timedOutRejectedWriteDoesNotBlockLaterWrites() {
         script.led().offer("a", 200);
         for (int pause : new int[] {25, 50, 100, 30}) {
             script.refused(1, Refused.OVERLOADED);
@@ -302,13 +302,13 @@ class ClientProxyTest {
     }
 
     @Test
-    void H34_notExecutedIsReportedOnlyIfEveryAttemptWas() {
+    void H34_reportsNotExecutedOnlyIfEveryAttemptWasRejected() {
         script.led();
         CompletableFuture<?> refused = script.offer("a", 1_000);
         CompletableFuture<?> unknown = script.offer("b", 1_000);
         script.noLeader("n3 is gone");
         script.leader("n2");
-        // Two attempts of each. Of a both are refused, of b only the second.
+        // Each write had two attempts. Both attempts of a are rejected, but only the second of b.
         script.refused(1, Refused.NO_QUORUM);
         script.refused(1, Refused.NO_QUORUM);
         script.refused(2, Refused.NO_QUORUM);
@@ -321,14 +321,14 @@ class ClientProxyTest {
     }
 
     @Test
-    void theReasonOfTheRefusalIsTheTypeOfTheError() {
+    void rejectReasonDeterminesExceptionType() {
         for (Refused reason : Refused.values()) {
             ProxyScript fresh = new ProxyScript().led();
             CompletableFuture<?> offer = fresh.offer("a", 20);
             fresh.refused(1, reason);
             fresh.pass(19);
             assertThat(errorOf(offer))
-                    .hasMessageContaining("said the leader")
+                    .hasMessageContaining("rejected by the leader")
                     .isInstanceOf(
                             switch (reason) {
                                 case NOT_LEADER, NO_QUORUM -> NoQuorumException.class;
@@ -339,9 +339,9 @@ class ClientProxyTest {
         }
     }
 
-    /** [D3] Else a node's polls would wait behind its offers, and nothing would make room. */
+    /** [D3] Otherwise a node's polls would queue up after its offers, and nothing would free space. */
     @Test
-    void aWriteForWhichThereIsNoSpaceFailsAtOnceUnlessItMayHaveBeenExecuted() {
+    void failsImmediatelyOnFullStorageUnlessPossiblyExecuted() {
         script.led();
         CompletableFuture<?> offer = script.offer("a", 20);
         script.refused(1, Refused.STORAGE_FULL);
@@ -354,7 +354,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void H02_withoutALeaderACallerSeesTheReasonWithinItsTimeOut() {
+    void H02_reportsMissingLeaderWithinTimeout() {
         script.noLeader("only n1 of n1, n2, n3 is up");
         CompletableFuture<?> write = script.offer("a", 100);
         CompletableFuture<?> read = script.size(100);
@@ -370,7 +370,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void H02_anUnansweredCallEndsAtItsDeadlineAndIsClosed() {
+    void H02_unansweredCallTimesOutAndClosesItsSequence() {
         script.led();
         CompletableFuture<?> offer = script.offer("a", 1_000);
         CompletableFuture<?> read = script.size(1_000);
@@ -384,7 +384,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aFullWindowIsAnOverload() {
+    void reportsFullWindowAsOverload() {
         script.led();
         for (int i = 1; i <= 1_024; i++) {
             script.offer("" + i);
@@ -395,7 +395,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aSessionThatIsNeverOpenedIsNoQuorum() {
+    void reportsUnopenedSessionAsNoQuorum() {
         script.leader("n3");
         CompletableFuture<?> a = script.offer("a", 100);
         script.pass(100);
@@ -406,10 +406,10 @@ class ClientProxyTest {
         assertThat(errorOf(b)).isInstanceOf(OverloadedException.class);
     }
 
-    // ---- what the state has settled
+    // ---- settled operations
 
     @Test
-    void anEmptyByReadCountsForTheOnlyAttempt() {
+    void acceptsReadEmptyForOnlyAttempt() {
         script.led();
         CompletableFuture<GridClient.Done> poll = script.poll();
         script.empty(1);
@@ -417,7 +417,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void H34_anEmptyByReadIsNotBelievedOfAPollThatWasResent() {
+    void H34_ignoresReadEmptyForResentPoll() {
         script.led();
         CompletableFuture<GridClient.Done> poll = script.poll();
         script.leader("n2");
@@ -431,7 +431,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aLargeBatchComesInParts() {
+    void assemblesLargeResultFromParts() {
         script.led();
         CompletableFuture<GridClient.Done> poll = script.poll();
         byte[] a = {1};
@@ -452,11 +452,11 @@ class ClientProxyTest {
         script.answer(new Response.Executed(session(1), 2, polled, List.of(c)));
         assertThat(cut).isNotDone();
         script.pass(25);
-        assertThat(script.sent()).as("asks for it again").containsExactly("write 2 floor 2 resent poll");
+        assertThat(script.sent()).as("requests the result again").containsExactly("write 2 floor 2 resent poll");
     }
 
     @Test
-    void aSettledOperationIsOfUnknownOutcome() {
+    void reportsSettledOperationAsOutcomeUnknown() {
         script.led();
         CompletableFuture<?> offer = script.offer("a");
         script.answer(new Response.Settled(session(1), 1));
@@ -464,7 +464,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void anExpiredSessionEndsWhatWasSentAndTheRestGoesOnInANewOne() {
+    void sessionExpiryFailsSentWritesAndMovesTheRestToNewSession() {
         script.led();
         List<CompletableFuture<?>> sent = new ArrayList<>();
         for (int i = 1; i <= 1_024; i++) {
@@ -512,7 +512,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aReadIsNotHeldBackByAWriteBehindIt() {
+    void readIsNotBlockedByLaterWrite() {
         script.led();
         script.offer("a");
         script.refused(1, Refused.NO_QUORUM);
@@ -524,7 +524,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aReadDoesNotWaitForASequenceThatWasGivenUp() {
+    void readDoesNotWaitForAbandonedSequence() {
         script.led();
         script.offer("a", 1_000);
         script.size();
@@ -534,7 +534,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aReadThatWasNotAnsweredIsRepeated() {
+    void retriesRejectedRead() {
         script.led();
         script.size();
         script.sent();
@@ -546,7 +546,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aReadsErrorSaysWhy() {
+    void timedOutReadReportsLastRejection() {
         script.led();
         CompletableFuture<?> refused = script.size(1_000);
         script.answer(new Response.NotAnswered(1, Refused.OVERLOADED, "too much"));
@@ -555,7 +555,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void atMost1024ReadsAreUnderWay() {
+    void limitsReadsInFlightTo1024() {
         script.led();
         LongStream.rangeClosed(1, 1_025).forEach(i -> script.size());
         assertThat(script.sent()).hasSize(1_024);
@@ -563,10 +563,10 @@ class ClientProxyTest {
         assertThat(script.sent()).containsExactly("read 1025 after 0");
     }
 
-    // ---- the end
+    // ---- shutdown and cancellation
 
     @Test
-    void retiringEndsWhatHasNoSequenceAndWaitsForTheRest() {
+    void retireFailsCallsWithoutSequenceAndAwaitsTheRest() {
         script.led();
         CompletableFuture<?> sent = script.offer("a");
         CompletableFuture<?> refused = script.offer("b");
@@ -586,11 +586,11 @@ class ClientProxyTest {
         assertThat(sent).isCompleted();
         script.empty(4);
         assertThat(errorOf(asked))
-                .as("not executed, so it waits on the next node")
+                .as("not executed, so the caller can retry on another node")
                 .isInstanceOf(NodeClosedException.class);
         script.pass(5_000);
         assertThat(script.sent())
-                .as("in its order")
+                .as("resent in order")
                 .containsExactly("interest elements 0", "write 2 floor 2 closed [3, 4] resent offer b");
         script.executed(2);
         assertThat(refused).isCompleted();
@@ -598,7 +598,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void retiringEndsWhatWaitsForALeader() {
+    void retireFailsCallsWaitingForLeader() {
         CompletableFuture<?> unsent = script.offer("a");
         script.retire();
         assertThat(errorOf(unsent)).isInstanceOf(NodeClosedException.class);
@@ -608,7 +608,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void closingEndsEveryCallTruthfully() {
+    void closeFailsEveryCallWithCorrectOutcome() {
         script.led();
         CompletableFuture<?> sent = script.offer("a");
         CompletableFuture<?> refused = script.offer("b");
@@ -632,7 +632,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aWithdrawnCallEndsOnlyIfItIsKnownNotExecuted() {
+    void withdrawCancelsOnlyCallsKnownNotExecuted() {
         CompletableFuture<?> unsent = script.offer("unsent");
         script.withdraw((Pending<?>) unsent);
         assertThat(unsent).isCancelled();
@@ -653,7 +653,7 @@ class ClientProxyTest {
     }
 
     @Test
-    void aWithdrawnCallThatWasExecutedHasItsResult() {
+    void withdrawnCallKeepsResultIfExecuted() {
         script.led();
         PendingWrite poll = script.poll();
         script.withdraw(poll);
@@ -663,7 +663,7 @@ class ClientProxyTest {
 
     @Test
     @SuppressWarnings("FutureReturnValueIgnored") // the requests are checked
-    void a_timed_out_poll_keeps_its_sequence_through_an_outage_and_for_a_minute_after_it() {
+    void timedOutPollKeepsSequenceUntilOneMinuteAfterOutage() {
         script.led();
         script.poll();
         script.noLeader("outage");

@@ -36,7 +36,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void isAMap() {
+    void supportsBasicMapOperations() {
         assertThat(map.put("a", "1")).isNull();
         assertThat(map.put("a", "2")).isEqualTo("1");
         assertThat(map.get("a")).isEqualTo("2");
@@ -69,7 +69,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void functionsRunHere() {
+    void supportsComputeAndMerge() {
         assertThat(map.computeIfAbsent("a", key -> null)).isNull();
         assertThat(map.computeIfAbsent("a", key -> key + "1")).isEqualTo("a1");
         assertThat(map.computeIfAbsent("a", key -> "other")).isEqualTo("a1");
@@ -112,14 +112,14 @@ class ClusterMapTest {
     }
 
     @Test
-    void aLoopThatOthersKeepFromItsEndEndsAtItsDeadline() {
-        ClusterMap<String, String> impatient = grid.map("m", Codecs.string(), TimeUnit.MILLISECONDS.toNanos(200));
-        ClusterMap<String, String> patient = grid.map("m");
-        patient.put("a", "0");
+    void computeTimesOutUnderConstantContention() {
+        ClusterMap<String, String> shortTimeout = grid.map("m", Codecs.string(), TimeUnit.MILLISECONDS.toNanos(200));
+        ClusterMap<String, String> competitor = grid.map("m");
+        competitor.put("a", "0");
         int[] rounds = {0};
         while (rounds[0] == 0) { // on a busy machine the deadline can pass before the first round
-            assertThatThrownBy(() -> impatient.compute("a", (key, value) -> {
-                        patient.put("a", "" + ++rounds[0]);
+            assertThatThrownBy(() -> shortTimeout.compute("a", (key, value) -> {
+                        competitor.put("a", "" + ++rounds[0]);
                         return "mine";
                     }))
                     .isInstanceOf(io.ngrid.api.NGridException.class);
@@ -127,7 +127,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void asynchronousTwins() throws Exception {
+    void supportsAsynchronousOperations() throws Exception {
         assertThat(map.putAsync("a", "1").get()).isNull();
         assertThat(map.putIfAbsentAsync("a", "2").get()).isEqualTo("1");
         assertThat(map.getAsync("a").get()).isEqualTo("1");
@@ -175,7 +175,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void putAllIsOneEntryAMebibyte() {
+    void putAllWritesOneEntryPerMebibyte() {
         ClusterMap<String, byte[]> bytes = grid.map("bytes", Codecs.bytes());
         Map<String, byte[]> many = new LinkedHashMap<>();
         for (int i = 0; i < 10; i++) {
@@ -192,7 +192,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void aKeyAndItsValueTogetherAreBounded() {
+    void limitsCombinedSizeOfKeyAndValue() {
         ClusterMap<String, byte[]> bytes = grid.map("bytes", Codecs.bytes());
         assertThat(bytes.put("k", new byte[(8 << 20) - 1])).isNull();
         assertThat(bytes.get("k")).hasSize((8 << 20) - 1);
@@ -202,7 +202,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void nullIsRefused() {
+    void rejectsNull() {
         assertThatThrownBy(() -> map.get(null)).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> map.put(null, "v")).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> map.put("k", null)).isInstanceOf(NullPointerException.class);
@@ -216,7 +216,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void otherCodecsThanItsOwnAreRefusedBeforeAnythingIsWritten() {
+    void rejectsDifferentCodecsBeforeWriting() {
         map.put("a", "1");
         assertThatThrownBy(() -> grid.map("m", Codecs.bytes()).get("a")).isInstanceOf(ConfigurationException.class);
         ClusterMap<String, byte[]> byName = byName("string", "bytes");
@@ -240,7 +240,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void anUndecodableValueSaysWhereItIs() {
+    void decodeErrorNamesTheMap() {
         ClusterMap<String, byte[]> bytes = grid.map("mixed", Codecs.bytes());
         bytes.put("a", new byte[] {(byte) 0xFF});
         ClusterMap<String, String> text = new ClusterMap<>(
@@ -258,12 +258,12 @@ class ClusterMapTest {
     }
 
     @Test
-    void troubleThrows() {
-        try (OneNodeGrid impatient = new OneNodeGrid()) {
-            ClusterMap<String, String> m = impatient.map("m");
+    void throwsNoQuorumWithoutLeader() {
+        try (OneNodeGrid leaderless = new OneNodeGrid()) {
+            ClusterMap<String, String> m = leaderless.map("m");
             m.put("a", "1");
-            impatient.loseLeader();
-            impatient.expireUnansweredCalls(true);
+            leaderless.loseLeader();
+            leaderless.expireUnansweredCalls(true);
             assertThatThrownBy(() -> m.get("a")).isInstanceOf(NoQuorumException.class);
             assertThatThrownBy(() -> m.put("a", "2")).isInstanceOf(NoQuorumException.class);
             assertThatThrownBy(() -> m.keySet().iterator()).isInstanceOf(NoQuorumException.class);

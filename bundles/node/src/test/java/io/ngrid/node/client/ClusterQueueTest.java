@@ -50,7 +50,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void isAQueue() throws InterruptedException {
+    void supportsBasicQueueOperations() throws InterruptedException {
         assertThat(queue.offer("a")).isTrue();
         assertThat(queue.add("b")).isTrue();
         queue.put("c");
@@ -87,7 +87,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void isNotProposedWhereTheAppliedStateHasIt() {
+    void skipsCreationWhenLocalStateHasQueue() {
         queue.offer("a");
         grid.queue(queue.name()).offer("b");
         assertThat(creations()).hasSize(1);
@@ -97,11 +97,11 @@ class ClusterQueueTest {
     }
 
     @Test
-    void isProposedWhereTheAppliedStateDiffersOrHasFewerClasses() {
+    void proposesCreationWhenSettingsDifferOrAddClasses() {
         queue.offer("a");
         assertThat(grid.queue(queue.name(), 3).offer("b")).isTrue();
         assertThat(creations())
-                .as("with its own bound, then with the cluster's")
+                .as("first with the requested capacity, then with the cluster's")
                 .hasSize(3);
         QueueSettings more =
                 new QueueSettings(queue.name(), "string", List.of("a.B"), Long.MAX_VALUE, FullPolicy.REJECT);
@@ -112,7 +112,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void isProposedOnceMoreWhereTheClusterDoesNotKnowWhatTheAppliedStateHas() {
+    void proposesCreationWhenOnlyLocalStateHasQueue() {
         grid.believe(OneNodeGrid.settings(queue.name(), Long.MAX_VALUE));
         assertThat(queue.offer("a")).isTrue();
         assertThat(creations()).hasSize(1);
@@ -130,7 +130,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void asynchronousCallsKeepTheirOrderFromTheFirstOn() throws Exception {
+    void asynchronousCallsKeepOrderDuringCreation() throws Exception {
         List<CompletableFuture<Boolean>> offers = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
             offers.add(queue.offerAsync("" + i));
@@ -148,7 +148,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void theBoundsOfTheClusterCountWhateverIsAskedFor() {
+    void clusterCapacityTakesPrecedence() {
         grid.queue("bounded", 2).offer("a");
         assertThat(grid.queue("bounded", 3).offer("b")).isTrue();
         assertThat(grid.queue("bounded", 3).offer("c")).isFalse();
@@ -159,7 +159,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void aQueueInUseIsDeletedAndCreatedAgain() throws Exception {
+    void handleSurvivesDeletionAndRecreation() throws Exception {
         Definitions definitions = new Definitions(grid.client, grid.timeoutNanos);
         grid.raise();
         queue.offer("a");
@@ -182,21 +182,21 @@ class ClusterQueueTest {
         definitions.deleteQueue(queue.name(), true);
         definitions.define(new CatalogAction.DefineQueue(QueueSettings.of(queue.name(), "bytes"), false));
         assertThatThrownBy(() -> queue.offer("d"))
-                .as("a queue of another codec is no longer its own")
+                .as("the recreated queue has another codec")
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("codec = bytes");
     }
 
     @Test
-    void askingForDeadLettersDoesNotCreateTheirQueue() {
-        grid.raise(FeatureLevel.BATCHES); // from the next level on, each queue has one
+    void redriveDoesNotCreateLegacyDeadLetterQueue() {
+        grid.raise(FeatureLevel.BATCHES); // from the next level on, every queue has a dead-letter queue
         queue.offer("a");
         assertThat(queue.redrive(10)).isZero();
         assertThat(grid.state().queues().keySet()).containsExactly(queue.name());
     }
 
     @Test
-    void aCallThatWaitsEndsWhenItsQueueIsDeleted() throws Exception {
+    void waitingCallFailsWhenQueueIsDeleted() throws Exception {
         grid.raise();
         queue.offer("a");
         queue.poll();
@@ -215,7 +215,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void anotherCodecThanItsOwnIsRefusedBeforeAnythingIsTaken() {
+    void rejectsDifferentCodecBeforePolling() {
         grid.queue("bounded", 2).offer("a");
         ClusterQueue<String> other = byName(QueueSettings.of("bounded", "kryo"));
         assertThatThrownBy(other::poll)
@@ -225,22 +225,22 @@ class ClusterQueueTest {
         assertThat(byName(QueueSettings.of("bounded", "string"))).containsExactly("a");
     }
 
-    /** The question for its codec is one more that may fail: for the same reasons, and as definitely. */
+    /** The lazy creation, which checks the codec, fails with the same exceptions as any other operation. */
     @Test
-    void aQueueThatIsOpenedByNameFailsAsOthersDo() {
-        try (OneNodeGrid lonely = new OneNodeGrid()) {
-            lonely.loseLeader();
-            lonely.expireUnansweredCalls(true);
+    void queueOpenedByNameThrowsNoQuorumWithoutLeader() {
+        try (OneNodeGrid leaderless = new OneNodeGrid()) {
+            leaderless.loseLeader();
+            leaderless.expireUnansweredCalls(true);
             ClusterQueue<String> byName = new ClusterQueue<>(
-                    QueueSettings.of("q", "string"), Codecs.string(), lonely.client, lonely.timeoutNanos);
+                    QueueSettings.of("q", "string"), Codecs.string(), leaderless.client, leaderless.timeoutNanos);
             assertThatThrownBy(byName::poll).isInstanceOf(NoQuorumException.class);
-            lonely.findLeader();
+            leaderless.findLeader();
             assertThat(byName.poll()).isNull();
         }
     }
 
     @Test
-    void aFullQueueAnswersFalseThrowsOrWaits() throws Exception {
+    void fullQueueReturnsFalseThrowsOrBlocks() throws Exception {
         ClusterQueue<String> full = grid.queue("full", 1);
         full.put("a");
         assertThat(full.offer("b")).isFalse();
@@ -261,24 +261,24 @@ class ClusterQueueTest {
     }
 
     @Test
-    void takeWaitsForAnElementLongerThanAnyTimeOut() throws Exception {
-        try (OneNodeGrid impatient = new OneNodeGrid()) {
-            ClusterQueue<String> slow = impatient.queue("slow");
+    void takeWaitsBeyondOperationTimeout() throws Exception {
+        try (OneNodeGrid timingOut = new OneNodeGrid()) {
+            ClusterQueue<String> slow = timingOut.queue("slow");
             assertThat(slow.isEmpty()).isTrue();
             Future<String> take = threads.submit(slow::take);
             Future<String> poll = threads.submit(() -> slow.poll(Duration.ofDays(1)));
             for (int i = 0; i < 3; i++) {
-                await().until(() -> impatient.waiters("slow") == 2);
-                impatient.skipTimeout();
+                await().until(() -> timingOut.waiters("slow") == 2);
+                timingOut.skipTimeout();
             }
-            await().until(() -> impatient.count(Request.Write.class) >= 8);
+            await().until(() -> timingOut.count(Request.Write.class) >= 8);
             slow.offerAll(List.of("a", "b"));
             assertThat(List.of(take.get(), poll.get())).containsExactlyInAnyOrder("a", "b");
         }
     }
 
     @Test
-    void pollsThatWaitEndWithNullOrNothing() throws InterruptedException {
+    void timedPollsOfEmptyQueueReturnNothing() throws InterruptedException {
         assertThat(queue.poll(10, TimeUnit.MILLISECONDS)).isNull();
         assertThat(queue.poll(Duration.ZERO)).isNull();
         assertThat(queue.poll(Duration.ofSeconds(-1))).isNull();
@@ -303,7 +303,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void whatDoesNotFitAFrameIsRefusedWithTheLimit() {
+    void rejectsOversizedOffersAndNamesTheLimit() {
         ClusterQueue<byte[]> bytes =
                 new ClusterQueue<>(QueueSettings.of("bytes", "bytes"), Codecs.bytes(), grid.client, grid.timeoutNanos);
         assertThat(bytes.offer(new byte[8 << 20])).isTrue();
@@ -332,7 +332,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void nullIsRefused() {
+    void rejectsNull() {
         List<String> withNull = Collections.singletonList(null);
         assertThatThrownBy(() -> queue.offer(null)).isInstanceOf(NullPointerException.class);
         assertThatThrownBy(() -> queue.add(null)).isInstanceOf(NullPointerException.class);
@@ -344,7 +344,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void whatAReplicatedQueueDoesNotDo() {
+    void rejectsRemovalFromTheMiddle() {
         queue.offer("a");
         Collection<String> some = List.of("a");
         assertThatThrownBy(() -> queue.remove("a")).isInstanceOf(UnsupportedOperationException.class);
@@ -360,7 +360,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void iteratorsReadPageByPageWhileOthersTake() {
+    void iteratorReadsPagesDuringConcurrentPolls() {
         queue.offerAll(IntStream.range(0, 250).mapToObj(Integer::toString).toList());
         Iterator<String> iterator = queue.iterator();
         assertThat(iterator.next()).isEqualTo("0");
@@ -379,7 +379,7 @@ class ClusterQueueTest {
     @Test
     void anUndecodableElementIsReportedByQueueAndSequence() {
         ClusterQueue<String> reader = reader(() -> {
-            throw new IllegalArgumentException("I do not like it");
+            throw new IllegalArgumentException("invalid element");
         });
         queue.offerAll(List.of("bad", "b", "bad too", "d"));
         assertThatThrownBy(reader::peek)
@@ -388,25 +388,26 @@ class ClusterQueueTest {
                 .hasMessageContaining("left in place");
         Iterator<String> iterator = reader.iterator();
         assertThatThrownBy(iterator::next).isInstanceOf(CodecException.class);
-        assertThat(iterator.next()).as("the iteration goes on").isEqualTo("b");
+        assertThat(iterator.next()).as("the iteration continues").isEqualTo("b");
         assertThatThrownBy(reader::poll)
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("element 1 of queue q")
                 .hasMessageContaining("taken")
-                .hasMessageContaining("I do not like it");
+                .hasMessageContaining("invalid element");
         List<String> drained = new ArrayList<>();
         assertThatThrownBy(() -> reader.drainTo(drained)).isInstanceOf(CodecException.class);
-        assertThat(drained).as("what could be decoded was received").containsExactly("b", "d");
+        assertThat(drained).as("the decodable elements were drained").containsExactly("b", "d");
     }
 
     @Test
-    void aBatchWithElementsThatCannotBeDecodedGivesTheOthers() {
+    void batchWithUndecodableElementsStillYieldsTheOthers() {
         ClusterQueue<String> reader = reader(() -> {
-            throw new IllegalArgumentException("I do not like it");
+            throw new IllegalArgumentException("invalid element");
         });
         List<String> batch = List.of("a", "bad", "c", "bad too", "e");
         queue.offerAll(batch);
-        assertThatThrownBy(() -> reader.pollBatch(10)).satisfies(ClusterQueueTest::namesBothAndHasTheOthers);
+        assertThatThrownBy(() -> reader.pollBatch(10))
+                .satisfies(ClusterQueueTest::assertReportsBothFailuresAndDecodedElements);
         queue.offerAll(batch);
         assertThatThrownBy(() -> reader.pollBatch(10, Duration.ofSeconds(1)))
                 .isInstanceOfSatisfying(
@@ -426,10 +427,10 @@ class ClusterQueueTest {
         assertThat(queue).isEmpty();
     }
 
-    private static void namesBothAndHasTheOthers(Throwable thrown) {
+    private static void assertReportsBothFailuresAndDecodedElements(Throwable thrown) {
         assertThat(thrown)
                 .hasMessageContaining("element 2 of queue q (taken")
-                .hasMessageContaining("I do not like it")
+                .hasMessageContaining("invalid element")
                 .hasCauseInstanceOf(IllegalArgumentException.class);
         assertThat(thrown.getSuppressed())
                 .singleElement()
@@ -438,12 +439,12 @@ class ClusterQueueTest {
     }
 
     @Test
-    void whatCannotBeDecodedIsKeptAndCanBePutBack() throws Exception {
+    void undecodableElementsBecomeDeadLettersAndCanBeRedriven() throws Exception {
         ClusterQueue<String> reader = reader(() -> {
-            throw new IllegalArgumentException("I do not like it");
+            throw new IllegalArgumentException("invalid element");
         });
         queue.offerAll(List.of("bad 1", "b", "bad 2", "d"));
-        assertThatThrownBy(reader::poll).hasMessageContaining("I do not like it; kept in queue q.dlq");
+        assertThatThrownBy(reader::poll).hasMessageContaining("invalid element; kept in queue q.dlq");
         assertThat(reader.poll()).as("the next poll gets the next element").isEqualTo("b");
         assertThatThrownBy(() -> reader.pollBatchAsync(5).get())
                 .hasCauseInstanceOf(CodecException.class)
@@ -457,9 +458,9 @@ class ClusterQueueTest {
         assertThat(queue.pollBatch(10)).containsExactly("bad 1", "bad 2");
     }
 
-    /** Some languages throw checked exceptions anywhere, and a codec may give null where it fails. */
+    /** Some JVM languages throw undeclared checked exceptions, and a codec may return null on failure. */
     @Test
-    void anElementIsKeptWhateverTheCodecDoes() {
+    void keepsElementWhenCodecThrowsCheckedExceptionOrReturnsNull() {
         for (boolean throwing : new boolean[] {true, false}) {
             ClusterQueue<String> reader = new ClusterQueue<>(
                     OneNodeGrid.settings("q", Long.MAX_VALUE),
@@ -480,7 +481,7 @@ class ClusterQueueTest {
                                 return new String(stored, java.nio.charset.StandardCharsets.UTF_8);
                             }
                             return throwing
-                                    ? ClusterQueueTest.<String, RuntimeException>sneaky(new IOException("old"))
+                                    ? ClusterQueueTest.<String, RuntimeException>sneakyThrow(new IOException("old"))
                                     : null;
                         }
                     },
@@ -494,19 +495,19 @@ class ClusterQueueTest {
         }
     }
 
-    @SuppressWarnings("unchecked") // that is the trick
-    private static <T, E extends Throwable> T sneaky(Throwable checked) throws E {
+    @SuppressWarnings("unchecked") // the unchecked cast hides the checked exception
+    private static <T, E extends Throwable> T sneakyThrow(Throwable checked) throws E {
         throw (E) checked;
     }
 
     @Test
-    void queuesWithLongNamesHaveDeadLettersOfTheirOwn() {
+    void queuesWithLongNamesHaveSeparateDeadLetterQueues() {
         String longest = "n".repeat(127);
         for (String end : List.of("1", "2")) {
-            ClusterQueue<String> long128 = new ClusterQueue<>(
+            ClusterQueue<String> longNamed = new ClusterQueue<>(
                     OneNodeGrid.settings(longest + end, 10), failing(), grid.client, grid.timeoutNanos);
             grid.queue(longest + end, 10).offer("bad " + end);
-            assertThatThrownBy(long128::poll).hasMessageContaining("kept in queue nnn");
+            assertThatThrownBy(longNamed::poll).hasMessageContaining("kept in queue nnn");
         }
         grid.raise();
         assertThat(grid.queue(longest + "1", 10).redrive(10)).isEqualTo(1);
@@ -527,23 +528,23 @@ class ClusterQueueTest {
 
             @Override
             public String decode(byte[] stored) {
-                throw new IllegalArgumentException("I do not like it");
+                throw new IllegalArgumentException("invalid element");
             }
         };
     }
 
     @Test
-    void belowItsFeatureLevelNothingIsPutBack() {
+    void rejectsRedriveBelowItsFeatureLevel() {
         assertThatThrownBy(() -> queue.redrive(1))
                 .isInstanceOf(NotExecutedException.class)
                 .hasMessageContaining("upgrade them");
     }
 
     @Test
-    void whatCannotBeKeptIsInTheException() {
-        grid.queue("q.dlq").offer("a queue of somebody else");
+    void exceptionCarriesBytesThatCannotBeStored() {
+        grid.queue("q.dlq").offer("an unrelated queue");
         ClusterQueue<String> reader = reader(() -> {
-            throw new IllegalArgumentException("I do not like it");
+            throw new IllegalArgumentException("invalid element");
         });
         queue.offer("bad");
         assertThatThrownBy(reader::poll)
@@ -556,14 +557,14 @@ class ClusterQueueTest {
         return text.getBytes(java.nio.charset.StandardCharsets.UTF_8);
     }
 
-    /** As when a class of the element is missing where it is decoded. */
+    /** For example, a class of the element is missing on the node that decodes it. */
     @Test
-    void H02_anAsynchronousCallEndsWhateverTheCodecThrows() {
+    void H02_asynchronousCallCompletesWhenCodecThrowsError() {
         ClusterQueue<String> missing = reader(() -> {
             throw new NoClassDefFoundError("com/acme/Line");
         });
         ClusterQueue<String> broken = reader(() -> {
-            throw new AssertionError("a mistake of the codec");
+            throw new AssertionError("bug in the codec");
         });
         queue.offerAll(List.of("bad", "bad", "bad"));
         assertThatThrownBy(() -> missing.pollAsync().get())
@@ -576,9 +577,9 @@ class ClusterQueueTest {
         assertThatThrownBy(missing::poll).isInstanceOf(CodecException.class);
     }
 
-    /** A reader whose codec does something at every text that begins with "bad". */
-    private ClusterQueue<String> reader(Runnable atBad) {
-        Codec<String> fussy = new Codec<>() {
+    /** A handle whose codec runs {@code onBad} when it decodes a string that starts with "bad". */
+    private ClusterQueue<String> reader(Runnable onBad) {
+        Codec<String> codec = new Codec<>() {
             @Override
             public String name() {
                 return "string";
@@ -593,46 +594,46 @@ class ClusterQueueTest {
             public String decode(byte[] bytes) {
                 String text = Codecs.string().decode(bytes);
                 if (text.startsWith("bad")) {
-                    atBad.run();
+                    onBad.run();
                 }
                 return text;
             }
         };
-        return new ClusterQueue<>(OneNodeGrid.settings("q", Long.MAX_VALUE), fussy, grid.client, grid.timeoutNanos);
+        return new ClusterQueue<>(OneNodeGrid.settings("q", Long.MAX_VALUE), codec, grid.client, grid.timeoutNanos);
     }
 
     @Test
-    void troubleThrowsByItsKind() {
-        try (OneNodeGrid short1 = new OneNodeGrid()) {
-            ClusterQueue<String> q = short1.queue("q");
+    void throwsSpecificExceptionForEachFailure() {
+        try (OneNodeGrid faulty = new OneNodeGrid()) {
+            ClusterQueue<String> q = faulty.queue("q");
             q.offer("a");
-            short1.loseLeader();
-            short1.expireUnansweredCalls(true);
+            faulty.loseLeader();
+            faulty.expireUnansweredCalls(true);
             assertThatThrownBy(() -> q.offer("b"))
                     .isInstanceOf(NoQuorumException.class)
-                    .hasMessageContaining("the test took the leader away");
+                    .hasMessageContaining("the test removed the leader");
 
             assertThatThrownBy(q::size).isInstanceOf(NoQuorumException.class);
             assertThatThrownBy(q::take).isInstanceOf(NoQuorumException.class);
-            short1.findLeader();
-            short1.refuse(true);
+            faulty.findLeader();
+            faulty.refuse(true);
             assertThatThrownBy(() -> q.offer("b")).isInstanceOf(NoQuorumException.class);
-            assertThat(q.size()).as("reads go on").isEqualTo(1);
-            short1.refuse(false);
-            short1.silence(true);
+            assertThat(q.size()).as("reads still work").isEqualTo(1);
+            faulty.refuse(false);
+            faulty.silence(true);
             assertThatThrownBy(() -> q.offer("b"))
                     .isInstanceOf(OperationTimeoutException.class)
                     .satisfies(e -> assertThat(e.getStackTrace())
                             .as("the caller's stack")
                             .anyMatch(frame -> frame.getClassName().equals(ClusterQueueTest.class.getName())));
             assertThatThrownBy(() -> q.offerAsync("c").get()).hasCauseInstanceOf(OperationTimeoutException.class);
-            short1.close();
+            faulty.close();
             assertThatThrownBy(() -> q.offer("b")).isInstanceOf(NodeClosedException.class);
         }
     }
 
     @Test
-    void aQueueThatCannotBeCreatedYetIsCreatedLater() {
+    void retriesFailedCreationOnNextOperation() {
         try (OneNodeGrid slow = new OneNodeGrid()) {
             slow.loseLeader();
             slow.expireUnansweredCalls(true);
@@ -644,16 +645,16 @@ class ClusterQueueTest {
     }
 
     @Test
-    void whatWaitsForTheCreationIsBoundedInBytes() {
+    void limitsBytesQueuedForCreation() {
         ClusterQueue<byte[]> large =
                 new ClusterQueue<>(QueueSettings.of("large", "bytes"), Codecs.bytes(), grid.client, grid.timeoutNanos);
         grid.silence(true);
         byte[] element = new byte[8 << 20];
         List<CompletableFuture<Boolean>> offers =
                 IntStream.range(0, 12).mapToObj(i -> large.offerAsync(element)).toList();
-        List<CompletableFuture<Boolean>> refused =
+        List<CompletableFuture<Boolean>> rejected =
                 offers.stream().filter(CompletableFuture::isDone).toList();
-        assertThat(refused)
+        assertThat(rejected)
                 .hasSizeBetween(4, 5)
                 .allSatisfy(offer -> assertThatThrownBy(offer::join)
                         .hasCauseInstanceOf(OverloadedException.class)
@@ -662,7 +663,7 @@ class ClusterQueueTest {
     }
 
     @Test
-    void theCallbackThreadIsNotMadeToWaitForItself() throws Exception {
+    void blockingCallInCallbackDoesNotDeadlock() throws Exception {
         queue.offer("a");
         CompletableFuture<Object> result = queue.offerAsync("b").handle((ok, error) -> {
             try {
@@ -729,7 +730,7 @@ class ClusterQueueTest {
             queue.put("end");
         }
         for (Future<Boolean> result : results) {
-            assertThat(result.get()).as("each poller sees rising numbers").isTrue();
+            assertThat(result.get()).as("each poller sees ascending numbers").isTrue();
         }
         assertThat(taken).hasSize(elements).doesNotHaveDuplicates();
         assertThat(grid.pending()).isZero();

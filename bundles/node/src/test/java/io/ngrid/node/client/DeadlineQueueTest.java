@@ -15,7 +15,7 @@ class DeadlineQueueTest {
     private static final long START = Long.MAX_VALUE - 100;
 
     @Property(tries = 100)
-    void itBehavesAsASortedList(@ForAll long seed) {
+    void behavesLikeSortedList(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         DeadlineQueue queue = new DeadlineQueue();
         List<Pending<?>> model = new ArrayList<>();

@@ -48,7 +48,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void an_element_is_lent_until_it_is_acknowledged() throws Exception {
+    void elementIsLeasedUntilAcknowledged() throws Exception {
         queue.offerAll(List.of("a", "b"));
         Delivery<String> first = receive();
         assertThat(first.element()).isEqualTo("a");
@@ -63,7 +63,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void it_comes_back_to_its_place_when_its_lease_ends() throws Exception {
+    void elementReturnsToItsPositionWhenLeaseExpires() throws Exception {
         queue.offerAll(List.of("a", "b"));
         Delivery<String> late = receive();
         grid.pass(LEASE.minusSeconds(1));
@@ -84,7 +84,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void what_is_given_back_comes_at_once_or_later_and_counts_unless_it_is_released() throws Exception {
+    void nackCountsAnAttemptAndReleaseDoesNot() throws Exception {
         queue.offer("a");
         receive().nack();
         Delivery<String> second = receive();
@@ -99,7 +99,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void what_others_have_and_what_waits_leaves_no_room() throws Exception {
+    void leasedAndDelayedElementsCountAgainstCapacity() throws Exception {
         ClusterQueue<String> bounded = grid.queue("bounded", 4);
         bounded.offerAll(List.of("a", "b", "c"));
         assertThat(bounded.remainingCapacity()).isEqualTo(1);
@@ -115,7 +115,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void a_receive_waits_for_an_element() throws Exception {
+    void receiveWaitsForElement() throws Exception {
         FutureTask<Optional<Delivery<String>>> receive = new FutureTask<>(() -> queue.receive(LONG, LEASE));
         new Thread(receive).start();
         Awaitility.await().until(() -> grid.waiters("q") == 1);
@@ -124,7 +124,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void one_that_waits_gets_what_another_gives_back() throws Exception {
+    void waitingReceiveGetsNackedElement() throws Exception {
         queue.offer("a");
         Delivery<String> first = receive();
         FutureTask<Optional<Delivery<String>>> receive = new FutureTask<>(() -> queue.receive(LONG, LEASE));
@@ -135,7 +135,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void an_interrupted_receive_takes_nothing() throws Exception {
+    void interruptedReceiveLeasesNothing() throws Exception {
         FutureTask<Optional<Delivery<String>>> receive = new FutureTask<>(() -> queue.receive(LONG, LEASE));
         Thread thread = new Thread(receive);
         thread.start();
@@ -147,7 +147,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void limits_are_refused_before_anything_is_sent() {
+    void rejectsArgumentsOutOfRange() {
         for (Duration lease :
                 List.of(Duration.ZERO, Duration.ofHours(1).plusNanos(1), Duration.ofSeconds(Long.MAX_VALUE))) {
             assertThatThrownBy(() -> queue.receive(NONE, lease))
@@ -163,29 +163,29 @@ class DeliveriesTest {
     }
 
     @Test
-    void a_dead_letter_tells_why_and_can_be_put_back() throws Exception {
-        ClusterQueue<String> strictly = new ClusterQueue<>(
+    void deadLetterRecordsReasonAndCanBeRedriven() throws Exception {
+        ClusterQueue<String> limited = new ClusterQueue<>(
                 OneNodeGrid.settings("twice", 10).with(DeliverySettings.UNSET.withMaxDeliveries(2)),
                 Codecs.string(),
                 grid.client,
                 grid.timeoutNanos);
-        strictly.offerAll(List.of("a", "b"));
-        strictly.receive(NONE, LEASE).orElseThrow().nack(NONE, "first");
-        strictly.receive(NONE, LEASE).orElseThrow().nack(NONE, "x".repeat(300));
-        strictly.receive(NONE, LEASE).orElseThrow().reject("unreadable");
-        assertThat(strictly.deadLetters(0, 10))
+        limited.offerAll(List.of("a", "b"));
+        limited.receive(NONE, LEASE).orElseThrow().nack(NONE, "first");
+        limited.receive(NONE, LEASE).orElseThrow().nack(NONE, "x".repeat(300));
+        limited.receive(NONE, LEASE).orElseThrow().reject("unreadable");
+        assertThat(limited.deadLetters(0, 10))
                 .extracting(DeadLetter::sequence, DeadLetter::attempts, DeadLetter::reason, DeadLetter::node)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple(1L, 2, "x".repeat(200), "n1"),
                         org.assertj.core.groups.Tuple.tuple(2L, 1, "unreadable", "n1"));
         assertThat(grid.queue("twice.dlq")).containsExactly("a", "b");
-        assertThat(strictly.redrive(1)).isEqualTo(1);
-        assertThat(strictly.redrive(Long.MAX_VALUE)).isEqualTo(1);
-        assertThat(strictly.receive(NONE, LEASE).orElseThrow().attempt()).isEqualTo(1);
+        assertThat(limited.redrive(1)).isEqualTo(1);
+        assertThat(limited.redrive(Long.MAX_VALUE)).isEqualTo(1);
+        assertThat(limited.receive(NONE, LEASE).orElseThrow().attempt()).isEqualTo(1);
     }
 
     @Test
-    void a_node_knows_which_attempt_at_an_element_is_the_last() {
+    void namesDeadLetterQueueOnlyForLastAttempt() {
         QueueSettings settings = OneNodeGrid.settings("twice", 10).with(DeliverySettings.UNSET.withMaxDeliveries(2));
         new ClusterQueue<>(settings, Codecs.string(), grid.client, grid.timeoutNanos).offer("a");
         assertThat(grid.client.deadLettersAfter("twice", 1)).isNull();
@@ -194,8 +194,8 @@ class DeliveriesTest {
         assertThat(grid.client.deadLettersAfter("unknown", 100)).isNull();
     }
 
-    /** A reader that does not know the elements. */
-    private ClusterQueue<String> blind() {
+    /** A handle that cannot decode elements that start with "x". */
+    private ClusterQueue<String> incompatibleConsumer() {
         Codec<String> codec = new Codec<>() {
             @Override
             public String name() {
@@ -219,35 +219,37 @@ class DeliveriesTest {
     }
 
     @Test
-    void what_cannot_be_decoded_becomes_a_dead_letter_and_the_next_element_comes() throws Exception {
+    void receiveDeadLettersUndecodableElementsAndContinues() throws Exception {
         queue.offerAll(List.of("x1", "x2", "a", "x3"));
-        assertThat(blind().receive(NONE, LEASE).orElseThrow().element()).isEqualTo("a");
-        assertThat(blind().receive(NONE, LEASE)).isEmpty();
+        assertThat(incompatibleConsumer().receive(NONE, LEASE).orElseThrow().element())
+                .isEqualTo("a");
+        assertThat(incompatibleConsumer().receive(NONE, LEASE)).isEmpty();
         assertThat(queue.deadLetters(0, 10))
                 .hasSize(3)
                 .allSatisfy(letter -> assertThat(letter.reason()).contains("class is missing"));
     }
 
     @Test
-    void a_consumer_that_can_read_nothing_does_not_empty_the_queue() throws Exception {
+    void consumerThatDecodesNothingDoesNotEmptyQueue() throws Exception {
         for (int i = 0; i < 30; i++) {
             queue.offer("x" + i);
         }
-        ClusterQueue<String> blind = blind();
-        assertThat(blind.receive(30, NONE, LEASE)).isEmpty();
-        assertThat(blind.receive(30, Duration.ofMillis(10), LEASE)).isEmpty();
+        ClusterQueue<String> consumer = incompatibleConsumer();
+        assertThat(consumer.receive(30, NONE, LEASE)).isEmpty();
+        assertThat(consumer.receive(30, Duration.ofMillis(10), LEASE)).isEmpty();
         assertThat(queue.deadLetters(0, 100)).hasSize(Unreadable.IN_A_ROW);
         assertThat(queue.size()).isEqualTo(20);
     }
 
     @Test
-    void many_bad_elements_do_not_keep_a_good_one_waiting() throws Exception {
+    void manyBadElementsDoNotDelayGoodOne() throws Exception {
         for (int bad : new int[] {Unreadable.IN_A_ROW, 35, 350}) {
             for (int i = 0; i < bad; i++) {
                 queue.offer("x" + i);
             }
             queue.offer("a" + bad);
-            Delivery<String> good = blind().receive(3, LONG, LEASE).get(0);
+            Delivery<String> good =
+                    incompatibleConsumer().receive(3, LONG, LEASE).get(0);
             assertThat(good.element()).isEqualTo("a" + bad);
             good.ack();
             assertThat(queue.deadLetters(0, 1_000)).hasSize(bad);
@@ -256,13 +258,13 @@ class DeliveriesTest {
     }
 
     @Test
-    void after_only_bad_elements_the_next_good_one_comes_soon() throws Exception {
-        ClusterQueue<String> blind = blind();
+    void receivesGoodElementSoonAfterRunOfBadOnes() throws Exception {
+        ClusterQueue<String> consumer = incompatibleConsumer();
         for (int i = 0; i < Unreadable.IN_A_ROW; i++) {
             queue.offer("x" + i);
         }
-        assertThat(blind.receive(NONE, LEASE)).isEmpty();
-        FutureTask<Optional<Delivery<String>>> receive = new FutureTask<>(() -> blind.receive(LONG, LEASE));
+        assertThat(consumer.receive(NONE, LEASE)).isEmpty();
+        FutureTask<Optional<Delivery<String>>> receive = new FutureTask<>(() -> consumer.receive(LONG, LEASE));
         new Thread(receive).start();
         Awaitility.await().until(() -> grid.waiters("q") == 1);
         queue.offerAll(List.of("x", "a"));
@@ -270,29 +272,29 @@ class DeliveriesTest {
     }
 
     @Test
-    void a_consumer_that_could_read_nothing_goes_on_soon_after_it_can() throws Exception {
-        ClusterQueue<String> blind = blind();
+    void pausedConsumerResumesOnceAnElementDecodes() throws Exception {
+        ClusterQueue<String> consumer = incompatibleConsumer();
         for (int i = 0; i < 30; i++) {
             queue.offer("x" + i);
         }
-        assertThat(blind.receive(30, Duration.ofMillis(400), LEASE)).isEmpty();
+        assertThat(consumer.receive(30, Duration.ofMillis(400), LEASE)).isEmpty();
         assertThat(queue.deadLetters(0, 100)).hasSize(Unreadable.IN_A_ROW);
         queue.offer("a");
-        assertThat(blind.receive(LONG, LEASE).orElseThrow().element()).isEqualTo("a");
+        assertThat(consumer.receive(LONG, LEASE).orElseThrow().element()).isEqualTo("a");
     }
 
     @Test
-    void what_a_poll_cannot_decode_is_a_dead_letter_too() {
+    void pollDeadLettersUndecodableElement() {
         queue.offerAll(List.of("x1", "a"));
-        assertThatThrownBy(blind()::poll).hasMessageContaining("kept among the dead letters of q");
-        assertThat(blind().poll()).isEqualTo("a");
+        assertThatThrownBy(incompatibleConsumer()::poll).hasMessageContaining("kept among the dead letters of q");
+        assertThat(incompatibleConsumer().poll()).isEqualTo("a");
         assertThat(queue.deadLetters(0, 10)).hasSize(1);
         assertThat(queue.redrive(10)).isEqualTo(1);
         assertThat(queue.poll()).isEqualTo("x1");
     }
 
     @Test
-    void a_delayed_offer_keeps_its_place() {
+    void delayedOfferKeepsItsPosition() {
         assertThat(queue.offerDelayed("a", Duration.ofMinutes(1))).isTrue();
         queue.offer("b");
         assertThat(queue).containsExactly("b");
@@ -303,7 +305,7 @@ class DeliveriesTest {
     }
 
     @Test
-    void an_offer_with_an_id_happens_once() {
+    void offerWithIdIsIdempotent() {
         OperationId id = new OperationId("shop", 1);
         assertThat(queue.offer("a", id)).isTrue();
         assertThat(queue.offer("a", id)).isTrue();
@@ -317,22 +319,24 @@ class DeliveriesTest {
     }
 
     @Test
-    void below_its_feature_level_nothing_of_it_is_sent() {
+    void rejectsDeliveryFeaturesBelowTheirFeatureLevel() {
         try (OneNodeGrid older = new OneNodeGrid()) {
-            ClusterQueue<String> there = older.queue("q");
-            assertThatThrownBy(() -> there.receive(NONE, LEASE))
+            ClusterQueue<String> oldQueue = older.queue("q");
+            assertThatThrownBy(() -> oldQueue.receive(NONE, LEASE))
                     .isInstanceOf(NotExecutedException.class)
                     .hasMessageContaining("upgrade");
-            assertThatThrownBy(() -> there.offerDelayed("a", LEASE)).isInstanceOf(NotExecutedException.class);
-            assertThatThrownBy(() -> there.offer("a", new OperationId("shop", 1)))
+            assertThatThrownBy(() -> oldQueue.offerDelayed("a", LEASE)).isInstanceOf(NotExecutedException.class);
+            assertThatThrownBy(() -> oldQueue.offer("a", new OperationId("shop", 1)))
                     .isInstanceOf(NotExecutedException.class);
-            assertThatThrownBy(() -> there.deadLetters(0, 1)).isInstanceOf(NotExecutedException.class);
-            ClusterQueue<String> set = new ClusterQueue<>(
+            assertThatThrownBy(() -> oldQueue.deadLetters(0, 1)).isInstanceOf(NotExecutedException.class);
+            ClusterQueue<String> configured = new ClusterQueue<>(
                     OneNodeGrid.settings("set", 10).with(DeliverySettings.UNSET.withMaxDeliveries(2)),
                     Codecs.string(),
                     older.client,
                     older.timeoutNanos);
-            assertThat(set.offer("a")).as("a setting that is not known yet").isTrue();
+            assertThat(configured.offer("a"))
+                    .as("an unsupported setting is ignored")
+                    .isTrue();
         }
     }
 }

@@ -29,8 +29,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * A cluster that keeps the rules and is otherwise as unkind as they allow: the real state machine behind a leader that
- * loses what it has not committed, refuses attempts, and answers late or never. One queue {@code q} of 8 elements.
+ * A cluster that follows the protocol but is otherwise adversarial. It runs the real state machine, with a leader that
+ * loses uncommitted entries, rejects attempts, and responds late or never. It has one queue, {@code q}, with capacity
+ * 8.
  */
 final class FakeCluster {
     private static final Member NODE = new Member(new NodeId("n1"), new StorageId(new UUID(3, 3)));
@@ -41,7 +42,7 @@ final class FakeCluster {
     GridState state = GridState.EMPTY;
     private final Map<Long, byte[]> bodies = new HashMap<>();
 
-    // Of one leader
+    // State of the current leader.
     private final Deque<Proposed> proposed = new ArrayDeque<>();
     private final Set<Long> readEmpty = new TreeSet<>();
     private final List<Request.Read> reads = new ArrayList<>();
@@ -50,11 +51,11 @@ final class FakeCluster {
     private long wakeNumber;
     private long index;
 
-    // Of one connection
+    // State of the current connection.
     final Deque<Request> requests = new ArrayDeque<>();
     final Deque<Response> responses = new ArrayDeque<>();
 
-    /** What took effect: element to the session and sequence under which it did. */
+    /** Maps each element to the session and sequence of the operation that offered it. */
     final Map<String, String> offered = new HashMap<>();
 
     final Map<String, String> polled = new HashMap<>();
@@ -75,7 +76,7 @@ final class FakeCluster {
                 new CatalogAction.CreateQueue(new QueueSettings("q", "string", List.of(), 8, FullPolicy.REJECT))));
     }
 
-    /** The leader handles the request that arrived first. */
+    /** Lets the leader handle the oldest request. */
     void handle() {
         Request request = requests.poll();
         if (request instanceof Request.Open open) {
@@ -90,7 +91,7 @@ final class FakeCluster {
             handle(write);
         } else if (request instanceof Request.Read read) {
             if (random.nextInt(100) < refusePercent) {
-                responses.add(new Response.NotAnswered(read.read(), Response.Refused.OVERLOADED, "unkind"));
+                responses.add(new Response.NotAnswered(read.read(), Response.Refused.OVERLOADED, "injected"));
             } else {
                 reads.add(read);
             }
@@ -107,7 +108,7 @@ final class FakeCluster {
             wakes.remove(write.wake());
             Response.Refused[] reasons = Response.Refused.values();
             responses.add(new Response.NotExecuted(
-                    write.session(), write.sequence(), reasons[random.nextInt(reasons.length)], "unkind"));
+                    write.session(), write.sequence(), reasons[random.nextInt(reasons.length)], "injected"));
         } else if (write.action() instanceof QueueAction.Poll
                 && !write.resent()
                 && proposed.isEmpty()
@@ -135,7 +136,7 @@ final class FakeCluster {
         proposed.add(entry);
     }
 
-    /** The oldest entry commits, is applied and answered. */
+    /** Commits, applies and answers the oldest entry. */
     void commit() {
         Proposed entry = proposed.poll();
         if (entry == null) {
@@ -158,8 +159,8 @@ final class FakeCluster {
     }
 
     private void answer(Proposed entry, Result result) {
-        List<byte[]> found = result instanceof Result.Polled some
-                ? some.sequences().stream().map(bodies::get).toList()
+        List<byte[]> found = result instanceof Result.Polled poll
+                ? poll.sequences().stream().map(bodies::get).toList()
                 : List.of();
         responses.add(new Response.Executed(entry.session(), entry.sequence(), result, found));
     }
@@ -168,16 +169,16 @@ final class FakeCluster {
         Applied applied = state.apply(new LogEntry(++index, 1, index, EntryKind.COMMAND, CommandCodec.encode(command)));
         GridState before = state;
         state = applied.state();
-        // never released: the test asks long afterwards
+        // bodies are never released, because the test inspects them much later
         applied.bodies().forEach(change -> change.forEachNew((queue, sequence, body) -> bodies.put(sequence, body)));
         if (command instanceof Command.Execute execute && applied.outcome() instanceof Outcome.Executed done) {
-            note(before, execute, done.result());
+            recordEffect(before, execute, done.result());
         }
         return java.util.Objects.requireNonNull(applied.outcome());
     }
 
-    /** Only what was executed now, not what was answered from the session. */
-    private void note(GridState before, Command.Execute execute, Result result) {
+    /** Records an operation only if it was executed now, and not answered from the session's stored results. */
+    private void recordEffect(GridState before, Command.Execute execute, Result result) {
         if (before.firstUnsettled(execute.session()) > execute.sequence()
                 || state.firstUnsettled(execute.session()) <= execute.sequence()) {
             return;
@@ -192,8 +193,8 @@ final class FakeCluster {
             if (offered.put(element, name) != null) {
                 throw new AssertionError("[S1] offered twice: " + element);
             }
-        } else if (result instanceof Result.Polled some && !some.sequences().isEmpty()) {
-            polled.put(text(bodies.get(some.sequences().get(0))), name);
+        } else if (result instanceof Result.Polled poll && !poll.sequences().isEmpty()) {
+            polled.put(text(bodies.get(poll.sequences().get(0))), name);
         }
     }
 
@@ -216,7 +217,7 @@ final class FakeCluster {
         });
     }
 
-    /** Wakes as many as there are elements or room for. */
+    /** Sends a wake if there are more elements or free slots than outstanding wakes. */
     void wake() {
         for (boolean room : new boolean[] {false, true}) {
             long ready = room ? state.roomCount("q") : state.readyCount("q");
@@ -233,7 +234,7 @@ final class FakeCluster {
         wakes.clear();
     }
 
-    /** The connection breaks: what is under way on it arrives in part. */
+    /** Breaks the connection. Only some of the requests in flight arrive. */
     void disconnect() {
         while (!requests.isEmpty() && random.nextBoolean()) {
             handle();
@@ -244,7 +245,7 @@ final class FakeCluster {
         wakes.clear();
     }
 
-    /** Another leader: of what was proposed, a part from the front survives. */
+    /** Changes the leader. A random prefix of the uncommitted entries survives. */
     void changeLeader() {
         disconnect();
         int kept = random.nextInt(proposed.size() + 1);
@@ -259,12 +260,12 @@ final class FakeCluster {
         reads.clear();
     }
 
-    /** The session ends for good [S2]. */
+    /** Closes a session permanently [S2]. */
     void expire(UUID session) {
         apply(new Command.CloseSession(session));
     }
 
-    /** Everything that ever left is handled and committed. */
+    /** Handles and commits all outstanding requests. */
     void drain() {
         refusePercent = 0;
         while (!requests.isEmpty() || !proposed.isEmpty()) {

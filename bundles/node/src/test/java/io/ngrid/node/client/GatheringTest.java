@@ -9,9 +9,9 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which calls wait for others, so that all go together. */
+/** Tests which calls are held, so that they can be sent in one batch. */
 class GatheringTest {
-    private static final long ANSWER = MILLI / 2;
+    private static final long LATENCY = MILLI / 2;
     private static final long PAUSE = MILLI / 20;
 
     private final ProxyScript script = new ProxyScript();
@@ -24,7 +24,7 @@ class GatheringTest {
         makeBusy(3);
     }
 
-    /** Threads from 1 on make many calls, each right after its last answer; at the end none waits. */
+    /** Lets threads 1 to n call in a tight loop. No call is pending afterwards. */
     private void makeBusy(int threads) {
         for (int i = 0; i < 100 || last.values().stream().anyMatch(call -> !call.isDone()); i++) {
             for (int thread = 1; thread <= threads; thread++) {
@@ -32,7 +32,7 @@ class GatheringTest {
                     offer(thread);
                 }
             }
-            script.passNanos(ANSWER);
+            script.passNanos(LATENCY);
             answer(script.sent().size());
             script.passNanos(PAUSE);
         }
@@ -61,7 +61,7 @@ class GatheringTest {
     }
 
     @Test
-    void theLastThatComesBackTakesTheOthersAlong() {
+    void sendsBatchWhenLastExpectedThreadCalls() {
         offer(1, 2);
         assertThat(sent()).isEmpty();
         offer(3);
@@ -69,25 +69,25 @@ class GatheringTest {
     }
 
     @Test
-    void whoIsLateIsWaitedForOnceAndNotLong() {
+    void waitsBrieflyAndOnlyOnceForLateThread() {
         offer(1, 2);
         script.passNanos(Gathering.GAP_NANOS - 1);
         assertThat(sent()).isEmpty();
         script.passNanos(1);
         assertThat(sent()).containsExactly(by(1), by(2));
-        script.passNanos(ANSWER);
+        script.passNanos(LATENCY);
         answer(2);
         offer(1, 2);
         assertThat(sent()).containsExactly(by(1), by(2));
     }
 
     @Test
-    void whatComesWhileOthersWaitForAnswersGoesWithTheirNextCalls() {
+    void callMadeWhileOthersAreInFlightJoinsTheirNextBatch() {
         offer(1, 2);
         script.passNanos(Gathering.GAP_NANOS);
         assertThat(sent()).hasSize(2);
         offer(3);
-        script.passNanos(ANSWER / 2);
+        script.passNanos(LATENCY / 2);
         assertThat(sent()).isEmpty();
         answer(2);
         assertThat(sent()).isEmpty();
@@ -96,7 +96,7 @@ class GatheringTest {
     }
 
     @Test
-    void anAnswerThatDoesNotComeIsNotWaitedForLong() {
+    void stopsWaitingForSlowResponse() {
         offer(1, 2);
         script.passNanos(Gathering.GAP_NANOS);
         assertThat(sent()).hasSize(2);
@@ -105,24 +105,26 @@ class GatheringTest {
         assertThat(sent()).containsExactly(by(3));
         script.executed(sequence + 3);
         offer(3);
-        assertThat(sent()).as("the next call does not wait for the same").containsExactly(by(3));
+        assertThat(sent())
+                .as("the next call is not delayed by the same slow call")
+                .containsExactly(by(3));
     }
 
     @Test
-    void theCallOfAThreadThatDoesMoreThanCallingGoesAtOnceWithAllBeforeIt() {
+    void callOfOccasionalCallerFlushesBatch() {
         offer(1, 9);
         assertThat(sent()).containsExactly(by(1), by(9));
         offer(9);
-        assertThat(sent()).as("a second one beside the first").containsExactly(by(9));
+        assertThat(sent()).as("a second call while the first is in flight").containsExactly(by(9));
     }
 
     @Test
-    void threadsThatCallLessOftenAreNotHeldAnyMore() {
+    void stopsHoldingThreadsThatSlowDown() {
         for (int i = 0; i < 10; i++) {
             offer(1, 2);
             script.passNanos(i < 5 ? Gathering.GAP_NANOS : 0);
             assertThat(sent()).as("calls sent in round " + i).hasSize(2);
-            script.passNanos(ANSWER);
+            script.passNanos(LATENCY);
             answer(2);
             script.pass(2);
         }
@@ -131,7 +133,7 @@ class GatheringTest {
     }
 
     @Test
-    void whoWaitedForAnElementTakesItAtOnce() {
+    void sendsWokenPollImmediately() {
         PendingWrite poll = script.pollWaiting(1_000);
         script.empty(++sequence);
         offer(1, 2);
@@ -144,7 +146,7 @@ class GatheringTest {
     }
 
     @Test
-    void waitingForElementsDoesNotCountAsASlowAnswer() {
+    void waitingForElementsDoesNotCountAsLatency() {
         for (int i = 0; i < 200; i++) {
             PendingWrite poll = script.pollWaiting(1_000);
             script.pass(1);
@@ -155,17 +157,17 @@ class GatheringTest {
             assertThat(poll).isCompleted();
         }
         script.sent();
-        threadsThatCallLessOftenAreNotHeldAnyMore();
+        stopsHoldingThreadsThatSlowDown();
     }
 
     @Test
-    void largeElementsGoAtOnce() {
+    void sendsLargeElementsImmediately() {
         assertThat(script.offerOfBytes((int) Gathering.FEW_BYTES, 1)).isNotDone();
         assertThat(script.sent()).hasSize(1);
     }
 
     @Test
-    void manyCallsGoAtOnce() {
+    void sendsFullBatchImmediately() {
         makeBusy(Gathering.FEW + 1);
         for (int thread = 1; thread < Gathering.FEW; thread++) {
             offer(thread);

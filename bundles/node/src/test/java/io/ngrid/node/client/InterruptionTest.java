@@ -20,15 +20,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Interrupted callers: what they get, and what is left of the flag. */
+/** Tests the result that an interrupted caller gets, and the state of its interrupt flag. */
 class InterruptionTest {
     private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
 
-    /** How a call on a thread of its own ended. */
+    /** Runs a call on a separate thread and records its outcome. */
     private static final class Caller {
-        final AtomicReference<Object> end = new AtomicReference<>();
-        final AtomicBoolean flag = new AtomicBoolean();
+        final AtomicReference<Object> outcome = new AtomicReference<>();
+        final AtomicBoolean interruptFlag = new AtomicBoolean();
         final Thread thread;
 
         Caller(Callable<Object> call) {
@@ -39,16 +39,16 @@ class InterruptionTest {
                 } catch (Exception e) {
                     result = e;
                 }
-                flag.set(Thread.currentThread().isInterrupted());
-                end.set(result);
+                interruptFlag.set(Thread.currentThread().isInterrupted());
+                outcome.set(result);
             });
             thread.setDaemon(true);
             thread.start();
         }
 
-        Object end() {
-            await().atMost(Timeouts.HANG).until(() -> end.get() != null);
-            return end.get();
+        Object outcome() {
+            await().atMost(Timeouts.HANG).until(() -> outcome.get() != null);
+            return outcome.get();
         }
     }
 
@@ -58,22 +58,22 @@ class InterruptionTest {
     }
 
     @Test
-    void H44_aCallerThatOnlyWaitsIsInterruptedAtOnce() {
+    void H44_waitingCallerIsInterruptedImmediately() {
         assertThat(queue.isEmpty()).isTrue();
         Caller caller = new Caller(queue::take);
         await().until(() -> grid.waiters("q") == 1);
         caller.thread.interrupt();
-        assertThat(caller.end()).isInstanceOf(InterruptedException.class);
-        assertThat(caller.flag).isFalse();
+        assertThat(caller.outcome()).isInstanceOf(InterruptedException.class);
+        assertThat(caller.interruptFlag).isFalse();
         await().until(() -> grid.pending() == 0);
         queue.offer("a");
         assertThat(queue.size())
-                .as("nothing was taken for a caller that is gone")
+                .as("nothing was polled for the interrupted caller")
                 .isEqualTo(1);
     }
 
     @Test
-    void H44_aCallThatIsUnderWayEndsWithItsResultAndTheFlagSet() {
+    void H44_callInFlightReturnsItsResultWithFlagSet() {
         queue.offer("a");
         grid.silence(true);
         Caller caller = new Caller(() -> queue.poll(Timeouts.HANG));
@@ -81,39 +81,39 @@ class InterruptionTest {
         caller.thread.interrupt();
         caller.thread.interrupt();
         grid.silence(false);
-        assertThat(caller.end()).isEqualTo("a");
-        assertThat(caller.flag).isTrue();
+        assertThat(caller.outcome()).isEqualTo("a");
+        assertThat(caller.interruptFlag).isTrue();
     }
 
     @Test
-    void H44_aCallUnderWayThatIsNeverAnsweredIsOfUnknownOutcome() {
+    void H44_unansweredCallInFlightHasUnknownOutcome() {
         queue.offer("a");
         grid.silence(true);
         Caller caller = new Caller(() -> queue.poll(Timeouts.HANG));
         await().until(() -> grid.pending() == 1);
         caller.thread.interrupt();
         grid.expireUnansweredCalls(true);
-        assertThat(caller.end()).isInstanceOf(OutcomeUnknownException.class);
-        assertThat(caller.flag).isTrue();
+        assertThat(caller.outcome()).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(caller.interruptFlag).isTrue();
     }
 
     @Test
     void H44_aCallThatIsKnownNotExecutedIsInterrupted() {
         queue.offer("a");
         grid.refuse(true);
-        Caller refused = new Caller(() -> {
+        Caller rejected = new Caller(() -> {
             queue.put("b");
             return null;
         });
         await().until(() -> grid.pending() == 1);
-        refused.thread.interrupt();
-        assertThat(refused.end()).isInstanceOf(InterruptedException.class);
+        rejected.thread.interrupt();
+        assertThat(rejected.outcome()).isInstanceOf(InterruptedException.class);
         grid.refuse(false);
         grid.loseLeader();
         Caller unsent = new Caller(() -> queue.offer("b", Timeouts.HANG));
         await().until(() -> grid.pending() == 1);
         unsent.thread.interrupt();
-        assertThat(unsent.end()).isInstanceOf(InterruptedException.class);
+        assertThat(unsent.outcome()).isInstanceOf(InterruptedException.class);
         grid.findLeader();
         assertThat(queue.size()).isEqualTo(1);
     }
@@ -124,11 +124,11 @@ class InterruptionTest {
         Caller caller = new Caller(queue::take);
         await().until(() -> grid.pending() == 1); // the creation
         caller.thread.interrupt();
-        assertThat(caller.end()).isInstanceOf(InterruptedException.class);
+        assertThat(caller.outcome()).isInstanceOf(InterruptedException.class);
     }
 
     @Test
-    void anInterruptedThreadDoesNotEvenBegin() {
+    void alreadyInterruptedThreadSendsNothing() {
         queue.offer("a");
         Thread.currentThread().interrupt();
         assertThatThrownBy(queue::take).isInstanceOf(InterruptedException.class);
@@ -139,7 +139,7 @@ class InterruptionTest {
     }
 
     @Test
-    void methodsThatCannotThrowItGoOnAndKeepTheFlag() {
+    void uninterruptibleMethodsCompleteAndPreserveFlag() {
         Thread.currentThread().interrupt();
         assertThat(queue.offer("a")).isTrue();
         assertThat(queue.size()).isEqualTo(1);
@@ -150,12 +150,12 @@ class InterruptionTest {
     }
 
     @Test
-    void H44_aStormOfInterruptsHarmsNothing() throws Exception {
+    void H44_constantInterruptsLoseAndDuplicateNothing() throws Exception {
         int elements = 2_000;
         ConcurrentLinkedQueue<String> taken = new ConcurrentLinkedQueue<>();
         AtomicReference<Throwable> failure = new AtomicReference<>();
         CountDownLatch done = new CountDownLatch(6);
-        AtomicBoolean over = new AtomicBoolean();
+        AtomicBoolean stopped = new AtomicBoolean();
         List<Thread> callers = new ArrayList<>();
         Set<String> offered = new HashSet<>();
         for (int p = 0; p < 3; p++) {
@@ -166,7 +166,7 @@ class InterruptionTest {
             callers.add(new Thread(() -> {
                 try {
                     for (int i = first; i < elements; i += 3) {
-                        putThrough("" + i);
+                        putWithRetry("" + i);
                     }
                 } catch (Throwable e) {
                     failure.compareAndSet(null, e);
@@ -181,7 +181,7 @@ class InterruptionTest {
                             taken.add(element);
                         }
                     } catch (InterruptedException e) {
-                        continue; // taken for nobody
+                        continue; // interrupted, so nothing was polled
                     } catch (Throwable e) {
                         failure.compareAndSet(null, e);
                     }
@@ -192,7 +192,7 @@ class InterruptionTest {
         }
         callers.forEach(Thread::start);
         Thread storm = new Thread(() -> {
-            while (!over.get()) {
+            while (!stopped.get()) {
                 callers.forEach(Thread::interrupt);
                 java.util.concurrent.locks.LockSupport.parkNanos(200_000);
             }
@@ -201,15 +201,15 @@ class InterruptionTest {
         assertThat(done.await(2, TimeUnit.MINUTES))
                 .as("failure=%s taken=%d", failure.get(), taken.size())
                 .isTrue();
-        over.set(true);
+        stopped.set(true);
         storm.join();
         assertThat(failure.get()).isNull();
         assertThat(taken).containsExactlyInAnyOrderElementsOf(offered);
         assertThat(queue.isEmpty()).isTrue();
     }
 
-    /** Interrupted: not executed, so once more. */
-    private void putThrough(String element) {
+    /** Retries after an InterruptedException, which guarantees that the put was not executed. */
+    private void putWithRetry(String element) {
         while (true) {
             try {
                 queue.put(element);

@@ -19,13 +19,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The bounds of a node's pending calls [R7]. */
+/** Tests the limits on a node's pending calls [R7]. */
 class LoopClientTest {
     private static final long SECOND = 1_000_000_000;
     private static final long HOUR = 3_600 * SECOND;
 
-    /** An inbox that keeps what comes. */
-    private static final class Kept implements LoopClient.Inbox {
+    /** An inbox that records its calls. */
+    private static final class RecordingInbox implements LoopClient.Inbox {
         final List<Pending<?>> calls = new ArrayList<>();
         final List<Pending<?>> cancelled = new ArrayList<>();
         boolean closed;
@@ -57,14 +57,14 @@ class LoopClientTest {
 
     private static final GridClient.Done OK = new GridClient.Done(new io.ngrid.node.state.Result.Flag(true), List.of());
 
-    private final Kept inbox = new Kept();
+    private final RecordingInbox inbox = new RecordingInbox();
 
     private static QueueAction.Offer offer(int bytes) {
         return new QueueAction.Offer("q", List.of(new byte[bytes]));
     }
 
     @Test
-    void theBoundOfOperationsMakesCallersWaitAndThenFail() {
+    void callLimitBlocksCallersAndThenFailsThem() {
         LoopClient client = new LoopClient(inbox, System::nanoTime, 2, 1 << 20);
         CompletableFuture<?> first = client.write(offer(1), SECOND);
         client.read(new Query.QueueSize("q"), SECOND);
@@ -79,7 +79,7 @@ class LoopClientTest {
     }
 
     @Test
-    void theBoundOfBytesCountsAndOneThatIsLargerGoesAlone() {
+    void byteLimitAdmitsOversizedCallOnlyAlone() {
         LoopClient client = new LoopClient(inbox, System::nanoTime, 100, 1_000);
         CompletableFuture<?> large = client.write(offer(5_000), SECOND);
         assertThat(large).isNotDone();
@@ -90,20 +90,20 @@ class LoopClientTest {
     }
 
     @Test
-    void aReadCountsItsKey() {
+    void readCountsItsKeyAgainstByteLimit() {
         byte[] key = new byte[1_000];
         for (Query query : List.of(new Query.Get("m", key), new Query.MapPage("m", key, 1))) {
             LoopClient client = new LoopClient(inbox, System::nanoTime, 100, 2_000);
             assertThat(client.read(query, SECOND)).isNotDone();
             assertThat(client.read(query, 0)).isCompletedExceptionally();
             assertThat(client.read(new Query.MapPage("m", null, 1), 0))
-                    .as("the first page has none")
+                    .as("the first page has no key")
                     .isNotDone();
         }
     }
 
     @Test
-    void theNodesOwnBounds() {
+    void appliesDefaultLimits() {
         LoopClient client = new LoopClient(inbox, System::nanoTime);
         for (int i = 0; i < LoopClient.MAX_CALLS; i++) {
             assertThat(client.write(offer(0), SECOND)).isNotDone();
@@ -117,7 +117,7 @@ class LoopClientTest {
     }
 
     @Test
-    void aCallerThatWaitsGoesOnAsSoonAsThereIsRoom() throws Exception {
+    void blockedCallerProceedsWhenCapacityIsReleased() throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             LoopClient client = new LoopClient(inbox, System::nanoTime, 1, 1 << 20);
@@ -141,7 +141,7 @@ class LoopClientTest {
     }
 
     @Test
-    void interruptedWhileItWaitsForRoom() throws Exception {
+    void interruptUnblocksOnlyInterruptibleCalls() throws Exception {
         LoopClient client = new LoopClient(inbox, System::nanoTime, 1, 1 << 20);
         client.write(offer(1), HOUR);
         AtomicReference<CompletableFuture<?>> waiting = new AtomicReference<>();
@@ -151,7 +151,7 @@ class LoopClientTest {
         thread.interrupt();
         thread.join();
         assertThat(waiting.get()).isCancelled();
-        // One that must not be interrupted waits on, within its time-out, and keeps the flag.
+        // An uninterruptible call keeps waiting until its timeout, and preserves the flag.
         Thread.currentThread().interrupt();
         CompletableFuture<?> write = client.write(offer(1), SECOND / 10);
         assertThat(Thread.interrupted()).isTrue();
@@ -161,7 +161,7 @@ class LoopClientTest {
     }
 
     @Test
-    void theCallbackThreadNeverWaitsForRoom() {
+    void callbackThreadNeverBlocks() {
         LoopClient client = new LoopClient(inbox, System::nanoTime, 1, 1 << 20);
         client.enterCallbackThread();
         assertThat(client.onCallbackThread()).isTrue();
@@ -170,7 +170,7 @@ class LoopClientTest {
     }
 
     @Test
-    void aClosedNodeTakesNothing() {
+    void closedNodeRejectsCalls() {
         LoopClient client = new LoopClient(inbox, System::nanoTime, 1, 1 << 20);
         inbox.closed = true;
         for (int i = 0; i < 3; i++) {
@@ -180,14 +180,14 @@ class LoopClientTest {
     }
 
     @Test
-    void cancellingIsToldToTheLoop() {
+    void forwardsCancellationToEventLoop() {
         LoopClient client = new LoopClient(inbox, System::nanoTime);
         CompletableFuture<?> call = client.write(offer(1), SECOND);
         call.cancel(true);
         call.cancel(true);
         assertThat(inbox.cancelled).hasSize(1);
         client.withdraw(call);
-        assertThat(inbox.cancelled).as("it has ended").hasSize(1);
+        assertThat(inbox.cancelled).as("the call has already completed").hasSize(1);
         client.withdraw(client.write(offer(1), SECOND));
         assertThat(inbox.cancelled).hasSize(2);
     }

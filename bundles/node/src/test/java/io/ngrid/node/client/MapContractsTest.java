@@ -15,7 +15,9 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Where a map whose values are copies, and which others change meanwhile, is still a ConcurrentMap. */
+/**
+ * Tests the ConcurrentMap contract where it is at risk because values are copies and other callers write concurrently.
+ */
 class MapContractsTest {
     private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterMap<String, String> map = grid.map("m");
@@ -27,7 +29,7 @@ class MapContractsTest {
     }
 
     @Test
-    void isEqualByItsEntries() {
+    void equalsComparesEntries() {
         map.put("a", "1");
         assertThat(map.equals(Map.of("a", "1"))).isTrue();
         assertThat(Map.of("a", "1").equals(map)).isTrue();
@@ -67,7 +69,7 @@ class MapContractsTest {
     }
 
     @Test
-    void replaceAllGoesByWhatOthersPutMeanwhile() {
+    void replaceAllRespectsConcurrentWrites() {
         map.putAll(Map.of("a", "1", "b", "1", "c", "1"));
         map.replaceAll((key, value) -> {
             if (value.equals("1")) {
@@ -82,7 +84,7 @@ class MapContractsTest {
     }
 
     @Test
-    void entriesWithNullAreInNoMap() {
+    void neverContainsEntriesWithNull() {
         map.put("a", "1");
         assertThat(map.entrySet().contains(new SimpleEntry<>("missing", null))).isFalse();
         assertThat(map.entrySet().contains(new SimpleEntry<>(null, "1"))).isFalse();
@@ -91,9 +93,9 @@ class MapContractsTest {
         assertThat(map.values().contains(null)).isFalse();
     }
 
-    /** What is removed is the value that was looked at, not one that was acknowledged to another caller since. */
+    /** A view removes only the value that it has read, never one that another caller has put since. */
     @Test
-    void viewsRemoveNoValueThatTheyHaveNotSeen() {
+    void viewsDoNotRemoveConcurrentlyWrittenValues() {
         map.putAll(Map.of("a", "old", "b", "old"));
         assertThat(map.values().removeIf(value -> {
                     map.put("a", "new");
@@ -112,7 +114,7 @@ class MapContractsTest {
         keys.next();
         map.put("a", "last");
         keys.remove();
-        assertThat(map).as("a key goes whatever its value").isEmpty();
+        assertThat(map).as("a key is removed regardless of its value").isEmpty();
     }
 
     @Test
@@ -127,9 +129,9 @@ class MapContractsTest {
         assertThat(map).isEmpty();
     }
 
-    /** Sizes change while a view is read: a stream that relied on the first one would fail. */
+    /** The size may change while a view is read, which would break a stream that relied on it. */
     @Test
-    void aStreamSurvivesThatOthersPut() {
+    void streamToleratesConcurrentWrites() {
         map.putAll(Map.of("a", "1", "b", "2"));
         assertThat(map.keySet().stream().peek(key -> map.remove("b")).toList()).contains("a");
         assertThat(map.values().stream().peek(value -> map.put("z", "3")).toArray())
@@ -138,7 +140,7 @@ class MapContractsTest {
     }
 
     @Test
-    void aWriteThatTookEffectSaysSoWhenTheFormerValueCannotBeRead() {
+    void reportsWhetherWriteTookEffectWhenPreviousValueIsUndecodable() {
         bytes.put("a", new byte[] {(byte) 0xFF});
         ClusterMap<String, String> text = new ClusterMap<>(
                 MapSettings.of("bytes", "string", "bytes"),
@@ -154,12 +156,12 @@ class MapContractsTest {
         assertThatThrownBy(() -> text.put("a", "x"))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("took effect")
-                .hasMessageContaining("former value of map bytes (1 bytes) cannot be decoded");
+                .hasMessageContaining("previous value of map bytes (1 bytes) cannot be decoded");
         assertThat(text.get("a")).isEqualTo("x");
         bytes.put("a", new byte[] {(byte) 0xFF});
         assertThatThrownBy(() -> text.remove("a")).hasMessageContaining("took effect");
         assertThat(text.containsKey("a")).isFalse();
         bytes.put("a", new byte[] {(byte) 0xFF});
-        assertThat(text.keySet().remove("a")).as("nobody asked for the value").isTrue();
+        assertThat(text.keySet().remove("a")).as("the value is not decoded").isTrue();
     }
 }

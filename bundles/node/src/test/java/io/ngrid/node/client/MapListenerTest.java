@@ -27,22 +27,22 @@ import org.junit.jupiter.api.Test;
 class MapListenerTest {
     private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterMap<String, String> map = grid.map("m");
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
     private final MapListener<String, String> listener = new MapListener<>() {
         @Override
         public void onPut(String key, String value, long index) {
-            heard.add(key + "=" + value);
+            events.add(key + "=" + value);
         }
 
         @Override
         public void onRemove(String key, long index) {
-            heard.add("-" + key);
+            events.add("-" + key);
         }
 
         @Override
         public void onClear(long index) {
-            heard.add("clear");
+            events.add("clear");
         }
     };
 
@@ -52,14 +52,14 @@ class MapListenerTest {
         grid.close();
     }
 
-    private void awaitHeard(String... changes) throws InterruptedException {
+    private void awaitEvents(String... changes) throws InterruptedException {
         for (String change : changes) {
-            assertThat(heard.poll(2, TimeUnit.MINUTES)).isEqualTo(change);
+            assertThat(events.poll(2, TimeUnit.MINUTES)).isEqualTo(change);
         }
     }
 
     @Test
-    void changesAreToldInTheirOrder() throws InterruptedException {
+    void deliversChangesInOrder() throws InterruptedException {
         map.put("before", "1");
         try (MapSubscription subscription = map.addListener(listener)) {
             assertThat(subscription.index()).isPositive();
@@ -69,20 +69,20 @@ class MapListenerTest {
             map.remove("a");
             map.clear();
             map.put("b", "1");
-            awaitHeard("a=1", "a=2", "-a", "clear", "b=1");
+            awaitEvents("a=1", "a=2", "-a", "clear", "b=1");
         }
         map.put("b", "2");
-        assertThat(heard).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @Test
-    void whoComesBackGoesOnWhereItWas() throws InterruptedException {
+    void resumesFromIndex() throws InterruptedException {
         grid.raise(FeatureLevel.DELIVERIES);
         map.put("a", "1");
         map.put("b", "1");
         long index;
         try (MapSubscription subscription = map.addListener(listener, 0)) {
-            awaitHeard("a=1", "b=1");
+            awaitEvents("a=1", "b=1");
             await().until(() -> subscription.index() > 0);
             index = subscription.index();
         }
@@ -90,38 +90,38 @@ class MapListenerTest {
         map.remove("b");
         map.put("a", "3");
         try (MapSubscription subscription = map.addListener(listener, index)) {
-            awaitHeard("-b", "a=3");
+            awaitEvents("-b", "a=3");
             map.put("c", "1");
-            awaitHeard("c=1");
+            awaitEvents("c=1");
             await().until(() -> subscription.index() > index);
         }
     }
 
     @Test
-    void belowTheFeatureLevelWhoComesBackHearsOfAllThatThereIs() throws InterruptedException {
+    void resumingBelowFeatureLevelReplaysWholeMap() throws InterruptedException {
         map.put("a", "1");
         map.put("b", "1");
         map.remove("b");
         try (MapSubscription subscription = map.addListener(listener, 3)) {
-            awaitHeard("clear", "a=1");
+            awaitEvents("clear", "a=1");
             await().until(() -> subscription.index() > 3);
         }
     }
 
     @Test
-    void aChangeThatFailsIsToldAgainBeforeTheNextOne() throws InterruptedException {
+    void redeliversFailedChangeBeforeNextOne() throws InterruptedException {
         boolean[] failed = new boolean[1];
         MapListener<String, String> failing = (key, value, index) -> {
             if (!failed[0]) {
                 failed[0] = true;
                 throw new IllegalStateException("not yet");
             }
-            heard.add(key + "=" + value);
+            events.add(key + "=" + value);
         };
         try (MapSubscription subscription = map.addListener(failing, 0)) {
             map.put("a", "1");
             map.put("b", "1");
-            awaitHeard("a=1", "b=1");
+            awaitEvents("a=1", "b=1");
             await().until(() -> subscription.index() > 0);
         }
     }
@@ -130,11 +130,11 @@ class MapListenerTest {
     void changesMadeAfterResumingAreNotMerged() throws InterruptedException {
         map.put("a", "0");
         MapWatch.Subscription subscription =
-                grid.watch.follow("m", 0, change -> heard.add(Codecs.string().decode(change.value())));
+                grid.watch.follow("m", 0, change -> events.add(Codecs.string().decode(change.value())));
         map.put("a", "1");
         map.put("a", "2");
         subscription.tellNews();
-        assertThat(heard).containsExactly("0", "1", "2");
+        assertThat(events).containsExactly("0", "1", "2");
     }
 
     @Test
@@ -143,7 +143,7 @@ class MapListenerTest {
         map.put("a", "1");
         MapSubscription subscription = map.addListener(listener, 1_000);
         map.put("b", "1");
-        awaitHeard("clear", "a=1", "b=1");
+        awaitEvents("clear", "a=1", "b=1");
         await().until(() -> subscription.index() == map.getVersioned("b").version());
     }
 
@@ -156,20 +156,20 @@ class MapListenerTest {
         grid.watch.jumped(old);
         map.addListener(listener, map.getVersioned("b").version());
         map.put("c", "1");
-        awaitHeard("c=1");
+        awaitEvents("c=1");
     }
 
     @Test
-    void aReplayAfterReopeningIsNotHeard() throws InterruptedException {
+    void logReplayAfterReopeningIsNotDelivered() throws InterruptedException {
         grid.raise();
         map.addListener(listener);
         map.put("a", "1");
         GridState checkpoint = grid.state();
         map.put("a", "2");
-        awaitHeard("a=1", "a=2");
+        awaitEvents("a=1", "a=2");
         grid.watch.reopened(checkpoint);
         map.put("b", "1");
-        awaitHeard("b=1");
+        awaitEvents("b=1");
     }
 
     @Test
@@ -182,7 +182,7 @@ class MapListenerTest {
         }
         map.put("b", "1");
         try (MapSubscription subscription = map.addListener(listener, stored)) {
-            awaitHeard("b=1");
+            awaitEvents("b=1");
             await().until(() -> subscription.index() > stored.index());
         }
         MapPosition end =
@@ -193,14 +193,14 @@ class MapListenerTest {
                 new MapPosition(stored.clusterId(), 0),
                 new MapPosition(stored.clusterId(), 1_000))) {
             try (MapSubscription subscription = map.addListener(listener, invalid)) {
-                awaitHeard("clear", "a=1", "b=1");
+                awaitEvents("clear", "a=1", "b=1");
                 await().until(() -> subscription.position().equals(end));
             }
         }
     }
 
     @Test
-    void malformedPositionsAreRefused() {
+    void rejectsMalformedPositions() {
         UUID id = new UUID(1, 1);
         for (String text : List.of("", "7", "1-1-1-1-1:7", id + ":", id + ":-1", id + ":" + "9".repeat(19))) {
             assertThatIllegalArgumentException().isThrownBy(() -> MapPosition.parse(text));
@@ -216,9 +216,9 @@ class MapListenerTest {
                 .write(new CatalogAction.DeleteMap("m", true), grid.timeoutNanos)
                 .join();
         grid.watch
-                .follow("m", index, change -> heard.add(change.key() == null ? "clear" : "other"))
+                .follow("m", index, change -> events.add(change.key() == null ? "clear" : "other"))
                 .tellNews();
-        assertThat(heard).containsExactly("clear");
+        assertThat(events).containsExactly("clear");
     }
 
     @Test
@@ -226,7 +226,7 @@ class MapListenerTest {
         byte[] mebibyte = new byte[1 << 20];
         List<MapWatch.Subscription> subscriptions = new ArrayList<>();
         for (String name : List.of("small", "small", "small", "large")) {
-            subscriptions.add(grid.watch.follow(name, 0, change -> heard.add(name)));
+            subscriptions.add(grid.watch.follow(name, 0, change -> events.add(name)));
         }
         for (int i = 0; i < 32; i++) {
             grid.map(i < 12 ? "small" : "large", Codecs.bytes()).put("k", mebibyte);
@@ -234,44 +234,44 @@ class MapListenerTest {
         for (MapWatch.Subscription subscription : subscriptions) {
             subscription.tellNews();
         }
-        assertThat(heard).filteredOn("small"::equals).hasSize(3 * 12);
-        assertThat(heard).filteredOn("large"::equals).hasSize(1);
+        assertThat(events).filteredOn("small"::equals).hasSize(3 * 12);
+        assertThat(events).filteredOn("large"::equals).hasSize(1);
     }
 
     @Test
     void closeDiscardsTheRestOfABatch() throws InterruptedException {
         map.putAll(Map.of("a", "1", "b", "1"));
-        CompletableFuture<MapSubscription> own = new CompletableFuture<>();
-        own.complete(map.addListener(
+        CompletableFuture<MapSubscription> self = new CompletableFuture<>();
+        self.complete(map.addListener(
                 (key, value, index) -> {
-                    own.join().close();
-                    heard.add(key + " interrupted=" + Thread.interrupted());
+                    self.join().close();
+                    events.add(key + " interrupted=" + Thread.interrupted());
                 },
                 0));
-        assertThat(own.join().awaitTermination(Timeouts.HANG)).isTrue();
-        assertThat(heard).containsExactly("a interrupted=false");
-        assertThat(own.join().index()).isZero();
+        assertThat(self.join().awaitTermination(Timeouts.HANG)).isTrue();
+        assertThat(events).containsExactly("a interrupted=false");
+        assertThat(self.join().index()).isZero();
     }
 
     @Test
-    void whoFallsFarBehindHearsOfTheLatestChangesOnly() throws InterruptedException {
-        CountDownLatch held = new CountDownLatch(1);
+    void laggingListenerReceivesOnlyLatestChanges() throws InterruptedException {
+        CountDownLatch unblock = new CountDownLatch(1);
         MapListener<String, String> slow = (key, value, index) -> {
-            heard.add(key + "=" + value);
-            held.await();
+            events.add(key + "=" + value);
+            unblock.await();
         };
         try (MapSubscription subscription = map.addListener(slow, 0)) {
             map.put("a", "0");
-            awaitHeard("a=0");
+            awaitEvents("a=0");
             List<CompletableFuture<String>> puts = new ArrayList<>();
             for (int i = 1; i <= MapWatch.MAX_CHANGES + 1; i++) {
                 puts.add(map.putAsync("a", String.valueOf(i)));
             }
             puts.forEach(CompletableFuture::join);
-            held.countDown();
-            awaitHeard("a=" + (MapWatch.MAX_CHANGES + 1));
+            unblock.countDown();
+            awaitEvents("a=" + (MapWatch.MAX_CHANGES + 1));
             await().until(() -> subscription.index() > MapWatch.MAX_CHANGES);
         }
-        assertThat(heard).isEmpty();
+        assertThat(events).isEmpty();
     }
 }

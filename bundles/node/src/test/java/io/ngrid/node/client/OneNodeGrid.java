@@ -44,8 +44,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real client, proxy and state machine with a leader that commits at once; one thread for the loop, one for callbacks.
- * The test may silence the leader, make it refuse, or take it away.
+ * The real client, proxy and state machine, with a stub leader that commits immediately. One thread runs the loop and
+ * one the callbacks. A test can silence the leader, make it reject writes, or remove it.
  */
 final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoCloseable {
     private static final Member NODE = new Member(new NodeId("n1"), new StorageId(new UUID(3, 3)));
@@ -62,12 +62,12 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     private final Map<String, Integer> interest = new LinkedHashMap<>();
     private final Map<Long, String> wakes = new HashMap<>();
     private volatile GridState state = GridState.EMPTY;
-    private volatile GridState appliedHere = GridState.EMPTY;
+    private volatile GridState localState = GridState.EMPTY;
     private long logNanos;
     private long epoch;
     private long wakeNumber;
     private boolean silent;
-    private boolean refusing;
+    private boolean rejecting;
     private boolean expiring;
 
     final List<Request> seen = new ArrayList<>();
@@ -101,7 +101,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         return thread;
     }
 
-    // ---- what callers use
+    // ---- handles
 
     ClusterQueue<String> queue(String name) {
         return queue(name, Long.MAX_VALUE);
@@ -148,9 +148,9 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
                 MapSettings.of(name, "string", values.name()), Codecs.string(), values, client, local, timeoutNanos);
     }
 
-    // ---- what the test does to the leader
+    // ---- fault injection
 
-    /** The leader takes requests and neither handles nor answers them. */
+    /** While this is on, the leader queues requests without handling them. */
     void silence(boolean on) {
         run(() -> silent = on);
     }
@@ -168,7 +168,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         });
     }
 
-    /** The silenced leader executes the requests that it has, and its responses are lost. */
+    /** Lets the silenced leader execute its queued requests, and drops the responses. */
     void executeWithoutResponding() {
         run(() -> {
             requests.forEach(this::handle);
@@ -177,13 +177,13 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     void refuse(boolean on) {
-        run(() -> refusing = on);
+        run(() -> rejecting = on);
     }
 
     void loseLeader() {
         run(() -> {
             requests.clear();
-            proxy.leader(null, epoch, "the test took the leader away", now());
+            proxy.leader(null, epoch, "the test removed the leader", now());
         });
     }
 
@@ -195,64 +195,64 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         });
     }
 
-    /** The cluster goes to the latest feature level. */
+    /** Raises the cluster to the latest feature level. */
     void raise() {
         raise(FeatureLevel.LATEST);
     }
 
     void raise(int level) {
         Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(NODE), 0, level);
-        run(() -> take(EntryKind.CONFIGURATION, alone.encode()));
+        run(() -> applyEntry(EntryKind.CONFIGURATION, alone.encode()));
     }
 
-    /** Log time goes on. */
+    /** Advances log time. */
     void pass(Duration time) {
         run(() -> {
             logNanos += time.toNanos();
-            take(EntryKind.TICK, new byte[0]);
+            applyEntry(EntryKind.TICK, new byte[0]);
         });
     }
 
-    private void take(EntryKind kind, byte[] payload) {
+    private void applyEntry(EntryKind kind, byte[] payload) {
         long index = state.appliedIndex() + 1;
         state = state.apply(new LogEntry(index, 1, index + logNanos, kind, payload))
                 .state();
-        appliedHere = state;
+        localState = state;
         wake();
     }
 
-    /** This node has applied the creation of a queue that the cluster knows nothing of. */
+    /** Replaces the local state with one that has a queue which the cluster does not know. */
     void believe(QueueSettings settings) {
         UUID session = new UUID(8, 8);
         Command open = new Command.OpenSession(session, NODE, 1);
         Command create =
                 new Command.Execute(session, 1, 1, List.of(), List.of(), new CatalogAction.CreateQueue(settings));
-        appliedHere = applied(applied(GridState.EMPTY, open).state(), create).state();
+        localState = applied(applied(GridState.EMPTY, open).state(), create).state();
     }
 
     int pending() {
-        return ask(grid -> grid.proxy.pendingCount());
+        return onLoop(grid -> grid.proxy.pendingCount());
     }
 
     int waiters(String queue) {
-        return ask(grid -> grid.proxy.waiters().getOrDefault(queue, 0));
+        return onLoop(grid -> grid.proxy.waiters().getOrDefault(queue, 0));
     }
 
     long count(Class<? extends Request> type) {
-        return ask(grid -> grid.seen.stream().filter(type::isInstance).count());
+        return onLoop(grid -> grid.seen.stream().filter(type::isInstance).count());
     }
 
-    private <T> T ask(Function<OneNodeGrid, T> question) {
-        Future<T> answer = loop.submit(() -> question.apply(this));
+    private <T> T onLoop(Function<OneNodeGrid, T> task) {
+        Future<T> answer = loop.submit(() -> task.apply(this));
         try {
             return answer.get();
         } catch (Exception e) {
-            throw new AssertionError("the loop does not answer", e);
+            throw new AssertionError("the task failed on the loop", e);
         }
     }
 
     private void run(Runnable task) {
-        ask(grid -> {
+        onLoop(grid -> {
             grid.turn(task);
             return true;
         });
@@ -264,7 +264,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         try {
             turnOrThrow(task);
         } catch (RuntimeException | Error e) {
-            e.printStackTrace(); // the executor would keep it to itself
+            e.printStackTrace(); // the executor would swallow it
             throw e;
         }
     }
@@ -302,9 +302,9 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
 
     private Response handle(Request.Write write) {
         wakes.remove(write.wake());
-        if (refusing) {
+        if (rejecting) {
             return new Response.NotExecuted(
-                    write.session(), write.sequence(), Response.Refused.NO_QUORUM, "only n1 is there");
+                    write.session(), write.sequence(), Response.Refused.NO_QUORUM, "only n1 is reachable");
         }
         Outcome outcome = apply(new Command.Execute(
                 write.session(), write.sequence(), write.floor(), write.closed(), List.of(), write.action()));
@@ -328,7 +328,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     private Outcome apply(Command command) {
         Applied applied = applied(state, command);
         state = applied.state();
-        appliedHere = state;
+        localState = state;
         watch.applied(state, applied.changes());
         applied.bodies()
                 .forEach(change ->
@@ -381,7 +381,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
 
     @Override
     public GridState state() {
-        return appliedHere;
+        return localState;
     }
 
     @Override

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** A proxy, a leader whose part the test plays, and a clock that the test moves. */
+/** Drives a proxy. The test plays the leader and controls the clock. */
 final class ProxyScript implements ClientProxy.Out {
     static final long MILLI = 1_000_000;
     static final long TIMEOUT = 10_000;
@@ -24,7 +24,7 @@ final class ProxyScript implements ClientProxy.Out {
     /** Monotonic time wraps around soon after the start of each test. */
     private static final long START = Long.MAX_VALUE - 30 * MILLI;
 
-    private static final Pending.Owner NOBODY = Pending.Owner.unconcerned(0);
+    private static final Pending.Owner NO_OWNER = Pending.Owner.unconcerned(0);
 
     private final List<String> sent = new ArrayList<>();
     private int sessions = 1;
@@ -43,7 +43,7 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     PendingWrite offer(String element, long timeoutMillis) {
-        return submit(new PendingWrite(offerOf(element), now, 0, timeoutMillis * MILLI, NOBODY));
+        return submit(new PendingWrite(offerOf(element), now, 0, timeoutMillis * MILLI, NO_OWNER));
     }
 
     PendingWrite offerOfBytes(int size) {
@@ -61,20 +61,21 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     PendingWrite poll() {
-        return submit(new PendingWrite(new QueueAction.Poll("q", 1), now, 0, TIMEOUT * MILLI, NOBODY));
+        return submit(new PendingWrite(new QueueAction.Poll("q", 1), now, 0, TIMEOUT * MILLI, NO_OWNER));
     }
 
     PendingWrite receive() {
         DeliveryAction receive = new DeliveryAction.Receive("q", 2, 1_000 * MILLI);
-        return submit(new PendingWrite(receive, now, 0, TIMEOUT * MILLI, NOBODY));
+        return submit(new PendingWrite(receive, now, 0, TIMEOUT * MILLI, NO_OWNER));
     }
 
     PendingWrite pollWaiting(long waitMillis) {
-        return submit(new PendingWrite(new QueueAction.Poll("q", 1), now, waitMillis * MILLI, TIMEOUT * MILLI, NOBODY));
+        return submit(
+                new PendingWrite(new QueueAction.Poll("q", 1), now, waitMillis * MILLI, TIMEOUT * MILLI, NO_OWNER));
     }
 
     PendingWrite offerWaiting(String element, long waitMillis) {
-        return submit(new PendingWrite(offerOf(element), now, waitMillis * MILLI, TIMEOUT * MILLI, NOBODY));
+        return submit(new PendingWrite(offerOf(element), now, waitMillis * MILLI, TIMEOUT * MILLI, NO_OWNER));
     }
 
     PendingRead size() {
@@ -82,11 +83,11 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     PendingRead size(long timeoutMillis) {
-        return submit(new PendingRead(new Query.QueueSize("q"), now, timeoutMillis * MILLI, NOBODY));
+        return submit(new PendingRead(new Query.QueueSize("q"), now, timeoutMillis * MILLI, NO_OWNER));
     }
 
     PendingRead get(int keyBytes) {
-        return submit(new PendingRead(new Query.Get("m", new byte[keyBytes]), now, TIMEOUT * MILLI, NOBODY));
+        return submit(new PendingRead(new Query.Get("m", new byte[keyBytes]), now, TIMEOUT * MILLI, NO_OWNER));
     }
 
     private <P extends Pending<?>> P submit(P call) {
@@ -108,7 +109,7 @@ final class ProxyScript implements ClientProxy.Out {
         proxy.leader(new NodeId(node), ++epoch, "", now);
     }
 
-    /** A leader that has opened the session; what was sent so far is forgotten. */
+    /** Connects a leader, opens the session, and clears the recorded requests. */
     ProxyScript led() {
         leader("n3");
         answer(new Response.Opened(session(sessions)));
@@ -132,7 +133,7 @@ final class ProxyScript implements ClientProxy.Out {
         answer(new Response.Executed(session(sessions), sequence, result, List.of()));
     }
 
-    /** This node has applied an operation that is on enough disks. */
+    /** Reports that this node has applied an operation which is on enough disks. */
     void applied(int session, long sequence, Result result) {
         Command command =
                 new Command.Execute(session(session), sequence, 1, List.of(), List.of(), new QueueAction.Poll("q", 1));
@@ -167,7 +168,7 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     void refused(long sequence, Response.Refused reason) {
-        answer(new Response.NotExecuted(session(sessions), sequence, reason, "said the leader"));
+        answer(new Response.NotExecuted(session(sessions), sequence, reason, "rejected by the leader"));
     }
 
     void gap(long sequence, long from) {
@@ -178,7 +179,7 @@ final class ProxyScript implements ClientProxy.Out {
         answer(new Response.Wake("q", false, number));
     }
 
-    /** Moves the clock, with a tick whenever the proxy wants one. */
+    /** Advances the clock, and ticks the proxy at each of its deadlines. */
     void pass(long millis) {
         passNanos(millis * MILLI);
     }
@@ -200,9 +201,9 @@ final class ProxyScript implements ClientProxy.Out {
         proxy.close(now);
     }
 
-    // ---- what it did
+    // ---- recorded requests
 
-    /** What was sent since the last call. */
+    /** Returns the requests sent since the last call. */
     List<String> sent() {
         List<String> copy = List.copyOf(sent);
         sent.clear();

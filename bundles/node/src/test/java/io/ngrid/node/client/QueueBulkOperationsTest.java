@@ -37,7 +37,7 @@ class QueueBulkOperationsTest {
         return IntStream.range(0, count).mapToObj(Integer::toString).toList();
     }
 
-    /** The queue with a competitor that runs before each request of a type. */
+    /** A handle that runs a competing task before each request of a type. */
     private ClusterQueue<String> interleaved(Class<?> request, Runnable competitor) {
         AtomicInteger requests = new AtomicInteger();
         GridClient client = (GridClient) Proxy.newProxyInstance(
@@ -55,7 +55,7 @@ class QueueBulkOperationsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 100, 101, 250})
-    void an_iterator_omits_later_offers(int size) {
+    void iteratorOmitsLaterOffers(int size) {
         queue.offerAll(numbers(size));
         Iterator<String> iterator = queue.iterator();
         queue.offer("later");
@@ -63,7 +63,7 @@ class QueueBulkOperationsTest {
     }
 
     @Test
-    void an_iterator_reaches_the_last_element_across_gaps() {
+    void iteratorReachesLastElementAcrossGaps() {
         grid.raise();
         for (String element : numbers(150)) {
             queue.offer(element);
@@ -73,14 +73,14 @@ class QueueBulkOperationsTest {
     }
 
     @Test
-    void a_faster_producer_does_not_keep_a_scan_running() {
+    void scanTerminatesDespiteFasterProducer() {
         queue.offerAll(numbers(250));
         assertThat(interleaved(Query.class, () -> queue.offerAll(numbers(101))).contains("absent"))
                 .isFalse();
     }
 
     @Test
-    void drainTo_does_not_replace_elements_that_others_took_with_newer_ones() {
+    void drainToOmitsLaterOffersAfterConcurrentPolls() {
         queue.offerAll(numbers(1_500));
         List<String> drained = new ArrayList<>() {
             @Override
@@ -113,7 +113,7 @@ class QueueBulkOperationsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {FeatureLevel.DELIVERIES, FeatureLevel.LATEST})
-    void redrive_ends_although_a_worker_rejects_the_elements_again(int level) {
+    void redriveTerminatesWhenWorkerRejectsElementsAgain(int level) {
         grid.raise(level);
         queue.offerAll(numbers(1_100));
         rejectAll();
@@ -128,7 +128,7 @@ class QueueBulkOperationsTest {
     }
 
     @Test
-    void redrive_omits_elements_that_become_dead_letters_between_its_pages() throws Exception {
+    void redriveOmitsDeadLettersAddedBetweenPages() throws Exception {
         grid.raise();
         queue.offerAll(numbers(1_001));
         rejectAll();
@@ -148,7 +148,7 @@ class QueueBulkOperationsTest {
     }
 
     @Test
-    void redrive_from_a_legacy_queue_omits_later_dead_letters() {
+    void legacyRedriveOmitsLaterDeadLetters() {
         grid.raise(FeatureLevel.DELIVERIES - 1);
         queue.clear();
         ClusterQueue<byte[]> letters = grid.bytesQueue("q.dlq");
@@ -160,7 +160,7 @@ class QueueBulkOperationsTest {
     }
 
     @Test
-    void null_is_in_no_queue() {
+    void neverContainsNull() {
         queue.offer("a");
         assertThat(queue.contains(null)).isFalse();
         assertThat(queue.containsAll(Collections.singleton(null))).isFalse();

@@ -20,7 +20,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What leaves the queue by drainTo is in the collection or in the exception; what goes back to the queue has an end. */
+/**
+ * Every element that drainTo removes ends up in the collection or in the exception, and a drain that feeds back into
+ * the queue terminates.
+ */
 class QueueDrainTest {
     private final OneNodeGrid grid = new OneNodeGrid();
     private final ClusterQueue<String> queue = grid.queue("q");
@@ -31,13 +34,13 @@ class QueueDrainTest {
     }
 
     @Test
-    void whatAFullCollectionDoesNotTakeStaysInTheQueue() {
+    void leavesElementsInQueueWhenTargetIsFull() {
         queue.addAll(List.of("1", "2", "3", "4", "5", "6"));
         BlockingQueue<String> batch = new ArrayBlockingQueue<>(2);
         assertThatThrownBy(() -> queue.drainTo(batch))
                 .isInstanceOfSatisfying(
                         DrainException.class, e -> assertThat(e.elements()).isEmpty())
-                .hasMessageContaining("stays in queue q");
+                .hasMessageContaining("stay in queue q");
         assertThat(batch).containsExactly("1", "2");
         assertThat(queue).containsExactly("3", "4", "5", "6");
         batch.clear();
@@ -46,29 +49,29 @@ class QueueDrainTest {
     }
 
     @Test
-    void whatACollectionRefusesIsInTheException() {
+    void exceptionCarriesElementsThatTargetRejects() {
         queue.addAll(List.of("1", "2", "no", "4"));
-        List<String> fussy = new ArrayList<>() {
+        List<String> rejecting = new ArrayList<>() {
             @Override
             public boolean add(String element) {
                 if (element.equals("no")) {
-                    throw new ClassCastException("I do not like it");
+                    throw new ClassCastException("invalid element");
                 }
                 return super.add(element);
             }
         };
-        assertThatThrownBy(() -> queue.drainTo(fussy))
+        assertThatThrownBy(() -> queue.drainTo(rejecting))
                 .isInstanceOfSatisfying(
                         DrainException.class, e -> assertThat(e.elements()).isEqualTo(List.of("no", "4")))
-                .hasMessageContaining("I do not like it")
+                .hasMessageContaining("invalid element")
                 .hasCauseInstanceOf(ClassCastException.class);
-        assertThat(fussy).containsExactly("1", "2");
+        assertThat(rejecting).containsExactly("1", "2");
         assertThat(queue).isEmpty();
     }
 
-    /** Its refusal must not hide an element that nobody can read. */
+    /** The collection's failure must not hide an undecodable element. */
     @Test
-    void aRefusalTellsOfElementsThatCannotBeDecodedToo() {
+    void exceptionAlsoReportsUndecodableElements() {
         queue.addAll(List.of("bad", "b"));
         Codec<String> reader = new Codec<>() {
             @Override
@@ -84,7 +87,7 @@ class QueueDrainTest {
             @Override
             public String decode(byte[] bytes) {
                 if (bytes.length == 3) {
-                    throw new IllegalArgumentException("I do not like it");
+                    throw new IllegalArgumentException("invalid element");
                 }
                 return Codecs.string().decode(bytes);
             }
@@ -98,7 +101,7 @@ class QueueDrainTest {
     }
 
     @Test
-    void aCollectionThatCannotBeChangedGetsNothing() {
+    void pollsNothingForUnmodifiableTarget() {
         queue.add("a");
         assertThatThrownBy(() -> queue.drainTo(List.of())).isInstanceOf(UnsupportedOperationException.class);
         assertThatThrownBy(() -> queue.drainTo(Collections.unmodifiableList(new ArrayList<>())))
@@ -107,7 +110,7 @@ class QueueDrainTest {
     }
 
     @Test
-    void aQueueIsNotDrainedIntoNorAddedToItself() {
+    void rejectsDrainingOrAddingQueueToItself() {
         queue.addAll(List.of("a", "b"));
         for (ClusterQueue<String> itself : List.of(queue, grid.queue("q"))) {
             assertThatThrownBy(() -> queue.drainTo(itself)).isInstanceOf(IllegalArgumentException.class);
@@ -117,9 +120,9 @@ class QueueDrainTest {
         assertThat(queue).containsExactly("a", "b");
     }
 
-    /** A wrapper does not tell what it wraps. */
+    /** A wrapper hides that the target is the queue itself. */
     @Test
-    void whatLeadsBackToTheQueueHasAnEnd() {
+    void terminatesWhenTargetWrapsTheQueue() {
         queue.addAll(List.of("a", "b"));
         Collection<String> wrapped = Collections.synchronizedCollection(queue);
         assertThat(queue.drainTo(wrapped)).isEqualTo(2);
@@ -131,7 +134,7 @@ class QueueDrainTest {
     }
 
     @Test
-    void oneQueueIsDrainedIntoAnother() {
+    void drainsIntoAnotherDistributedQueue() {
         queue.addAll(IntStream.range(0, 1_500).mapToObj(Integer::toString).toList());
         ClusterQueue<String> last = new ClusterQueue<>(
                 new QueueSettings("last", "string", List.of(), 3, FullPolicy.DROP_OLDEST),
@@ -143,7 +146,7 @@ class QueueDrainTest {
     }
 
     @Test
-    void addAllFillsTheQueueToTheBrim() {
+    void addAllFillsQueueToCapacityBeforeThrowing() {
         ClusterQueue<String> small = grid.queue("small", 3);
         assertThat(small.addAll(List.of())).isFalse();
         assertThatThrownBy(() -> small.addAll(List.of("a", "b", "c", "d")))
@@ -154,9 +157,9 @@ class QueueDrainTest {
         assertThat(queue).as("all are encoded before one is sent").isEmpty();
     }
 
-    /** Its size at the beginning would be a promise, and toList fails when it is broken. */
+    /** If the spliterator reported the initial size, toList would fail when the size changes. */
     @Test
-    void aStreamSurvivesThatOthersTake() {
+    void streamToleratesConcurrentPolls() {
         queue.addAll(IntStream.range(0, 250).mapToObj(Integer::toString).toList());
         assertThat(queue.stream().peek(element -> queue.poll()).toList()).startsWith("0", "1");
     }

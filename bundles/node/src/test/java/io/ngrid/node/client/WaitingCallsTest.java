@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Calls that wait for an element or for room [S5]. */
+/** Tests calls that wait for an element or for free capacity [S5]. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WaitingCallsTest {
     private final ProxyScript script = new ProxyScript().led();
 
     @Test
-    void aPollOfAnEmptyQueueWaitsForAWakeAndProposesAnew() {
+    void pollOfEmptyQueueWaitsForWakeAndProposesAgain() {
         CompletableFuture<GridClient.Done> poll = script.pollWaiting(5_000);
         assertThat(script.sent()).containsExactly("write 1 floor 1 poll");
         script.empty(1);
@@ -41,9 +41,9 @@ class WaitingCallsTest {
         assertThat(offer.join().result()).isEqualTo(new Result.Flag(true));
     }
 
-    /** It may need less than the first one, for which there is too little room. */
+    /** The next offer may need less capacity than the one that did not fit. */
     @Test
-    void afterAVainOfferTheNextOneTriesIt() {
+    void wakesNextOfferWhenFirstDoesNotFit() {
         CompletableFuture<GridClient.Done> first = script.offerWaiting("a", 5_000);
         CompletableFuture<GridClient.Done> second = script.offerWaiting("b", 5_000);
         script.full(1);
@@ -57,7 +57,7 @@ class WaitingCallsTest {
     }
 
     @Test
-    void anElementThatIsThereIsTakenAtOnce() {
+    void takesAvailableElementImmediately() {
         CompletableFuture<GridClient.Done> poll = script.pollWaiting(5_000);
         script.polled(1, "x");
         assertThat(poll.join().bodies()).hasSize(1);
@@ -65,7 +65,7 @@ class WaitingCallsTest {
     }
 
     @Test
-    void whoeverWaitsLongestIsWokenFirstAndAVainProposalCostsNoTurn() {
+    void wakesLongestWaiterFirstEvenAfterEmptyPoll() {
         PendingWrite first = script.pollWaiting(5_000);
         PendingWrite second = script.pollWaiting(5_000);
         script.empty(1);
@@ -80,25 +80,25 @@ class WaitingCallsTest {
     }
 
     @Test
-    void aWakeThatNobodyWaitsForIsDeclined() {
+    void declinesWakeWithoutWaiter() {
         script.wake(7);
         assertThat(script.sent()).containsExactly("decline 7");
     }
 
     @Test
-    void nothingIsTakenForACallerThatIsGone() {
-        PendingWrite gone = script.pollWaiting(5_000);
+    void doesNotPollForCancelledCaller() {
+        PendingWrite cancelled = script.pollWaiting(5_000);
         script.empty(1);
         script.sent();
-        gone.cancel(false); // the loop has not heard of it yet
+        cancelled.cancel(false); // the event loop has not seen the cancellation yet
         script.wake(7);
         assertThat(script.sent()).containsExactly("decline 7", "interest elements 0");
-        script.withdraw(gone);
+        script.withdraw(cancelled);
         assertThat(script.proxy.pendingCount()).isZero();
     }
 
     @Test
-    void aCallerThatLeavesIsTakenOffTheList() {
+    void removesWithdrawnCallFromWaitList() {
         PendingWrite poll = script.pollWaiting(5_000);
         script.empty(1);
         script.sent();
@@ -108,7 +108,7 @@ class WaitingCallsTest {
     }
 
     @Test
-    void H02_aWaitEndsWithTheEmptyAnswer() {
+    void H02_expiredWaitReturnsEmptyResult() {
         CompletableFuture<GridClient.Done> poll = script.pollWaiting(100);
         CompletableFuture<GridClient.Done> offer = script.offerWaiting("a", 100);
         script.empty(1);
@@ -121,7 +121,7 @@ class WaitingCallsTest {
     }
 
     @Test
-    void aProposalUnderWayAtTheEndOfTheWaitIsWaitedFor() {
+    void awaitsProposalInFlightWhenWaitExpires() {
         PendingWrite poll = script.pollWaiting(100);
         script.empty(1);
         script.wake(7);
@@ -132,7 +132,7 @@ class WaitingCallsTest {
     }
 
     @Test
-    void aVainProposalAfterTheEndOfTheWaitIsTheEmptyAnswer() {
+    void emptyPollAfterWaitExpiredCompletesCall() {
         PendingWrite poll = script.pollWaiting(100);
         script.empty(1);
         script.wake(7);
@@ -142,14 +142,14 @@ class WaitingCallsTest {
     }
 
     @Test
-    void aProposalOfUnknownOutcomeIsOfUnknownOutcome() {
+    void unansweredProposalTimesOut() {
         PendingWrite poll = script.pollWaiting(100);
         script.pass(ProxyScript.TIMEOUT);
         assertThat(errorOf(poll)).isInstanceOf(OperationTimeoutException.class);
     }
 
     @Test
-    void aNewLeaderIsToldWhoWaitsAndOldWakesAreVoid() {
+    void reportsWaitersToNewLeaderAndDropsOldWakes() {
         PendingWrite first = script.pollWaiting(5_000);
         script.pollWaiting(5_000);
         script.empty(1);
@@ -166,11 +166,11 @@ class WaitingCallsTest {
     }
 
     @Test
-    void aWakeGoesBackIfItsProposalNeverLeaves() {
+    void declinesWakeWhenItsProposalIsNeverSent() {
         PendingWrite poll = script.pollWaiting(5_000);
         script.empty(1);
         script.offer("a");
-        script.refused(2, Refused.OVERLOADED); // holds the line
+        script.refused(2, Refused.OVERLOADED); // blocks the queued writes
         script.wake(7);
         script.sent();
         script.withdraw(poll);
@@ -179,7 +179,7 @@ class WaitingCallsTest {
     }
 
     @Test
-    void closingEndsThoseThatWait() {
+    void closeFailsWaitingCalls() {
         PendingWrite poll = script.pollWaiting(5_000);
         script.empty(1);
         script.close();

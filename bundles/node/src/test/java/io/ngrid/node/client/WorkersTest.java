@@ -30,10 +30,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Workers on real threads, at the first feature level that has them. Leases and retry delays end only when a test advances log time. */
+/**
+ * Runs workers on real threads, at the first feature level that supports them. Leases and retry delays expire only when
+ * a test advances log time.
+ */
 class WorkersTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final ConsumerSettings IMPATIENT = new ConsumerSettings(1, 0, SECOND, SECOND);
+    private static final ConsumerSettings SHORT_LIMITS = new ConsumerSettings(1, 0, SECOND, SECOND);
     private static final List<String> FIVE = List.of("1", "2", "3", "4", "5");
 
     private final OneNodeGrid grid = new OneNodeGrid();
@@ -113,7 +116,7 @@ class WorkersTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 5", "1, 4, 0", "3, 4, 5"})
-    void strict_order_holds(int workers, int concurrency, int prefetch) {
+    void preservesStrictOrder(int workers, int concurrency, int prefetch) {
         set(DeliverySettings.UNSET.withStrict(true));
         gate.complete(true);
         queue.offerAll(FIVE);
@@ -125,7 +128,7 @@ class WorkersTest {
     }
 
     @Test
-    void a_queue_may_become_strict_while_a_worker_waits_for_a_batch() {
+    void queueMayBecomeStrictWhileWorkerWaitsForBatch() {
         gate.complete(true);
         consume(ConsumerSettings.DEFAULT.withConcurrency(4).withPrefetch(5), failingOnceAt("2"));
         queue.offer("0");
@@ -138,7 +141,7 @@ class WorkersTest {
     }
 
     @Test
-    void elements_prefetched_before_the_queue_became_strict_do_not_overtake_a_failed_one() {
+    void prefetchedElementsDoNotOvertakeFailedOneOnceQueueIsStrict() {
         queue.offerAll(FIVE);
         consume(ConsumerSettings.DEFAULT.withPrefetch(5), failingOnceAt("2"));
         await().until(() -> counts().inFlight() == 5 && grid.waiters("jobs") == 1);
@@ -149,10 +152,10 @@ class WorkersTest {
     }
 
     @Test
-    void a_hung_listener_is_interrupted_and_its_attempt_fails_when_it_returns() {
+    void interruptsHungListenerAndFailsAttemptWhenItReturns() {
         set(DeliverySettings.UNSET.withStrict(true).withMaxDeliveries(1));
         queue.offerAll(FIVE);
-        consume(IMPATIENT.withConcurrency(3).withPrefetch(2), element -> {
+        consume(SHORT_LIMITS.withConcurrency(3).withPrefetch(2), element -> {
             try {
                 if (element.equals("2")) {
                     gate.get();
@@ -169,11 +172,11 @@ class WorkersTest {
     }
 
     @Test
-    void hung_threads_are_replaced_up_to_the_limit_and_then_the_worker_is_suspended_until_they_return() {
+    void replacesHungThreadsUpToLimitThenSuspendsUntilTheyReturn() {
         int limit = ConsumerSettings.MAX_HUNG_THREADS;
         queue.offerAll(Collections.nCopies(limit, "hangs"));
         queue.offer("1");
-        QueueConsumer consumer = consume(IMPATIENT.withConcurrency(limit).withPrefetch(2), element -> {
+        QueueConsumer consumer = consume(SHORT_LIMITS.withConcurrency(limit).withPrefetch(2), element -> {
             if (element.equals("hangs")) {
                 gate.join();
             } else {
@@ -198,9 +201,9 @@ class WorkersTest {
     }
 
     @Test
-    void a_listener_that_hangs_after_its_acknowledgement_is_replaced_too() {
+    void replacesListenerThatHangsAfterAck() {
         queue.offerAll(List.of("1", "2"));
-        consume(IMPATIENT, (DeliveryListener<String>) delivery -> {
+        consume(SHORT_LIMITS, (DeliveryListener<String>) delivery -> {
             delivery.ack();
             done.add(delivery.element());
             gate.join();
@@ -210,7 +213,7 @@ class WorkersTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_hung_codec_neither_stops_the_worker_nor_rejects_the_element(boolean interruptible) {
+    void hungCodecNeitherStopsWorkerNorRejectsElement(boolean interruptible) {
         Codec<String> codec = new Codec<>() {
             @Override
             public String name() {
@@ -235,7 +238,7 @@ class WorkersTest {
         queue.offerAll(List.of("hangs", "1"));
         consumers.add(QueueConsumer.start(
                 new ClusterQueue<>(QueueSettings.of("jobs", "string"), codec, grid.client, grid.timeoutNanos),
-                IMPATIENT,
+                SHORT_LIMITS,
                 done::add));
         awaitDone(List.of("1"));
         gate.complete(true);
@@ -255,7 +258,7 @@ class WorkersTest {
     }
 
     @Test
-    void a_call_does_not_inherit_what_the_previous_one_did_to_its_thread() {
+    void resetsThreadStateBetweenCalls() {
         queue.offerAll(List.of("1", "2"));
         consume(ConsumerSettings.DEFAULT.withPrefetch(1), element -> {
             Thread thread = Thread.currentThread();
@@ -271,10 +274,10 @@ class WorkersTest {
     }
 
     @Test
-    void a_listener_that_closes_its_consumer_keeps_its_lease() {
-        CompletableFuture<QueueConsumer> own = new CompletableFuture<>();
-        own.complete(consume(ConsumerSettings.DEFAULT.withLease(SECOND), element -> {
-            own.join().close();
+    void listenerThatClosesItsConsumerKeepsItsLease() {
+        CompletableFuture<QueueConsumer> self = new CompletableFuture<>();
+        self.complete(consume(ConsumerSettings.DEFAULT.withLease(SECOND), element -> {
+            self.join().close();
             done.add(element);
             gate.join();
         }));
@@ -288,7 +291,7 @@ class WorkersTest {
     }
 
     @Test
-    void the_order_is_read_from_the_cluster_only_if_this_node_has_not_applied_the_receive() throws Exception {
+    void readsStrictnessFromClusterOnlyWhenLocalStateLags() throws Exception {
         set(DeliverySettings.UNSET.withStrict(true));
         queue.offerAll(FIVE);
         assertThat(queue.receive(5, Duration.ZERO, SECOND)).hasSize(5);

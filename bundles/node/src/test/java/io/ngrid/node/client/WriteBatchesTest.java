@@ -11,13 +11,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What is sent together. */
 class WriteBatchesTest {
     private static final UUID SESSION = new UUID(0, 1);
 
     private final List<Request> sent = new ArrayList<>();
-    private boolean isKnown = true;
-    private final WriteBatches batches = new WriteBatches(() -> isKnown, sent::add);
+    private boolean supported = true;
+    private final WriteBatches batches = new WriteBatches(() -> supported, sent::add);
     private long sequence;
 
     private Request.Write send(Action action, boolean resent, long wake) {
@@ -44,7 +43,7 @@ class WriteBatchesTest {
     }
 
     @Test
-    void theWritesOfATurnAreOneRequest() {
+    void combinesWritesOfOneIteration() {
         List<Request> writes = List.of(
                 send(offer("a", 1)),
                 send(offer("a", 2)),
@@ -61,14 +60,14 @@ class WriteBatchesTest {
     }
 
     @Test
-    void oneByItselfIsSentAsBefore() {
+    void sendsSingleWriteUnbatched() {
         Request write = send(offer("a", 1));
         batches.flush();
         assertThat(sent).containsExactly(write);
     }
 
     @Test
-    void whatMayHaveBeenExecutedOrAnswersAWakeGoesAlone() {
+    void sendsResentAndWokenWritesAlone() {
         send(offer("a", 1));
         send(offer("a", 1), true, 0);
         send(new QueueAction.Poll("a", 1), false, 7);
@@ -87,7 +86,7 @@ class WriteBatchesTest {
     }
 
     @Test
-    void aBatchHasABound() {
+    void limitsBatchSize() {
         for (int i = 0; i < 5; i++) {
             send(offer("a", 100_000));
         }
@@ -96,15 +95,15 @@ class WriteBatchesTest {
     }
 
     @Test
-    void olderClustersAreSentOneWriteAtATime() {
-        isKnown = false;
+    void doesNotBatchBelowFeatureLevel() {
+        supported = false;
         send(offer("a", 1));
         send(offer("a", 1));
         assertThat(sizes()).containsExactly(1, 1);
     }
 
     @Test
-    void whatIsForgottenIsNotSent() {
+    void doesNotSendDiscardedWrites() {
         send(offer("a", 1));
         batches.forget();
         assertThat(sizes()).isEmpty();

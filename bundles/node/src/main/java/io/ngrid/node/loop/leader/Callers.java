@@ -23,7 +23,8 @@ final class Callers {
     /** Returns the busiest node if it has changed, otherwise null. */
     @Nullable
     Member next(long nowNanos) {
-        boolean tooEarly = busiest != null && nowNanos - evaluatedNanos < PERIOD_NANOS; // the clock has an arbitrary origin
+        boolean tooEarly =
+                busiest != null && nowNanos - evaluatedNanos < PERIOD_NANOS; // the clock has an arbitrary origin
         if (writes.isEmpty() || tooEarly) {
             return null;
         }

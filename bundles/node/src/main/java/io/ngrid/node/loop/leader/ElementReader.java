@@ -80,7 +80,8 @@ public final class ElementReader {
         reader.execute(() -> {
             readNow(queue, sequences, maxBytes, false, done, failed);
             if (readsAhead) {
-                Map<Long, byte[]> next = bodies.readAhead(queue, sequences.get(sequences.size() - 1) + 1, READ_AHEAD_BYTES);
+                Map<Long, byte[]> next =
+                        bodies.readAhead(queue, sequences.get(sequences.size() - 1) + 1, READ_AHEAD_BYTES);
                 loop.execute(() -> addToCache(queue, next));
             }
         });

@@ -64,13 +64,13 @@ class ActionLimitsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void anActionIsRefusedByExactlyItsLimits(Row row) {
+    void actionIsRejectedByExactlyItsLimits(Row row) {
         for (Sent sent : Sent.values()) {
-            assertThat(new Cluster().refuses(row.action(), sent))
+            assertThat(new Cluster().rejects(row.action(), sent))
                     .as("%s, below all limits", sent)
                     .isFalse();
             assertThat(Stream.of(Limit.values())
-                            .filter(limit -> new Cluster().at(limit).refuses(row.action(), sent)))
+                            .filter(limit -> new Cluster().at(limit).rejects(row.action(), sent)))
                     .as("%s", sent)
                     .containsExactlyInAnyOrderElementsOf(row.refusedAt());
         }
@@ -106,16 +106,16 @@ class ActionLimitsTest {
         long executed = cluster.sequence;
         cluster.run(new MapAction.Remove("m", new byte[] {'b'}, null));
         cluster.at(Limit.MAP_MEMORY).sequence = executed - 1;
-        assertThat(cluster.refuses(large, Sent.RESENT)).isFalse();
+        assertThat(cluster.rejects(large, Sent.RESENT)).isFalse();
     }
 
     @Test
     void theLastElementBelowEachHeldLimitIsAccepted() {
         assertThat(new Cluster()
                         .holding(1_999_999)
-                        .refuses(new QueueAction.OfferDelayed("q", BODY, MINUTE), Sent.FIRST))
+                        .rejects(new QueueAction.OfferDelayed("q", BODY, MINUTE), Sent.FIRST))
                 .isFalse();
-        assertThat(new Cluster().holding(2_099_999).refuses(new DeliveryAction.Bury("q", BODY, "why"), Sent.FIRST))
+        assertThat(new Cluster().holding(2_099_999).rejects(new DeliveryAction.Bury("q", BODY, "why"), Sent.FIRST))
                 .isFalse();
     }
 
@@ -139,7 +139,7 @@ class ActionLimitsTest {
         }
 
         Cluster run(Action action) {
-            assertThat(refuses(action, Sent.FIRST)).as("%s", action).isFalse();
+            assertThat(rejects(action, Sent.FIRST)).as("%s", action).isFalse();
             return this;
         }
 
@@ -194,7 +194,7 @@ class ActionLimitsTest {
             return this;
         }
 
-        boolean refuses(Action action, Sent sent) {
+        boolean rejects(Action action, Sent sent) {
             if (sent == Sent.BATCHED) {
                 script.writeTogether(sequence + 1, new MapAction.Remove("m", new byte[] {'x'}, null), action);
                 sequence += 2;
@@ -203,9 +203,9 @@ class ActionLimitsTest {
             }
             script.commit();
             for (Response response : script.answers()) {
-                if (response instanceof Response.NotExecuted refusal) {
-                    // The proxy retries any other refusal, which would block the acknowledgements queued after it.
-                    assertThat(refusal.reason()).isEqualTo(Response.Refused.STORAGE_FULL);
+                if (response instanceof Response.NotExecuted rejection) {
+                    // The proxy retries any other rejection, which would block the acknowledgements queued after it.
+                    assertThat(rejection.reason()).isEqualTo(Response.Refused.STORAGE_FULL);
                     return true;
                 }
             }

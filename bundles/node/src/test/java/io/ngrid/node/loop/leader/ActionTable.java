@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Every action with its feature level and the limits that refuse it, in the state that {@link ActionLimitsTest} prepares. */
+/**
+ * Every action with its feature level and the limits that reject it, in the state that {@link ActionLimitsTest}
+ * prepares.
+ */
 final class ActionTable {
     enum Limit {
         DISK,

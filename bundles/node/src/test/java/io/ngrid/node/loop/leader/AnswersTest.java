@@ -13,14 +13,14 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** [R7] What a leader reads for a peer that takes its answers slowly, or not at all. */
+/** Tests how much a leader reads for a peer that consumes its responses slowly or not at all [R7]. */
 class AnswersTest {
     private static final int MIB = 1 << 20;
     private static final int ELEMENTS = 60;
 
     private final LeaderScript leader = LeaderScript.ready();
 
-    /** A queue of elements of 1 MiB each, at a leader whose answers find no room from now on. */
+    /** Fills the queue with elements of 1 MiB, and then blocks the send buffer. */
     private void fillAndStall() {
         leader.write(1, new QueueAction.Offer("q", Collections.nCopies(ELEMENTS, new byte[] {1})));
         leader.commit();
@@ -35,7 +35,7 @@ class AnswersTest {
     }
 
     @Test
-    void ofALargeBatchTheNextPartIsReadWhenTheOneBeforeHasFoundRoom() {
+    void readsNextPartOnlyAfterPreviousOneWasAccepted() {
         fillAndStall();
         poll(2, ELEMENTS);
         assertThat(leader.bodies.bytesRead).isEqualTo(4 * MIB);
@@ -46,7 +46,7 @@ class AnswersTest {
     }
 
     @Test
-    void thePartsOfALargeBatchComeInTheirOrderWithNothingLeftOut() {
+    void sendsAllPartsOfLargeResultInOrder() {
         fillAndStall();
         poll(2, ELEMENTS);
         List<Response> answers = drained();
@@ -63,7 +63,7 @@ class AnswersTest {
     }
 
     @Test
-    void ofManyPollsOnlyAFewAreReadBeforeThereIsRoomForThem() {
+    void limitsReadsWhileSendBufferIsFull() {
         fillAndStall();
         for (int i = 0; i < ELEMENTS; i++) {
             poll(2 + i, 1);
@@ -73,7 +73,7 @@ class AnswersTest {
     }
 
     @Test
-    void aSmallAnswerNeedNotWaitForAllOfALargeOne() {
+    void smallResponseDoesNotWaitForWholeLargeOne() {
         fillAndStall();
         poll(2, ELEMENTS - 1);
         poll(3, 1);
@@ -95,7 +95,7 @@ class AnswersTest {
     }
 
     @Test
-    void whatWaitsForANodeThatGoesAwayIsNotReadAnyMore() {
+    void stopsReadingForDisconnectedNode() {
         fillAndStall();
         poll(2, ELEMENTS);
         leader.connected = false;
@@ -104,7 +104,7 @@ class AnswersTest {
     }
 
     @Test
-    void aNodeThatComesBackIsAnsweredAlthoughAnswersWereLostWithItsConnection() {
+    void answersReconnectedNodeAfterResponsesWereLost() {
         fillAndStall();
         for (int i = 0; i < 10; i++) {
             poll(2 + i, 4);
@@ -117,9 +117,9 @@ class AnswersTest {
         assertThat(drained()).hasSize(1);
     }
 
-    /** Its proxy has closed the operation, or asks the next leader. */
+    /** Its proxy has closed the operation, or has turned to the next leader. */
     @Test
-    void theRestOfABatchThatNobodyWaitsForIsNotRead() {
+    void stopsReadingForAbandonedPoll() {
         fillAndStall();
         poll(2, ELEMENTS);
         leader.ask(new Request.Write(SESSION, 3, 3, List.of(), false, 0, LeaderScript.offer("b")));
@@ -128,7 +128,7 @@ class AnswersTest {
         assertThat(leader.bodies.bytesRead).isEqualTo(4 * MIB);
     }
 
-    /** All answers, with room for one after the other. */
+    /** Drains the send buffer one response at a time, and returns all responses. */
     private List<Response> drained() {
         while (leader.hasUndrained()) {
             leader.acceptOne();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What a leader does with writes that come in one request. */
+/** Tests how a leader handles batch requests. */
 class BatchesTest {
     private final LeaderScript leader = LeaderScript.ready();
 
@@ -32,12 +32,12 @@ class BatchesTest {
                 SESSION, sequence, new Result.Polled(3, List.of(element)), List.of(new byte[] {(byte) element}));
     }
 
-    private static Response refused(long sequence, Response.Refused reason, String message) {
+    private static Response rejected(long sequence, Response.Refused reason, String message) {
         return new Response.NotExecuted(SESSION, sequence, reason, message);
     }
 
     @Test
-    void offersTogetherAreOneEntryAndOneAnswer() {
+    void batchOfOffersIsOneEntryAndOneResponse() {
         leader.writeTogether(1, offer("a"), offer("b"), offer("c"));
         assertThat(leader.admission.operations()).isEqualTo(3);
         assertThat(leader.proposed()).hasSize(1).allMatch(Command.Batch.class::isInstance);
@@ -47,7 +47,7 @@ class BatchesTest {
     }
 
     @Test
-    void elementsAreAnsweredByThemselves() {
+    void resultsWithElementsGetSeparateResponses() {
         leader.writeTogether(1, offer("a"), offer("b"), offer("c"));
         leader.commit();
         leader.answers();
@@ -62,7 +62,7 @@ class BatchesTest {
                         results(7, 1, new Result.Flag(true)));
     }
 
-    /** [L1] It would cost an entry, and a consumer asks again and again. */
+    /** [L1] Proposing it would cost an entry, and idle consumers poll constantly. */
     @Test
     void aPollOfAnEmptyQueueIsStillARead() {
         leader.writeTogether(1, poll(), offer("a"));
@@ -79,38 +79,38 @@ class BatchesTest {
     }
 
     @Test
-    void eachIsToldThatItWasNotExecuted() {
+    void rejectsEachWriteOfBatch() {
         leader.leader.storageFull("full");
         leader.writeTogether(1, offer("a"), offer("b"));
         leader.leader.storageFull("");
         assertThat(leader.answers())
                 .containsExactly(
-                        refused(1, Response.Refused.STORAGE_FULL, "full"),
-                        refused(2, Response.Refused.STORAGE_FULL, "full"));
+                        rejected(1, Response.Refused.STORAGE_FULL, "full"),
+                        rejected(2, Response.Refused.STORAGE_FULL, "full"));
         leader.leader.suspend("states differ");
         leader.writeTogether(1, offer("a"), offer("b"));
         leader.leader.suspend("");
         assertThat(leader.answers())
                 .containsExactly(
-                        refused(1, Response.Refused.NO_QUORUM, "states differ"),
-                        refused(2, Response.Refused.NO_QUORUM, "states differ"));
+                        rejected(1, Response.Refused.NO_QUORUM, "states differ"),
+                        rejected(2, Response.Refused.NO_QUORUM, "states differ"));
         assertThat(leader.admission.operations()).isZero();
     }
 
     @Test
-    void whatWaitsForRoomInTheLogIsRefusedWhenTheLeaderChanges() {
+    void rejectsHeldBatchWhenLeaderChanges() {
         leader.room = 0;
         leader.writeTogether(1, offer("a"), offer("b"));
         assertThat(leader.proposed()).isEmpty();
         leader.leader.end();
         assertThat(leader.answers())
                 .containsExactlyElementsOf(LongStream.of(1, 2)
-                        .mapToObj(each -> refused(each, Response.Refused.NOT_LEADER, "the leader changed"))
+                        .mapToObj(each -> rejected(each, Response.Refused.NOT_LEADER, "the leader changed"))
                         .toList());
     }
 
     @Test
-    void anUnknownSessionIsToldToEach() {
+    void reportsUnknownSessionForEachWrite() {
         leader.propose(List.of(CommandCodec.encode(new Command.CloseSession(SESSION))));
         leader.writeTogether(1, offer("a"), offer("b"));
         leader.commit();

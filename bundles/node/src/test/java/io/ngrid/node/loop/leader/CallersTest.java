@@ -13,30 +13,30 @@ class CallersTest {
     private static final Member ONE = member(1);
     private static final Member TWO = member(2);
 
-    private final Callers callers = new Callers();
+    private final Callers tracker = new Callers();
 
     private static Member member(int number) {
         return new Member(new NodeId("node-" + number), new StorageId(new UUID(0, number)));
     }
 
     @Test
-    void theFirstNodeIsNamedAtOnceWhereverTheClockBegins() {
-        callers.wrote(ONE, 1);
-        assertThat(callers.next(Long.MIN_VALUE / 2)).isEqualTo(ONE);
+    void reportsFirstNodeImmediatelyForAnyClockOrigin() {
+        tracker.wrote(ONE, 1);
+        assertThat(tracker.next(Long.MIN_VALUE / 2)).isEqualTo(ONE);
     }
 
     @Test
-    void anotherNodeTakesThePlaceOfOneThatWritesHalfAsMuch() {
-        callers.wrote(ONE, 10);
-        callers.wrote(TWO, 11);
-        assertThat(callers.next(TENTH)).isEqualTo(TWO);
-        callers.wrote(ONE, 20);
-        callers.wrote(TWO, 10);
-        assertThat(callers.next(2 * TENTH)).isNull();
-        callers.wrote(ONE, 21);
-        callers.wrote(TWO, 10);
-        assertThat(callers.next(3 * TENTH - 1)).as("too early").isNull();
-        assertThat(callers.next(3 * TENTH)).isEqualTo(ONE);
-        assertThat(callers.next(4 * TENTH)).as("nobody writes").isNull();
+    void switchesToNodeWithMoreThanTwiceTheWrites() {
+        tracker.wrote(ONE, 10);
+        tracker.wrote(TWO, 11);
+        assertThat(tracker.next(TENTH)).isEqualTo(TWO);
+        tracker.wrote(ONE, 20);
+        tracker.wrote(TWO, 10);
+        assertThat(tracker.next(2 * TENTH)).isNull();
+        tracker.wrote(ONE, 21);
+        tracker.wrote(TWO, 10);
+        assertThat(tracker.next(3 * TENTH - 1)).as("too early").isNull();
+        assertThat(tracker.next(3 * TENTH)).isEqualTo(ONE);
+        assertThat(tracker.next(4 * TENTH)).as("no writes").isNull();
     }
 }

@@ -9,51 +9,54 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who is told that a body is gone must already know the state that let it go: otherwise a sound node takes it for a loss. */
+/**
+ * A missing body must be reported only after the state that released it. Otherwise a healthy node would treat it as
+ * data loss.
+ */
 class ElementReaderTest {
-    private final HandLane reader = new HandLane();
-    private final HandLane apply = new HandLane();
-    private final HandLane loop = new HandLane();
-    private final List<String> heard = new ArrayList<>();
+    private final ManualLane reader = new ManualLane();
+    private final ManualLane apply = new ManualLane();
+    private final ManualLane loop = new ManualLane();
+    private final List<String> events = new ArrayList<>();
 
     @Test
-    void aBodyReleasedInTheMiddleOfAnApplyTurnIsMissedOnlyAfterTheStateOfThatTurn() {
+    void reportsReleasedBodyOnlyAfterStateThatReleasedIt() {
         ElementReader bodies = new ElementReader(released(false), reader, apply, loop);
         apply.execute(
-                () -> { // its body is released, the turn has not ended
-                    bodies.read(1, List.of(1L), 1, found -> heard.add("found"), e -> heard.add("missed"));
+                () -> { // the body is released, but the apply task has not finished
+                    bodies.read(1, List.of(1L), 1, found -> events.add("found"), e -> events.add("missed"));
                     reader.run();
                     loop.run();
-                    loop.execute(() -> heard.add("state"));
+                    loop.execute(() -> events.add("state"));
                 });
         runAll();
-        assertThat(heard).containsExactly("state", "missed");
+        assertThat(events).containsExactly("state", "missed");
     }
 
     @Test
-    void alsoABodyThatWasInMemoryWhenTheReadBegan() {
+    void reportsReleasedInMemoryBodyOnlyAfterStateThatReleasedIt() {
         ElementReader bodies = new ElementReader(released(true), reader, apply, loop);
         apply.execute(() -> {
-            bodies.read(1, List.of(1L), 1, found -> heard.add("found"), e -> heard.add("missed"));
+            bodies.read(1, List.of(1L), 1, found -> events.add("found"), e -> events.add("missed"));
             loop.run();
-            loop.execute(() -> heard.add("state"));
+            loop.execute(() -> events.add("state"));
         });
         runAll();
-        assertThat(heard).containsExactly("state", "missed");
+        assertThat(events).containsExactly("state", "missed");
     }
 
     @Test
-    void whatFollowsAnElementOnDiskIsReadWithIt() {
+    void readsAheadOnDisk() {
         MemoryBodies onDisk = new MemoryBodies();
         onDisk.inMemory = false;
         ElementReader bodies = new ElementReader(onDisk, reader, apply, loop);
-        bodies.read(1, List.of(7L), 1, found -> heard.add("7"), e -> heard.add("missed"));
-        assertThat(heard).as("it is read by another lane").isEmpty();
+        bodies.read(1, List.of(7L), 1, found -> events.add("7"), e -> events.add("missed"));
+        assertThat(events).as("the read runs on another lane").isEmpty();
         runAll();
-        bodies.read(1, List.of(8L), 1, found -> heard.add("8 is " + found.get(0)[0]), e -> heard.add("missed"));
-        assertThat(heard).containsExactly("7", "8 is 8");
-        bodies.read(2, List.of(8L), 1, found -> heard.add("of another queue"), e -> heard.add("missed"));
-        assertThat(heard).hasSize(2);
+        bodies.read(1, List.of(8L), 1, found -> events.add("8 is " + found.get(0)[0]), e -> events.add("missed"));
+        assertThat(events).containsExactly("7", "8 is 8");
+        bodies.read(2, List.of(8L), 1, found -> events.add("of another queue"), e -> events.add("missed"));
+        assertThat(events).hasSize(2);
     }
 
     private void runAll() {
@@ -64,8 +67,8 @@ class ElementReaderTest {
         }
     }
 
-    /** Runs its tasks when the test says so. */
-    private static final class HandLane implements Lane {
+    /** A lane that runs its tasks only on request. */
+    private static final class ManualLane implements Lane {
         private final Deque<Runnable> tasks = new ArrayDeque<>();
 
         void run() {

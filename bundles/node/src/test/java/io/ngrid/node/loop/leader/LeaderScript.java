@@ -34,8 +34,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leadership over the real state, with a log that commits and reads that are confirmed when the test says so. Its
- * state has a queue {@code q} and the sessions of two nodes, one of which talks.
+ * Drives a {@link Leadership} on the real state machine. The test decides when entries commit and reads are confirmed.
+ * The state has a queue {@code q} and the sessions of two nodes, one of which sends the requests.
  */
 public final class LeaderScript implements Leadership.Log, Leadership.Out {
     static final long SECOND = 1_000_000_000L;
@@ -57,15 +57,15 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     final Leadership leader;
     long now = SECOND;
     long room = Long.MAX_VALUE;
-    /** Whether what is answered finds room at once. */
+    /** Whether the send buffer accepts responses immediately. */
     boolean drains = true;
 
     boolean connected = true;
 
-    /** What the last answer to a read said of what was acknowledged before it; left out of {@link #answers}. */
+    /** The index in the last answer to a read, which {@link #answers} omits. */
     long readIndex;
 
-    /** Up to here a follower answers its own callers. */
+    /** Up to this index, a follower completes its own calls. */
     long known;
 
     /** The outcome of the command that was applied last. */
@@ -81,7 +81,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     LeaderScript(Admission admission) {
         this.admission = admission;
         applier = new Applier(
-                GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, bytes) -> heard(state, outcomes));
+                GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, bytes) -> onApplied(state, outcomes));
         append(new Command.OpenSession(SESSION, NODE, 1));
         append(new Command.OpenSession(OTHER_SESSION, OTHER, 1));
         QueueSettings settings = new QueueSettings("q", "bytes", List.of(), 100, FullPolicy.REJECT);
@@ -89,7 +89,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         applier.apply(log);
         committed = log.size();
         log.add(new LogEntry(log.size() + 1, 2, log.size(), EntryKind.NO_OP, new byte[0]));
-        Lane here = new DirectLane();
+        Lane direct = new DirectLane();
         leader = new Leadership(
                 log.size(),
                 SECOND,
@@ -99,15 +99,15 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
                 applier.state(),
                 this,
                 this,
-                new ElementReader(bodies, here, here, here));
+                new ElementReader(bodies, direct, direct, direct));
     }
 
-    /** A leadership whose no-op has been applied. */
+    /** A leader whose no-op has been applied. */
     static LeaderScript ready() {
         return ready(Admission.withDefaults());
     }
 
-    /** One that takes on no more than that. */
+    /** A ready leader with the given limits. */
     static LeaderScript ready(Admission admission) {
         LeaderScript script = new LeaderScript(admission);
         script.commit();
@@ -118,18 +118,18 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         return new Member(new NodeId("node-" + number), new StorageId(new UUID(7, number)));
     }
 
-    /** From now on no body can be read. */
+    /** Makes all further reads of bodies fail. */
     void loseBodies() {
         bodies.lost = true;
     }
 
-    // ---- what comes in
+    // ---- requests
 
     void write(long sequence, Action action) {
         ask(new Request.Write(SESSION, sequence, 1, List.of(), false, 0, action));
     }
 
-    /** Writes that come in one request. */
+    /** Sends writes as one batch request. */
     void writeTogether(long first, Action... actions) {
         WriteBatches batches = new WriteBatches(() -> true, this::ask);
         for (int i = 0; i < actions.length; i++) {
@@ -138,7 +138,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         batches.flush();
     }
 
-    /** The cluster reaches the latest feature level. */
+    /** Raises the cluster to the latest feature level. */
     void raise() {
         Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(SELF), 0);
         byte[] latest = alone.atLevel(FeatureLevel.LATEST).encode();
@@ -159,7 +159,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         return new QueueAction.Poll("q", 1);
     }
 
-    /** Time passes, and the event loop looks at the clock. */
+    /** Advances the clock and ticks the leader. */
     void pass(long nanos) {
         now += nanos;
         leader.tick(now);
@@ -172,14 +172,14 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         log.add(new LogEntry(log.size() + 1, 1, log.size(), EntryKind.COMMAND, CommandCodec.encode(command)));
     }
 
-    /** Everything proposed so far commits, is applied, and is on W disks. */
+    /** Commits and applies all proposals, and reports them as being on W disks. */
     void commit() {
         applyOnly();
         leader.answerable(committed);
         leader.endTurn();
     }
 
-    /** Everything proposed so far commits and is applied, and is not on W disks. */
+    /** Commits and applies all proposals, without reporting them as being on W disks. */
     void applyOnly() {
         List<LogEntry> more = List.copyOf(log.subList((int) committed, log.size()));
         committed = log.size();
@@ -189,18 +189,18 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         }
     }
 
-    private void heard(GridState state, List<Applier.AppliedCommand> outcomes) {
+    private void onApplied(GridState state, List<Applier.AppliedCommand> outcomes) {
         outcomes.forEach(command -> lastOutcome = command.outcome());
         if (leader != null) {
             leader.applied(state, outcomes, now);
         }
     }
 
-    /** The reads asked for so far are confirmed. */
+    /** Confirms all pending reads. */
     void confirm() {
-        Map<Long, Long> asked = new TreeMap<>(unconfirmed);
+        Map<Long, Long> pending = new TreeMap<>(unconfirmed);
         unconfirmed.clear();
-        asked.forEach(leader::readConfirmed);
+        pending.forEach(leader::readConfirmed);
         leader.endTurn();
     }
 
@@ -264,7 +264,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         return connected;
     }
 
-    /** There was room for one of the answers that waited for it. */
+    /** Lets the send buffer accept one waiting response. */
     void acceptOne() {
         undrained.remove().run();
     }
@@ -273,22 +273,22 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         return !undrained.isEmpty();
     }
 
-    /** The connection to a node that may have answers under way breaks. */
+    /** Breaks the connection to a node, and drops the responses in flight. */
     void disconnect(Member member) {
         undrained.clear();
         leader.disconnected(member);
     }
 
-    // ---- what it did
+    // ---- recorded output
 
-    /** What was answered since the last call. */
+    /** Returns the responses sent since the last call. */
     List<Response> answers() {
         List<Response> copy = List.copyOf(answers);
         answers.clear();
         return copy;
     }
 
-    /** Commands proposed in this epoch. */
+    /** The commands proposed in this epoch. */
     List<Command> proposed() {
         return log.stream()
                 .filter(entry -> entry.epoch() == 2 && entry.kind() == EntryKind.COMMAND)
@@ -300,7 +300,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         return applier.state();
     }
 
-    /** Runs what it is given at once. */
+    /** A lane that runs tasks on the calling thread. */
     private static final class DirectLane implements Lane {
         @Override
         public boolean execute(Runnable task) {

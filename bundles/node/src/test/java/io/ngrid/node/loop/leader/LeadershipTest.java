@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What a leader does with the requests of proxies. */
+/** Tests how a leader handles the requests of proxies. */
 class LeadershipTest {
-    private static Response refused(long sequence, Response.Refused reason, String message) {
+    private static Response rejected(long sequence, Response.Refused reason, String message) {
         return new Response.NotExecuted(SESSION, sequence, reason, message);
     }
 
@@ -43,7 +43,7 @@ class LeadershipTest {
 
     /** [R2] */
     @Test
-    void H10_aNewLeaderServesNobodyBeforeItsNoOpIsApplied() {
+    void H10_servesNoRequestsBeforeNoOpIsApplied() {
         LeaderScript leader = new LeaderScript();
         leader.write(1, offer("a"));
         leader.ask(read(1));
@@ -61,14 +61,14 @@ class LeadershipTest {
 
     /** [R5] */
     @Test
-    void whatAFollowerHasAnsweredItselfIsAnsweredOnlyIfItIsAskedForMuchLater() {
+    void defersResponseThatFollowerKnowsAndSkipsItOnceSettled() {
         LeaderScript leader = LeaderScript.ready();
         leader.known = Long.MAX_VALUE;
         leader.write(1, offer("a"));
         leader.commit();
         leader.write(2, poll());
         leader.commit();
-        assertThat(leader.answers()).as("what has elements").hasSize(1);
+        assertThat(leader.answers()).as("only the result with elements").hasSize(1);
         assertThat(leader.leader.nextNanos()).isLessThan(Long.MAX_VALUE);
         leader.pass(LeaderScript.SECOND);
         assertThat(leader.answers()).containsExactly(executed(1, new Result.Flag(true)));
@@ -101,13 +101,13 @@ class LeadershipTest {
         return new MapAction.Put("m", key.getBytes(US_ASCII), new byte[bytes], MapAction.Condition.ALWAYS, 0);
     }
 
-    /** Every node has all maps on its heap. */
+    /** Every node keeps all maps on its heap. */
     @Test
-    void mapsThatAreFullTakeNothingThatMakesThemLarger() {
+    void rejectsWritesThatGrowFullMaps() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, new CatalogAction.CreateMap(MapSettings.of("m", "bytes", "bytes")));
         leader.commit();
-        leader.write(2, put("a", 870)); // and 1 for the key, 128 for the entry
+        leader.write(2, put("a", 870)); // plus 1 for the key and 128 for the entry
         leader.commit();
         leader.write(3, put("a", 871));
         leader.commit();
@@ -124,9 +124,9 @@ class LeadershipTest {
                         "m", List.of(new byte[] {'a'}, new byte[] {'b'}), List.of(new byte[800], new byte[0])));
         assertThat(leader.answers())
                 .containsExactly(
-                        refused(4, Response.Refused.STORAGE_FULL, full),
-                        refused(5, Response.Refused.STORAGE_FULL, full),
-                        refused(6, Response.Refused.STORAGE_FULL, full));
+                        rejected(4, Response.Refused.STORAGE_FULL, full),
+                        rejected(5, Response.Refused.STORAGE_FULL, full),
+                        rejected(6, Response.Refused.STORAGE_FULL, full));
         assertThat(leader.proposed()).hasSize(3);
 
         leader.ask(new Request.Write(SESSION, 7, 7, List.of(), false, 0, put("a", 871)));
@@ -139,7 +139,7 @@ class LeadershipTest {
         leader.commit();
         assertThat(leader.answers()).hasSize(4).allMatch(Response.Executed.class::isInstance);
 
-        leader.write(12, offer("q is no map"));
+        leader.write(12, offer("not a map write"));
         leader.write(13, new MapAction.Remove("m", new byte[] {'a'}, null));
         leader.commit();
         leader.write(14, put("b", 5_000));
@@ -147,9 +147,9 @@ class LeadershipTest {
         assertThat(leader.answers()).hasSize(3).allMatch(Response.Executed.class::isInstance);
     }
 
-    /** [L1] A backup waits until its own node has applied that. */
+    /** [L1] A backup waits until its own node has applied this index. */
     @Test
-    void anAnswerSaysUpToWhichIndexEverythingWasAcknowledgedBefore() {
+    void answerCarriesReadIndex() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
         leader.commit();
@@ -163,7 +163,7 @@ class LeadershipTest {
 
     /** [E6] */
     @Test
-    void whileTheLeadershipIsHandedOverWritesWaitInTheirOrderAndReadsAreAnswered() {
+    void holdsWritesInOrderAndAnswersReadsDuringTransfer() {
         LeaderScript leader = LeaderScript.ready();
         leader.leader.hold();
         leader.write(1, offer("a"));
@@ -177,7 +177,7 @@ class LeadershipTest {
         assertThat(leader.answers()).extracting(LeadershipTest::sequence).containsExactly(1L, 2L);
     }
 
-    /** The hand-over came to nothing: a write that waited, and a poll behind it, which is read first, are carried out. */
+    /** Aborts the transfer, and completes a held write and the poll after it, which is first served as a read. */
     private static void resume(LeaderScript leader) {
         leader.leader.resume();
         leader.leader.endTurn();
@@ -186,20 +186,20 @@ class LeadershipTest {
         leader.commit();
     }
 
-    /** [E6] The successor gets what waited from the proxies, under the same ID. */
+    /** [E6] The proxies resend the held writes to the new leader, with the same IDs. */
     @Test
-    void whatWaitedWhenTheLeadershipIsHandedOverWasNotExecuted() {
+    void rejectsHeldWritesWhenTransferCompletes() {
         LeaderScript leader = LeaderScript.ready();
         leader.leader.hold();
         leader.write(1, offer("a"));
         leader.leader.end();
-        assertThat(leader.answers()).containsExactly(refused(1, Response.Refused.NOT_LEADER, "the leader changed"));
+        assertThat(leader.answers()).containsExactly(rejected(1, Response.Refused.NOT_LEADER, "the leader changed"));
         assertThat(leader.proposed()).isEmpty();
     }
 
-    /** [R7] Reads are answered meanwhile; what waits goes in as there is room, in its order, before what comes later. */
+    /** [R7] Reads are still answered. Held writes are appended in order as capacity allows, before later ones. */
     @Test
-    void H18_whileAVoterIsTooFarBehindWritesWaitInTheirOrder() {
+    void H18_holdsWritesInOrderWhileVoterLags() {
         LeaderScript leader = LeaderScript.ready();
         leader.room = 0;
         leader.write(1, offer("a"));
@@ -212,16 +212,16 @@ class LeadershipTest {
 
         leader.room = 1;
         leader.write(4, offer("d"));
-        assertThat(leader.proposed()).as("one fills the room").hasSize(1);
+        assertThat(leader.proposed()).as("one write uses up the capacity").hasSize(1);
         leader.room = 1_000_000;
         leader.leader.endTurn();
         leader.commit();
         assertThat(leader.answers()).extracting(LeadershipTest::sequence).containsExactly(1L, 2L, 3L, 4L);
     }
 
-    /** [R7][S4] They are not in the log, so they were not executed; their proxy tries again until its callers' time is up. */
+    /** [R7][S4] They are not in the log, so they were not executed. Their proxy retries until its callers time out. */
     @Test
-    void H18_whatHasWaitedTooLongForAVoterIsRefusedAndSaysForWhom() {
+    void H18_rejectsWritesHeldTooLongAndNamesLaggingVoter() {
         LeaderScript leader = LeaderScript.ready();
         leader.room = 0;
         leader.write(1, offer("a"));
@@ -229,11 +229,11 @@ class LeadershipTest {
         leader.write(2, offer("b"));
         assertThat(leader.answers()).isEmpty();
         leader.pass(LeaderScript.SECOND);
-        String why = "writes wait for [node-2], too far behind the leader";
+        String why = "writes are waiting for [node-2] to catch up with the leader";
         assertThat(leader.answers())
-                .as("the later one too, or it would come before the earlier one")
+                .as("the later write too, or it would overtake the earlier one")
                 .containsExactly(
-                        refused(1, Response.Refused.OVERLOADED, why), refused(2, Response.Refused.OVERLOADED, why));
+                        rejected(1, Response.Refused.OVERLOADED, why), rejected(2, Response.Refused.OVERLOADED, why));
         assertThat(leader.admission.operations()).isZero();
         leader.room = 1_000_000;
         leader.write(1, offer("a"));
@@ -255,11 +255,11 @@ class LeadershipTest {
     }
 
     /**
-     * [L1] Found by simulated seed 243: the answer was lost, the poll came again and took an element, after a read that was
-     * issued behind it had been answered without it.
+     * [L1] Found by simulation seed 243: the response was lost, and the resent poll took an element after a later read
+     * had already been answered without that effect.
      */
     @Test
-    void aReadBehindAPollThatWasReadAsEmptyWaitsUntilItsProxyHasTakenThatAnswer() {
+    void readAfterEmptyPollWaitsUntilProxyHasAcceptedThatResult() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll());
         leader.confirm();
@@ -272,9 +272,12 @@ class LeadershipTest {
         assertThat(leader.answers()).containsExactly(new Response.Answered(7, new Answer.Count(0), List.of()));
     }
 
-    /** The earlier ones stayed until their time-out: their callers were many, and the leader refused everybody at last. */
+    /**
+     * Regression: superseded reads held their capacity until they timed out, so the leader eventually rejected every
+     * request.
+     */
     @Test
-    void aReadThatIsAskedForAgainWaitsOnce() {
+    void resentReadReplacesEarlierAttempt() {
         LeaderScript leader = LeaderScript.ready();
         int idle = leader.leader.pending();
         for (int sequence = 1; sequence <= 10; sequence++) {
@@ -289,9 +292,9 @@ class LeadershipTest {
         }
     }
 
-    /** Found by simulated seed 32: it was answered as empty while the queue was. */
+    /** Found by simulation seed 32: the invalid poll was answered as empty while the queue was empty. */
     @Test
-    void aPollOfNoElementsIsRefusedAlsoWhileTheQueueIsEmpty() {
+    void rejectsInvalidPollEvenIfQueueIsEmpty() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, new QueueAction.Poll("q", -1));
         leader.confirm();
@@ -307,9 +310,9 @@ class LeadershipTest {
         assertThat(leader.answers()).containsExactly(executed(1, new Result.Polled(3, List.of())));
     }
 
-    /** An offer that was refused comes again; a poll issued behind it must not be answered as if it had never been. */
+    /** A rejected offer is resent, so a later poll must not be answered as if the offer did not exist. */
     @Test
-    void aPollIsNotReadAsEmptyBeforeTheWritesOfItsSessionInFrontOfIt() {
+    void pollIsNotReadAsEmptyBeforeEarlierWritesAreSettled() {
         LeaderScript leader = LeaderScript.ready();
         leader.leader.writesAllowed(false, List.of(), 2);
         leader.write(1, offer("a"));
@@ -322,7 +325,7 @@ class LeadershipTest {
     }
 
     @Test
-    void aPollIsReadAsEmptyBehindWritesThatAreSettledInAnyWay() {
+    void pollIsReadAsEmptyOnceEarlierWritesAreSettled() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll());
         leader.confirm();
@@ -335,9 +338,12 @@ class LeadershipTest {
         assertThat(polled(leader, 7, 5)).as("5 and 6 are open").isEqualTo(new Response.Gap(SESSION, 7, 5));
     }
 
-    /** Found by simulated seed 617604: the offer waited for the end of a hand-over, and was executed behind that poll. */
+    /**
+     * Found by simulation seed 617604: the offer was held during a leadership transfer, and was executed after the
+     * poll.
+     */
     @Test
-    void aPollBehindAWriteThatWasGivenUpIsNotReadButClosesIt() {
+    void pollAfterAbandonedWriteIsProposedToCloseIt() {
         LeaderScript leader = LeaderScript.ready();
         leader.leader.hold();
         leader.write(1, offer("a"));
@@ -347,13 +353,16 @@ class LeadershipTest {
 
         resume(leader);
         assertThat(leader.answers()).extracting(LeadershipTest::sequence).containsExactly(1L, 2L);
-        assertThat(polled(leader, 5, 5)).as("3 and 4 were given up").isInstanceOf(Response.Executed.class);
+        assertThat(polled(leader, 5, 5)).as("3 and 4 were abandoned").isInstanceOf(Response.Executed.class);
         assertThat(polled(leader, 6, 5)).as("the state has closed them").isEqualTo(empty(6));
     }
 
-    /** Its answer was lost, and it waits for the end of a hand-over: the next leader may give it an element. */
+    /**
+     * The response to the first poll was lost, and its retry is held during a leadership transfer. The next leader may
+     * give it an element.
+     */
     @Test
-    void aPollBehindOneThatIsAskedForAgainAndWaitsIsNotReadAsEmpty() {
+    void pollAfterHeldResentPollIsNotReadAsEmpty() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll());
         leader.confirm();
@@ -392,24 +401,24 @@ class LeadershipTest {
 
     private static final long TIMEOUT = LeaderScript.SESSION_TIMEOUT;
 
-    private static List<UUID> ended(LeaderScript leader) {
+    private static List<UUID> closedSessions(LeaderScript leader) {
         return leader.proposed().stream()
                 .map(command -> ((Command.CloseSession) command).session())
                 .toList();
     }
 
     @Test
-    void aSessionEndsByOneEntryWhenItsNodeWasNotHeardForTheSessionTimeout() {
+    void closesSessionOfSilentNodeWithOneEntry() {
         LeaderScript leader = LeaderScript.ready();
         leader.pass(TIMEOUT - 1);
         assertThat(leader.proposed()).isEmpty();
         leader.pass(1);
-        assertThat(ended(leader)).containsExactly(SESSION, LeaderScript.OTHER_SESSION);
+        assertThat(closedSessions(leader)).containsExactly(SESSION, LeaderScript.OTHER_SESSION);
         leader.pass(TIMEOUT);
         assertThat(leader.proposed()).as("once, although it has not committed").hasSize(2);
         leader.commit();
         assertThat(leader.state().sessionOwners()).isEmpty();
-        assertThat(leader.answers()).as("nobody asked").isEmpty();
+        assertThat(leader.answers()).as("no request, so no response").isEmpty();
         leader.write(1, offer("late"));
         leader.commit();
         assertThat(leader.answers()).containsExactly(new Response.SessionUnknown(SESSION, 1));
@@ -417,7 +426,7 @@ class LeadershipTest {
     }
 
     @Test
-    void H39_aNodeThatIsHeardKeepsItsSessionWithoutAWrite() {
+    void H39_liveNodeKeepsSessionWithoutWrites() {
         LeaderScript leader = LeaderScript.ready();
         for (int i = 0; i < 10; i++) {
             leader.pass(TIMEOUT - 1);
@@ -427,7 +436,7 @@ class LeadershipTest {
         assertThat(leader.proposed()).isEmpty();
     }
 
-    /** Another storage under the same node ID is another node [M4]. */
+    /** A node with the same ID and another storage is a different member [M4]. */
     @Test
     void anotherStorageOfTheNodeDoesNotKeepItsSession() {
         LeaderScript leader = LeaderScript.ready();
@@ -435,26 +444,26 @@ class LeadershipTest {
         leader.leader.heard(new Member(LeaderScript.NODE.node(), LeaderScript.OTHER.storage()), leader.now);
         leader.leader.heard(LeaderScript.OTHER, leader.now);
         leader.pass(1);
-        assertThat(ended(leader)).containsExactly(SESSION);
+        assertThat(closedSessions(leader)).containsExactly(SESSION);
     }
 
     @Test
-    void aLeaderThatIsNotReadyEndsNoSession() {
+    void closesNoSessionBeforeLeaderIsReady() {
         LeaderScript leader = new LeaderScript();
         leader.pass(2 * TIMEOUT);
         assertThat(leader.proposed()).isEmpty();
         leader.commit();
         leader.pass(0);
-        assertThat(ended(leader)).hasSize(2);
+        assertThat(closedSessions(leader)).hasSize(2);
     }
 
-    /** [R2]: its end is no write of a caller. */
+    /** [R2] Closing a session is not a caller's write. */
     @Test
-    void aSessionEndsAlthoughFewerThanWVotersAreHeard() {
+    void closesSessionsWithoutWriteQuorum() {
         LeaderScript leader = LeaderScript.ready();
         leader.leader.writesAllowed(false, List.of(), 3);
         leader.pass(TIMEOUT);
-        assertThat(ended(leader)).hasSize(2);
+        assertThat(closedSessions(leader)).hasSize(2);
     }
 
     @Test
@@ -465,7 +474,7 @@ class LeadershipTest {
         assertThat(leader.proposed()).isEmpty();
     }
 
-    /** [R2]: it is applied, but not yet on W disks. */
+    /** [R2] The session is applied, but not yet on W disks. */
     @Test
     void anOpenSessionIsAnsweredOnlyWhenWDisksHaveIt() {
         LeaderScript leader = new LeaderScript();
@@ -477,10 +486,10 @@ class LeadershipTest {
         assertThat(leader.answers()).containsExactly(new Response.Opened(SESSION));
     }
 
-    // ---- states that differ [R6]
+    // ---- diverged states [R6]
 
     @Test
-    void whileStatesDifferNothingIsAnsweredOutOfTheState() {
+    void withholdsResponsesWhileStatesDiverge() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
         leader.ask(new Request.Read(SESSION, 1, 0, 1_000, new Query.QueueSize("q")));
@@ -492,7 +501,7 @@ class LeadershipTest {
         leader.ask(new Request.Read(SESSION, 2, 0, 1_000, new Query.QueueSize("q")));
         assertThat(leader.answers())
                 .containsExactly(
-                        refused(2, Response.Refused.NO_QUORUM, "states differ"),
+                        rejected(2, Response.Refused.NO_QUORUM, "states differ"),
                         new Response.NotAnswered(2, Response.Refused.NO_QUORUM, "states differ"));
         leader.leader.suspend("");
         assertThat(leader.answers())
@@ -503,7 +512,7 @@ class LeadershipTest {
     // ---- admission [R7]
 
     private static Response overloaded(long sequence) {
-        return refused(sequence, Response.Refused.OVERLOADED, "too many operations wait for the leader's answer");
+        return rejected(sequence, Response.Refused.OVERLOADED, "too many operations are pending on the leader");
     }
 
     private static Request read(long number) {
@@ -511,7 +520,7 @@ class LeadershipTest {
     }
 
     @Test
-    void overTheBoundInOperationsAWriteIsRefusedUntilOneIsAnswered() {
+    void rejectsWritesOverOperationLimitUntilOneIsAnswered() {
         LeaderScript leader = LeaderScript.ready(new Admission(2, 1_000_000));
         leader.write(1, offer("a"));
         leader.write(2, offer("b"));
@@ -522,11 +531,13 @@ class LeadershipTest {
         leader.write(3, offer("c"));
         leader.commit();
         assertThat(leader.answers()).containsExactly(executed(3, new Result.Flag(true)));
-        assertThat(leader.proposed()).as("what was refused went nowhere").hasSize(3);
+        assertThat(leader.proposed())
+                .as("the rejected attempt was not proposed")
+                .hasSize(3);
     }
 
     @Test
-    void overTheBoundInBytesAWriteIsRefusedAndOneThatIsLargerThanAllOfItGoesAlone() {
+    void rejectsWritesOverByteLimitButAcceptsOversizedOneAlone() {
         Request.Write large = new Request.Write(SESSION, 1, 1, List.of(), false, 0, offer("x".repeat(1_000)));
         LeaderScript leader = LeaderScript.ready(new Admission(100, large.bytes() - 1));
         leader.ask(large);
@@ -540,26 +551,26 @@ class LeadershipTest {
     }
 
     @Test
-    void aReadCountsItsKey() {
+    void readCountsItsKeyAgainstByteLimit() {
         byte[] key = new byte[1_000];
         for (Query query : List.of(new Query.Get("m", key), new Query.MapPage("m", key, 1))) {
             LeaderScript leader = LeaderScript.ready(new Admission(100, 2_000));
             leader.ask(new Request.Read(SESSION, 1, 0, 1_000, query));
             leader.ask(new Request.Read(SESSION, 2, 0, 1_000, query));
             assertThat(leader.answers())
-                    .containsExactly(new Response.NotAnswered(2, Response.Refused.OVERLOADED, OVER));
+                    .containsExactly(new Response.NotAnswered(2, Response.Refused.OVERLOADED, OVERLOAD_MESSAGE));
             leader.confirm();
             leader.answers();
             leader.ask(new Request.Read(SESSION, 2, 0, 1_000, query));
             assertThat(leader.answers())
-                    .as("the first one's share was given back")
+                    .as("the first read has released its capacity")
                     .isEmpty();
         }
     }
 
-    /** W = 3 of 3, C = 2, and one node is away: entries commit, and nobody may be told. */
+    /** W = 3 of 3, C = 2, and one node is down: entries commit, but may not be acknowledged. */
     @Test
-    void whatCannotBeAnsweredForWantOfDisksKeepsNobodyOut() {
+    void releasesCapacityOfProposalsThatLackWriteQuorum() {
         LeaderScript leader = LeaderScript.ready(new Admission(3, 1_000_000));
         UUID session = new UUID(0, 3);
         leader.write(1, offer("a"));
@@ -581,7 +592,7 @@ class LeadershipTest {
                         new UUID(0, 4),
                         0,
                         Response.Refused.NO_QUORUM,
-                        "writes need 3 nodes, the leader hears only []"));
+                        "writes need 3 nodes, but the leader can reach only []"));
         assertThat(leader.admission.operations()).isZero();
 
         leader.leader.writesAllowed(true, List.of(), 3);
@@ -590,18 +601,19 @@ class LeadershipTest {
         assertThat(leader.admission.operations()).isZero();
     }
 
-    /** [R2] no client is served before the no-op, and what waits for it is bounded too. */
+    /** [S5] A node cannot have more calls in flight, whatever number of waiters it reports. */
     @Test
-    void aNodeIsWokenForNoMoreCallsThanItCanHaveUnderWay() {
+    void limitsOutstandingWakesPerNode() {
         LeaderScript script = LeaderScript.ready();
-        script.ask(new Request.Interest("unknown", false, Integer.MAX_VALUE)); // whoever waits there is to hear so
+        // waiters on an unknown queue are woken, so that they get the error
+        script.ask(new Request.Interest("unknown", false, Integer.MAX_VALUE));
         List<Response> wakes = script.answers();
         assertThat(wakes).hasSize(Wakes.MOST_AT_ONCE).allMatch(Response.Wake.class::isInstance);
         script.ask(new Request.Decline("unknown", false, ((Response.Wake) wakes.get(0)).wake()));
         assertThat(script.answers()).hasSize(1);
     }
 
-    /** [S5] Room for two wakes a caller who needs room for three. Waiting shall not write one entry after the other. */
+    /** [S5] Two free slots wake a caller that needs three. Its wait must not write one entry after another. */
     @Test
     void aWokenOfferThatDoesNotFitIsTriedAgainWhenItMayFit() {
         LeaderScript script = LeaderScript.ready();
@@ -609,12 +621,12 @@ class LeadershipTest {
         script.commit();
         script.answers();
 
-        offerThreeInVain(script, 2, waitForRoom(script).orElseThrow());
+        offerThreeWithoutSuccess(script, 2, waitForRoom(script).orElseThrow());
         assertThat(waitForRoom(script)).isEmpty();
         script.pass(Wakes.PAUSE_NANOS - 1);
         assertThat(script.answers()).isEmpty();
         script.pass(1);
-        offerThreeInVain(script, 3, wake(script).orElseThrow()); // since another one may need less
+        offerThreeWithoutSuccess(script, 3, wake(script).orElseThrow()); // because another offer may need less
         assertThat(waitForRoom(script)).isEmpty();
 
         script.write(4, poll());
@@ -634,7 +646,7 @@ class LeadershipTest {
                 .findFirst();
     }
 
-    private static void offerThreeInVain(LeaderScript script, long sequence, Response.Wake wake) {
+    private static void offerThreeWithoutSuccess(LeaderScript script, long sequence, Response.Wake wake) {
         Action three = new QueueAction.Offer("q", Collections.nCopies(3, new byte[1]));
         script.ask(new Request.Write(SESSION, sequence, 1, List.of(), false, wake.wake(), three));
         script.ask(new Request.Interest("q", true, 0));
@@ -643,7 +655,7 @@ class LeadershipTest {
     }
 
     @Test
-    void whatWaitsForANewLeaderIsBounded() {
+    void limitsRequestsQueuedBeforeLeaderIsReady() {
         LeaderScript leader = new LeaderScript(new Admission(3, 1_000_000));
         leader.ask(new Request.Open(SESSION, 1));
         leader.write(1, offer("a"));
@@ -654,18 +666,18 @@ class LeadershipTest {
         assertThat(leader.answers())
                 .containsExactly(
                         overloaded(2),
-                        new Response.NotAnswered(2, Response.Refused.OVERLOADED, OVER),
-                        refused(0, Response.Refused.OVERLOADED, OVER));
+                        new Response.NotAnswered(2, Response.Refused.OVERLOADED, OVERLOAD_MESSAGE),
+                        rejected(0, Response.Refused.OVERLOADED, OVERLOAD_MESSAGE));
         leader.commit();
         leader.confirm();
         leader.commit();
         assertThat(leader.answers()).hasSize(3);
     }
 
-    private static final String OVER = "too many operations wait for the leader's answer";
+    private static final String OVERLOAD_MESSAGE = "too many operations are pending on the leader";
 
     @Test
-    void writesBehindAPollThatIsReadAreBounded() {
+    void limitsWritesHeldAfterPoll() {
         LeaderScript leader = LeaderScript.ready(new Admission(2, 1_000_000));
         leader.write(1, poll());
         leader.write(2, offer("a"));
@@ -674,19 +686,19 @@ class LeadershipTest {
     }
 
     @Test
-    void whateverBecomesOfAnOperationItsShareIsGivenBack() {
+    void releasesCapacityForEveryOutcome() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll()); // read as empty
-        leader.write(2, offer("a")); // executed, behind it
+        leader.write(2, offer("a")); // executed after the poll
         leader.write(9, offer("z")); // a gap
         leader.ask(read(1)); // answered
         leader.ask(new Request.Read(SESSION, 2, 50, 1_000, new Query.QueueSize("q"))); // expires unanswered
-        leader.ask(new Request.Open(SESSION, 1)); // known
+        leader.ask(new Request.Open(SESSION, 1)); // already open
         leader.ask(new Request.Open(new UUID(0, 3), 2)); // new
         leader.confirm();
         leader.commit();
         leader.leader.writesAllowed(false, List.of(), 2);
-        leader.write(3, offer("b")); // refused
+        leader.write(3, offer("b")); // rejected
         leader.leader.writesAllowed(true, List.of(), 2);
         assertThat(leader.answers()).hasSize(7);
         assertThat(leader.admission.operations()).isEqualTo(1);
@@ -696,9 +708,9 @@ class LeadershipTest {
     }
 
     @Test
-    void aPollThatIsReadAndThenProposedOrRefusedIsCountedOnce() {
+    void countsPollOnceWhenReadAndThenProposedOrRejected() {
         LeaderScript leader = LeaderScript.ready();
-        leader.write(2, poll()); // not read as empty, since 1 is open
+        leader.write(2, poll()); // not read as empty, because 1 is unsettled
         leader.confirm();
         assertThat(leader.admission.operations()).isEqualTo(1);
         leader.commit();
@@ -711,7 +723,7 @@ class LeadershipTest {
         assertThat(leader.admission.operations()).isZero();
     }
 
-    /** [S3] Answered as settled, the caller would lose an element that the other nodes still have. */
+    /** [S3] If the poll were answered as settled, the caller would lose an element that the other nodes still have. */
     @Test
     void aPollWhoseBodyCannotBeReadFailsTheNodeAndIsNotAnswered() {
         LeaderScript leader = LeaderScript.ready();
@@ -724,9 +736,9 @@ class LeadershipTest {
         assertThat(leader.answers()).isEmpty();
     }
 
-    /** [D2] Its caller tried again until its time-out, each time, and the node went on leading. */
+    /** [D2] Regression: every such read was retried until it timed out, and the corrupt node remained the leader. */
     @Test
-    void H37_aReadThatMeetsRotFailsTheNodeAndOneOfABodyThatIsGoneDoesNot() {
+    void H37_corruptBodyFailsNodeButReleasedBodyDoesNot() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
         leader.commit();
@@ -743,7 +755,7 @@ class LeadershipTest {
     }
 
     @Test
-    void aPollThatNobodyWaitsForIsNotMissedWhenItsBodyIsGone() {
+    void ignoresMissingBodyOfAbandonedPoll() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
         leader.commit();

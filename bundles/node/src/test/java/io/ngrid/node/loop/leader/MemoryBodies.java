@@ -7,7 +7,7 @@ import io.ngrid.spi.storage.StorageException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Bodies that keep nothing: each begins with its sequence's last byte, as long as they are not lost. */
+/** A stub that stores nothing and synthesizes bodies. The first byte of each is the low byte of its sequence. */
 public final class MemoryBodies implements Bodies {
     boolean lost;
     boolean rotten;
@@ -15,13 +15,13 @@ public final class MemoryBodies implements Bodies {
     int size = 1;
     long bytesRead;
 
-    /** How many more bodies fit in. */
+    /** How many more bodies can be put before an OutOfMemoryError. */
     public long room = Long.MAX_VALUE;
 
     @Override
     public void put(long queue, long sequence, byte[] body) {
         if (room-- <= 0) {
-            throw new OutOfMemoryError("planned");
+            throw new OutOfMemoryError("injected");
         }
     }
 
