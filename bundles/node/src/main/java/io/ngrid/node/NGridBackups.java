@@ -1,8 +1,8 @@
 package io.ngrid.node;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.backup.Export;
-import io.ngrid.node.backup.NewCluster;
+import io.ngrid.node.backup.ClusterBootstrap;
+import io.ngrid.node.backup.Exporter;
 import io.ngrid.node.backup.SavedGrid;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.Selection;
@@ -36,7 +36,7 @@ public final class NGridBackups {
         try (SavedGrid grid = SavedGrid.open(storage, backup, true, progress)) {
             grid.refuseDamage();
             grid.uncertain().forEach(progress);
-            NewCluster.create(storage, grid, node, dataDirectory, new SecureRandom());
+            ClusterBootstrap.create(storage, grid, node, dataDirectory, new SecureRandom());
         }
     }
 
@@ -60,7 +60,7 @@ public final class NGridBackups {
             @Nullable ClassLoader classes,
             OutputStream out,
             Consumer<String> notes) {
-        return new Export(NGridNodes.loadService(StorageFactory.class), true, classes, notes)
+        return new Exporter(NGridNodes.loadService(StorageFactory.class), true, classes, notes)
                 .run(directory, selection, out);
     }
 }

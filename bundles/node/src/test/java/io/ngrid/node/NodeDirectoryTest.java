@@ -107,7 +107,7 @@ class NodeDirectoryTest {
         }
 
         assertThat(new DirectoryCheck(NioDisk.readOnly(data()), file -> {})
-                        .whole()
+                        .verifyOffline()
                         .report()
                         .files())
                 .filteredOn(file -> file.note().equals("no start looks at it"))

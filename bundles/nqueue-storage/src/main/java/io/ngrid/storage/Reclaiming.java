@@ -121,7 +121,7 @@ final class Reclaiming {
             LOG.warn("event=copy_failed file={} reason=\"{}\"", sparse.path(), Printable.message(e.getMessage()));
             return false;
         } catch (CorruptionException e) { // whoever wants one of its elements is told; nobody else
-            LOG.warn("event=copy_failed file={} offset={} reason=\"{}\"", e.file(), e.offset(), e.what());
+            LOG.warn("event=copy_failed file={} offset={} reason=\"{}\"", e.file(), e.offset(), e.detail());
             store.sparse().keepAsItIs(e.file());
             return true;
         }

@@ -76,7 +76,7 @@ public final class VerifyDirectory {
                 throw new IOException(
                         directory + " is in use: stop its node, or let it verify itself by" + " ngrid:log-verify");
             }
-            return new DirectoryCheck(disk, reading).whole().report();
+            return new DirectoryCheck(disk, reading).verifyOffline().report();
         }
     }
 

@@ -7,7 +7,7 @@ import io.ngrid.api.NodeId;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.StorageId;
 import io.ngrid.spi.storage.Backup;
-import io.ngrid.spi.storage.BackupOrder;
+import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Checkpoints.Loaded;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.DiskFile;
@@ -56,10 +56,10 @@ class BackupFilesTest {
         node.checkpoint(false);
     }
 
-    private Backup write(MemoryDisk disk, long spareBytes, BackupOrder.Copying copying) {
+    private Backup write(MemoryDisk disk, long spareBytes, BackupRequest.ProgressListener copying) {
         try (PinnedSnapshot snapshot =
                 (PinnedSnapshot) Objects.requireNonNull(node.group.checkpoints().pin())) {
-            BackupOrder order = new BackupOrder(
+            BackupRequest order = new BackupRequest(
                     Path.of("not", "used"),
                     spareBytes,
                     "ngrid",

@@ -112,7 +112,7 @@ class CheckpointTest {
         fill(100);
         model.group.checkpoints().write(model.freeze(), out -> out.writeInt(0), model.liveBodies());
         disk.failForce(path -> path.equals("group-0"), 1);
-        assertThatThrownBy(() -> model.group.keepHistories(List.of())).isInstanceOf(StorageException.class);
+        assertThatThrownBy(() -> model.group.saveHistories(List.of())).isInstanceOf(StorageException.class);
         assertThatThrownBy(() -> model.group.checkpoints().publish())
                 .hasMessageContaining("stopped after an earlier failure");
     }

@@ -45,7 +45,7 @@ class DirectoryCheckTest {
     }
 
     private static StorageReport verify(MemoryDisk disk) throws IOException {
-        return new DirectoryCheck(disk, path -> {}).whole().report();
+        return new DirectoryCheck(disk, path -> {}).verifyOffline().report();
     }
 
     private static List<String> files(StorageReport report, Verdict verdict) {

@@ -47,7 +47,10 @@ class SparseSegmentsTest {
         assertThat(segments(model.disk)).hasSizeLessThan(14);
         model.check();
         model.storage.close();
-        assertThat(new DirectoryCheck(model.disk, path -> {}).whole().report().corrupt())
+        assertThat(new DirectoryCheck(model.disk, path -> {})
+                        .verifyOffline()
+                        .report()
+                        .corrupt())
                 .isZero();
         model.recover(model.disk.crash(Loss.ALL));
         fillThenDrainBut(model, 60);

@@ -1,7 +1,7 @@
 package io.ngrid.storage;
 
 import io.ngrid.testkit.Mutant;
-import io.ngrid.testkit.Planted;
+import io.ngrid.testkit.MutationCase;
 import java.util.List;
 
 /**
@@ -15,7 +15,7 @@ final class StorageMutants {
             + "H42_whatAQueueHoldsAfterAKillIsStillThereAfterAPowerCut(io.ngrid.storage.NQueueOptions$Durability)";
 
     /** All of them. */
-    static final List<Planted> ALL = List.of(
+    static final List<MutationCase> ALL = List.of(
             in(
                     "101",
                     "a checkpoint published before the fsync of its bodies",
@@ -427,11 +427,11 @@ final class StorageMutants {
     private StorageMutants() {}
 
     /** @param edit pairs of what was and what is */
-    private static Planted in(String number, String name, String test, String file, String... edit) {
+    private static MutationCase in(String number, String name, String test, String file, String... edit) {
         Mutant mutant = Mutant.of(number, name, STORAGE + file, edit[0], edit[1]);
         for (int i = 2; i < edit.length; i += 2) {
             mutant = mutant.and(STORAGE + file, edit[i], edit[i + 1]);
         }
-        return new Planted(mutant, "io.ngrid.storage." + test);
+        return new MutationCase(mutant, "io.ngrid.storage." + test);
     }
 }

@@ -2,7 +2,7 @@ package io.ngrid.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.testkit.Planted;
+import io.ngrid.testkit.MutationCase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +27,8 @@ class StorageMutantsTest {
     @Tag("full")
     @ParameterizedTest
     @MethodSource("planted")
-    void itIsFound(Planted planted) throws IOException {
-        assertThat(planted.isFound(directory)).as(planted.toString()).isTrue();
+    void itIsFound(MutationCase planted) throws IOException {
+        assertThat(planted.isDetected(directory)).as(planted.toString()).isTrue();
     }
 
     /** One that fails without a fault, too, would find every one. */
@@ -36,14 +36,14 @@ class StorageMutantsTest {
     @ParameterizedTest
     @MethodSource("tests")
     void theTestIsGreenWithoutIt(String test) {
-        assertThat(Planted.failure(test, directory)).isEmpty();
+        assertThat(MutationCase.failure(test, directory)).isEmpty();
     }
 
-    static List<Planted> planted() {
-        return Planted.chosen(StorageMutants.ALL);
+    static List<MutationCase> planted() {
+        return MutationCase.selected(StorageMutants.ALL);
     }
 
     static Stream<String> tests() {
-        return planted().stream().map(Planted::test).distinct();
+        return planted().stream().map(MutationCase::test).distinct();
     }
 }

@@ -168,7 +168,10 @@ class TornWritesTest {
             try (DiskFile file = torn.open(path, true)) {
                 file.write(new ByteBuffer[] {ByteBuffer.wrap(whole, 0, kept)}, 0);
             }
-            assertThat(new DirectoryCheck(torn, p -> {}).whole().report().corrupt())
+            assertThat(new DirectoryCheck(torn, p -> {})
+                            .verifyOffline()
+                            .report()
+                            .corrupt())
                     .isZero();
             var storage = NodeStorage.open(torn, GroupModel.options(Durability.FSYNC), new Random(1));
             var group = storage.openGroup();

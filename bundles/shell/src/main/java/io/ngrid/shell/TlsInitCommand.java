@@ -61,7 +61,7 @@ public final class TlsInitCommand implements Action {
         AccessList.check(context, getClass().getAnnotation(Command.class).name(), "admin");
         try {
             List<String> named = nodes == null ? configured() : nodes;
-            maker.make(Path.of(directory), named).forEach(line -> NodeCommand.print(line, System.out));
+            maker.generate(Path.of(directory), named).forEach(line -> NodeCommand.print(line, System.out));
         } catch (NGridException | IllegalArgumentException | IllegalStateException | IOException e) {
             throw new CommandException(Printable.message(e.getMessage()), e);
         }

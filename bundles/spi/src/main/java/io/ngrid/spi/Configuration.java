@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * quorum must be reached in both sets [M3].
  *
  * @param cluster the cluster
- * @param present the voters and W; the new ones while joint
+ * @param current the voters and W; the new ones while joint
  * @param former the old voters and W while joint, otherwise null
  * @param removed the nodes removed by an operator, oldest first; they are notified and no longer participate [M5]
  * @param level the {@link FeatureLevel}, which every voter supports
  */
 public record Configuration(
-        ClusterId cluster, VoterSet present, @Nullable VoterSet former, List<Member> removed, int level) {
+        ClusterId cluster, VoterSet current, @Nullable VoterSet former, List<Member> removed, int level) {
     /** Version 1 has no level; version 2 appends it; version 3 appends the former voters and removed nodes. */
     private static final int WITHOUT_LEVEL = 1;
 
@@ -73,7 +73,7 @@ public record Configuration(
      * @return the configuration
      */
     public Configuration atLevel(int newLevel) {
-        return new Configuration(cluster, present, former, removed, newLevel);
+        return new Configuration(cluster, current, former, removed, newLevel);
     }
 
     /**
@@ -92,7 +92,7 @@ public record Configuration(
             stillRemoved.add(removedNode);
         }
         stillRemoved.removeAll(next.members());
-        return new Configuration(cluster, next, next.equals(present) ? null : present, stillRemoved, level);
+        return new Configuration(cluster, next, next.equals(current) ? null : current, stillRemoved, level);
     }
 
     /**
@@ -101,7 +101,7 @@ public record Configuration(
      * @return the configuration with only the new voters
      */
     public Configuration settled() {
-        return new Configuration(cluster, present, null, removed, level);
+        return new Configuration(cluster, current, null, removed, level);
     }
 
     /**
@@ -109,7 +109,7 @@ public record Configuration(
      *
      * @return the configuration with only the former voters
      */
-    public Configuration takenBack() {
+    public Configuration reverted() {
         VoterSet before = Objects.requireNonNull(former);
         List<Member> stillRemoved = new ArrayList<>(removed);
         stillRemoved.removeAll(before.members());
@@ -131,7 +131,7 @@ public record Configuration(
      * @return the voters, sorted by node ID
      */
     public List<Member> voters() {
-        return present.members();
+        return current.members();
     }
 
     /**
@@ -140,7 +140,7 @@ public record Configuration(
      * @return 1 to the number of voters, or 0 for a majority
      */
     public int replicationQuorum() {
-        return present.replicationQuorum();
+        return current.replicationQuorum();
     }
 
     /**
@@ -149,7 +149,7 @@ public record Configuration(
      * @return N, W, E and C
      */
     public Quorums quorums() {
-        return present.quorums();
+        return current.quorums();
     }
 
     /**
@@ -160,9 +160,9 @@ public record Configuration(
     public List<Member> allVoters() {
         VoterSet before = former;
         if (before == null) {
-            return present.members();
+            return current.members();
         }
-        List<Member> all = new ArrayList<>(present.members());
+        List<Member> all = new ArrayList<>(current.members());
         before.members().stream().filter(member -> !all.contains(member)).forEach(all::add);
         all.sort(Comparator.comparing(Member::node)
                 .thenComparing(member -> member.storage().value()));
@@ -175,7 +175,7 @@ public record Configuration(
      * @return one set, or two while joint, the new one first
      */
     public List<VoterSet> voterSets() {
-        return former == null ? List.of(present) : List.of(present, former);
+        return former == null ? List.of(current) : List.of(current, former);
     }
 
     /**
@@ -185,7 +185,7 @@ public record Configuration(
      * @return true if there are at least E, in both sets while joint
      */
     public boolean canElect(Predicate<Member> votes) {
-        return present.count(votes) >= present.quorums().election()
+        return current.count(votes) >= current.quorums().election()
                 && (former == null || former.count(votes) >= former.quorums().election());
     }
 
@@ -196,7 +196,7 @@ public record Configuration(
      * @return true if there are at least C, in both sets while joint
      */
     public boolean canCommit(Predicate<Member> selected) {
-        return present.count(selected) >= present.quorums().commit()
+        return current.count(selected) >= current.quorums().commit()
                 && (former == null || former.count(selected) >= former.quorums().commit());
     }
 
@@ -207,7 +207,7 @@ public record Configuration(
      * @return true if there are at least W, in both sets while joint
      */
     public boolean canAnswer(Predicate<Member> selected) {
-        return present.count(selected) >= present.quorums().replication()
+        return current.count(selected) >= current.quorums().replication()
                 && (former == null || former.count(selected) >= former.quorums().replication());
     }
 
@@ -218,7 +218,7 @@ public record Configuration(
      * @return true if it is
      */
     public boolean isVoter(Member member) {
-        return present.members().contains(member)
+        return current.members().contains(member)
                 || former != null && former.members().contains(member);
     }
 
@@ -248,7 +248,7 @@ public record Configuration(
      * @return the voter, or null
      */
     public @Nullable Member voter(NodeId node) {
-        for (Member voter : present.members()) {
+        for (Member voter : current.members()) {
             if (voter.node().equals(node)) {
                 return voter;
             }
@@ -271,7 +271,7 @@ public record Configuration(
                     : level == FeatureLevel.FIRST ? WITHOUT_LEVEL : WITH_LEVEL;
             out.writeByte(version);
             writeUuid(out, cluster.value());
-            write(out, present);
+            write(out, current);
             if (version >= WITH_LEVEL) {
                 out.writeShort(level);
             }

@@ -33,7 +33,7 @@ public record LogEntry(long index, long epoch, long time, EntryKind kind, byte[]
      * @param entries the entries
      * @return a description of the violation, or null
      */
-    public static @Nullable String fault(long epoch, LogPosition previous, List<LogEntry> entries) {
+    public static @Nullable String findViolation(long epoch, LogPosition previous, List<LogEntry> entries) {
         LogPosition before = previous;
         long time = 0;
         for (LogEntry entry : entries) {

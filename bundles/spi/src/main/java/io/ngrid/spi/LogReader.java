@@ -36,7 +36,7 @@ public interface LogReader {
      * @param index at least {@code firstIndex() - 1}
      * @return the size in bytes
      */
-    long bytesBehind(long index);
+    long bytesAfter(long index);
 
     /**
      * Reads consecutive entries.

@@ -7,12 +7,12 @@ import java.util.List;
  * The recent votes of a storage. A rolled-back copy lacks the later votes or has different ones in their place, so it
  * is detected regardless of what it has done since [M8].
  *
- * @param promises the most recent votes, oldest first; empty below feature level 2 and before the first vote
+ * @param votes the most recent votes, oldest first; empty below feature level 2 and before the first vote
  * @param end the index of the last entry currently on disk
  * @param acknowledged the highest index acknowledged since the last vote; 0 if none, or if {@code durability = os}
  *     allows the storage to lose acknowledged entries
  */
-public record StorageHistory(List<Promise> promises, long end, long acknowledged) {
+public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged) {
     /** Maximum number of votes kept. */
     public static final int MOST = 64;
 
@@ -23,14 +23,14 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
      * One write of the vote file: a new epoch, or a vote for a candidate [E1].
      *
      * @param epoch the epoch
-     * @param mark a random number, so that two copies of a storage never write the same record
+     * @param nonce a random number, so that two copies of a storage never write the same record
      * @param end the index of the last entry on disk when the next record was written; 0 in the last record
      */
-    public record Promise(long epoch, long mark, long end) {}
+    public record VoteRecord(long epoch, long nonce, long end) {}
 
     /** Copies the list. */
     public StorageHistory {
-        promises = List.copyOf(promises);
+        votes = List.copyOf(votes);
     }
 
     /**
@@ -42,13 +42,12 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
      * @return the new history
      */
     public StorageHistory with(long epoch, long mark, long onDisk) {
-        List<Promise> next =
-                new ArrayList<>(promises.subList(Math.max(0, promises.size() + 1 - MOST), promises.size()));
+        List<VoteRecord> next = new ArrayList<>(votes.subList(Math.max(0, votes.size() + 1 - MOST), votes.size()));
         if (!next.isEmpty()) {
-            Promise last = next.remove(next.size() - 1);
-            next.add(new Promise(last.epoch(), last.mark(), onDisk));
+            VoteRecord last = next.remove(next.size() - 1);
+            next.add(new VoteRecord(last.epoch(), last.nonce(), onDisk));
         }
-        next.add(new Promise(epoch, mark, 0));
+        next.add(new VoteRecord(epoch, mark, 0));
         return new StorageHistory(next, onDisk, 0);
     }
 
@@ -60,7 +59,7 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
      * @return the history
      */
     public StorageHistory at(long onDisk, long highest) {
-        return new StorageHistory(promises, onDisk, highest);
+        return new StorageHistory(votes, onDisk, highest);
     }
 
     /**
@@ -70,7 +69,7 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
      * @param highest the other observation's highest acknowledged index
      * @return the history
      */
-    public StorageHistory later(long onDisk, long highest) {
+    public StorageHistory merge(long onDisk, long highest) {
         return at(Math.max(end, onDisk), Math.max(acknowledged, highest));
     }
 
@@ -81,20 +80,20 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
      * @return false if the other history has a vote or an acknowledged entry that is missing here
      */
     public boolean includes(StorageHistory other) {
-        if (other.promises.isEmpty()) {
+        if (other.votes.isEmpty()) {
             return true;
         }
-        if (promises.isEmpty()) {
+        if (votes.isEmpty()) {
             return false;
         }
-        Promise last = other.promises.get(other.promises.size() - 1);
-        for (int i = 0; i < promises.size(); i++) {
-            Promise own = promises.get(i);
-            if (own.epoch() == last.epoch() && own.mark() == last.mark()) {
+        VoteRecord last = other.votes.get(other.votes.size() - 1);
+        for (int i = 0; i < votes.size(); i++) {
+            VoteRecord own = votes.get(i);
+            if (own.epoch() == last.epoch() && own.nonce() == last.nonce()) {
                 return reachedIn(own.epoch()) >= other.acknowledged;
             }
         }
-        return promises.size() == MOST && last.epoch() < promises.get(0).epoch(); // too old to be in this history
+        return votes.size() == MOST && last.epoch() < votes.get(0).epoch(); // too old to be in this history
     }
 
     /**
@@ -102,12 +101,12 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
      * and one for voting in it, and the node that counts acknowledgements may know only the first.
      */
     private long reachedIn(long epoch) {
-        for (int i = promises.size() - 1; i >= 0; i--) {
-            if (promises.get(i).epoch() == epoch) {
-                return i == promises.size() - 1 ? end : promises.get(i).end();
+        for (int i = votes.size() - 1; i >= 0; i--) {
+            if (votes.get(i).epoch() == epoch) {
+                return i == votes.size() - 1 ? end : votes.get(i).end();
             }
         }
-        throw new IllegalStateException("no vote of epoch " + epoch + " in " + promises);
+        throw new IllegalStateException("no vote of epoch " + epoch + " in " + votes);
     }
 
     /**
@@ -116,6 +115,6 @@ public record StorageHistory(List<Promise> promises, long end, long acknowledged
      * @return the epoch, or 0 if there is no vote
      */
     public long epoch() {
-        return promises.isEmpty() ? 0 : promises.get(promises.size() - 1).epoch();
+        return votes.isEmpty() ? 0 : votes.get(votes.size() - 1).epoch();
     }
 }

@@ -91,14 +91,14 @@ class ConfigurationTest {
 
         assertThat(joint.settled()).isEqualTo(new Configuration(CLUSTER, next, null, List.of(member(9)), 2));
         assertThat(Configuration.decode(joint.settled().encode())).isEqualTo(joint.settled());
-        assertThat(joint.takenBack()).isEqualTo(THREE.atLevel(2));
+        assertThat(joint.reverted()).isEqualTo(THREE.atLevel(2));
     }
 
     @Test
     void theLatestRemovedNodesAreRemembered() {
         Configuration configuration = THREE.atLevel(2);
         for (int i = 100; i < 102 + Configuration.MOST_REMOVED; i++) {
-            configuration = configuration.changedTo(THREE.present(), member(i));
+            configuration = configuration.changedTo(THREE.current(), member(i));
         }
         assertThat(configuration.isJoint()).isFalse();
         assertThat(configuration.removed()).hasSize(Configuration.MOST_REMOVED).startsWith(member(102));

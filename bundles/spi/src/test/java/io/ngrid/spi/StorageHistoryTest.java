@@ -52,7 +52,7 @@ class StorageHistoryTest {
         for (int epoch = 3; epoch < 3 + StorageHistory.MOST; epoch++) {
             history = history.with(epoch, epoch, 10);
         }
-        assertThat(history.promises()).hasSize(StorageHistory.MOST);
+        assertThat(history.votes()).hasSize(StorageHistory.MOST);
         assertThat(history.includes(FIRST.at(20, 20))).isTrue();
     }
 }

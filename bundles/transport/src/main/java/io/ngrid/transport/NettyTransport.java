@@ -107,7 +107,7 @@ final class NettyTransport implements Transport {
     }
 
     @Override
-    public synchronized Sockets startHere() throws IOException {
+    public synchronized IoLoop startOnCurrentThread() throws IOException {
         Thread caller = Thread.currentThread();
         OwnedLoop loop = new OwnedLoop(caller);
         owned = loop;

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
  * A loop of Netty's that has no thread: the one that made it runs it. Others wake its selector itself: after each wake of Netty's own, the
  * next wait would end at once, too, and cost system calls and a turn of the thread for nothing.
  */
-final class OwnedLoop implements Transport.Sockets {
+final class OwnedLoop implements Transport.IoLoop {
     private static final int NOT_AT_ALL = -1;
     private static final long STEP_NANOS = 1_000_000;
     private static final int END_SECONDS = 5;

@@ -20,7 +20,7 @@ class StartHereTest {
     /** A thread that starts a transport, does the work of its sockets, and closes it. */
     private static final class Host implements AutoCloseable {
         private final Mate mate;
-        private final CompletableFuture<Transport.Sockets> sockets = new CompletableFuture<>();
+        private final CompletableFuture<Transport.IoLoop> sockets = new CompletableFuture<>();
         private final Thread thread = new Thread(this::run, "host");
         private volatile boolean over;
 
@@ -32,7 +32,7 @@ class StartHereTest {
 
         private void run() {
             try {
-                Transport.Sockets mine = mate.transport.startHere();
+                Transport.IoLoop mine = mate.transport.startOnCurrentThread();
                 sockets.complete(mine);
                 while (!over) {
                     mine.run(SOON.toNanos());

@@ -318,7 +318,7 @@ class TlsTest {
     void aTransportWithoutAThreadLeavesTheSlowStepsToOthers() throws Exception {
         Mate a = start(Mate.named("node-1").tls(own("node-1")));
         Mate b = Mate.named("node-2").tls(own("node-2")).peer(a.port()).notStarted();
-        Transport.Sockets sockets = b.transport.startHere();
+        Transport.IoLoop sockets = b.transport.startOnCurrentThread();
         try {
             while (!b.isConnectedTo(a) || !a.isConnectedTo(b)) {
                 sockets.run(TimeUnit.MILLISECONDS.toNanos(10));

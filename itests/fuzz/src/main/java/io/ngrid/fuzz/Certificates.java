@@ -12,7 +12,7 @@ import javax.net.ssl.SSLSocketFactory;
 /** A key and a certificate for 127.0.0.1, which all nodes here share. */
 record Certificates(Path certificate, Path key, Path trusted) {
     static Certificates make(Path directory) {
-        new CertificateAuthority().make(directory, List.of("node@127.0.0.1"));
+        new CertificateAuthority().generate(directory, List.of("node@127.0.0.1"));
         Path node = directory.resolve("node");
         return new Certificates(node.resolve("certificate.pem"), node.resolve("key.pem"), node.resolve("trusted.pem"));
     }

@@ -3,7 +3,7 @@ package io.ngrid.fuzz;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.ngrid.node.client.ClientCodec;
 import io.ngrid.node.client.Request;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.command.Action;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.transport.wire.Frame;
 import io.ngrid.transport.wire.Frames;

@@ -3,8 +3,8 @@ package io.ngrid.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.client.Request;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.message.Message;
 import java.util.HashSet;
 import java.util.List;

@@ -140,7 +140,7 @@ final class Recording {
         for (ElectionEffect effect : effects) {
             if (effect instanceof ElectionEffect.PersistVote) {
                 writes++;
-            } else if (effect instanceof ElectionEffect.TakeEntries) {
+            } else if (effect instanceof ElectionEffect.AppendFetched) {
                 node.takes = writes > 0;
             } else if (effect instanceof ElectionEffect.Send send && send.message() instanceof Heartbeat beat) {
                 Read followed = read;
@@ -186,7 +186,7 @@ final class Recording {
             follows(id, node, follow.epoch());
         } else if (event instanceof ReplicationEvent.Requested requested) {
             requested(id, node, requested.request(), cutFrom, appended, effects);
-        } else if (event instanceof ReplicationEvent.CommitHeard heard && node.leads == 0) {
+        } else if (event instanceof ReplicationEvent.LeaderCommit heard && node.leads == 0) {
             heard(id, node, heard, effects);
         } else if (event instanceof ReplicationEvent.Flushed flushed) {
             node.log.told.flushed(flushed.ticket());
@@ -195,7 +195,7 @@ final class Recording {
             }
         } else if (node.leads > 0 && !appended.isEmpty()) { // proposed, or a tick
             steps.add("offer", id, node.leads, appended.size());
-        } else if (event instanceof ReplicationEvent.FetchAsked asked) {
+        } else if (event instanceof ReplicationEvent.FetchReceived asked) {
             answers(id, asked.from().node(), effects);
         } else if (event instanceof ReplicationEvent.EntriesFetched fetched) {
             taken(id, node, fetched.entries().epoch(), cutFrom, appended);
@@ -271,7 +271,7 @@ final class Recording {
 
     /** A commit index in a heartbeat is a request without entries behind nothing. */
     private void heard(
-            NodeId id, NodeRecord node, ReplicationEvent.CommitHeard heard, List<ReplicationEffect> effects) {
+            NodeId id, NodeRecord node, ReplicationEvent.LeaderCommit heard, List<ReplicationEffect> effects) {
         if (commit(node, effects)) {
             steps.add(
                     "replicate",

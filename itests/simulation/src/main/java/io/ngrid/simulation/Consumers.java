@@ -3,15 +3,15 @@ package io.ngrid.simulation;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.CompositeAction;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.DeliveryId;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.RestoreAction;
-import io.ngrid.node.state.Result;
-import io.ngrid.node.state.SavedElement;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedElement;
 import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -96,7 +96,7 @@ final class Consumers {
                             : new QueueAction.OfferDelayed(DeliveryWatch.QUEUE, values(), nanos()));
         } else if (kind < 9) {
             Action offer = new QueueAction.Offer(DeliveryWatch.QUEUE, values());
-            Action once = new CompositeAction.Once("producer-" + node, ++produced, offer);
+            Action once = new CompositeAction.Idempotent("producer-" + node, ++produced, offer);
             write(node, once);
             write(node, once); // as after a restart of the producer's process
         } else if (kind < 10) {
@@ -155,7 +155,7 @@ final class Consumers {
                                     || cluster.watch().states.isLost(value),
                             "[R5]",
                             () -> "element " + sequence + " of " + queue + " was told to be " + value);
-            DeliveryId id = new DeliveryId(queue, got.queue(), sequence, got.receipt());
+            DeliveryRef id = new DeliveryRef(queue, got.queue(), sequence, got.receipt());
             cluster.time().at(cluster.time().now() + random.nextInt(200) * MILLI, () -> {
                 if (node.isUp() && node.starts() == starts && !node.isPaused()) {
                     settle(node, id, value);
@@ -164,7 +164,7 @@ final class Consumers {
         }
     }
 
-    private void settle(SimulatedNode node, DeliveryId id, long value) {
+    private void settle(SimulatedNode node, DeliveryRef id, long value) {
         int kind = random.nextInt(20);
         if (kind < 11) {
             acknowledge(node, new DeliveryAction.Ack(id), value);

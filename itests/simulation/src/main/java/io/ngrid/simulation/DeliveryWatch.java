@@ -1,16 +1,16 @@
 package io.ngrid.simulation;
 
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.CompositeAction;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedElement;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.QueueState;
-import io.ngrid.node.state.RestoreAction;
-import io.ngrid.node.state.Result;
-import io.ngrid.node.state.SavedElement;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
@@ -38,7 +38,7 @@ final class DeliveryWatch {
      * receipts each for itself.
      */
     private record Lease(String queue, long receipt, long end) {
-        boolean isOf(DeliveryId delivery) {
+        boolean isOf(DeliveryRef delivery) {
             return queue.equals(delivery.queue()) && receipt == delivery.receipt();
         }
     }
@@ -132,7 +132,7 @@ final class DeliveryWatch {
             for (int i = 0; i < offer.bodies().size(); i++) {
                 notBefore.put(++offered, time + offer.delayNanos());
             }
-        } else if (action instanceof CompositeAction.Once once) {
+        } else if (action instanceof CompositeAction.Idempotent once) {
             executed(once.producer() + " " + once.sequence(), once.action(), result); // [Q18] whoever brings it
         } else if (action instanceof CompositeAction.Atomically step
                 && result instanceof Result.Step came
@@ -197,7 +197,7 @@ final class DeliveryWatch {
     }
 
     private void settled(DeliveryAction.Settling action, boolean valid) {
-        DeliveryId id = action.delivery();
+        DeliveryRef id = action.delivery();
         Lease lease = leases.get(id.sequence());
         boolean has = lease != null && lease.isOf(id);
         long end = lease == null ? 0 : lease.end;

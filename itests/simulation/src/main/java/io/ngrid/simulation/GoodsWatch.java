@@ -3,12 +3,12 @@ package io.ngrid.simulation;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.CompositeAction;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +90,7 @@ final class GoodsWatch {
                 && result instanceof Result.Polled polled
                 && polled.queue() > 0) { // otherwise the leader has found it empty by a read
             polled(polled.sequences());
-        } else if (action instanceof DeliveryAction.Bury bury
+        } else if (action instanceof DeliveryAction.AddDeadLetters bury
                 && bury.queue().equals(QUEUE)
                 && result instanceof Result.Flag) {
             bury.bodies().forEach(body -> skipped.add(1L + elements.size() + skipped.size()));

@@ -168,13 +168,13 @@ final class LogWatch {
         LogEntry before = lastConfiguration(copy, entry.index() - 1);
         Configuration next = Configuration.decode(entry.payload());
         Configuration change = before == null ? next : Configuration.decode(before.payload());
-        boolean takenBack = next.present().equals(change.former()); // also where nothing was to change
+        boolean takenBack = next.current().equals(change.former()); // also where nothing was to change
         if (before != null && change.isJoint() && !takenBack && next.equals(change.settled())) {
-            int disks = disks(next.present(), copy.staged, before.index());
+            int disks = disks(next.current(), copy.staged, before.index());
             watch.require(
                     disks >= next.quorums().replication(),
                     "[M3]",
-                    () -> copy.member + " ends the change to " + next.present() + ", whose entry is on " + disks
+                    () -> copy.member + " ends the change to " + next.current() + ", whose entry is on " + disks
                             + " of their disks");
         }
     }

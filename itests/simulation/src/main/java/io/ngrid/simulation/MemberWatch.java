@@ -25,13 +25,13 @@ final class MemberWatch {
         Configuration before = latest;
         latest = next;
         index = entry.index();
-        if (before == null || areSame(before.present(), next.present()) && !next.isJoint()) {
+        if (before == null || areSame(before.current(), next.current()) && !next.isJoint()) {
             return;
         }
         changes += next.isJoint() ? 1 : 0;
-        boolean begins = next.isJoint() && !before.isJoint() && areSame(before.present(), next.former());
-        boolean isRepeated = next.isJoint() && before.isJoint() && areSame(before.present(), next.present());
-        boolean isTakenBack = !next.isJoint() && before.isJoint() && areSame(next.present(), before.former());
+        boolean begins = next.isJoint() && !before.isJoint() && areSame(before.current(), next.former());
+        boolean isRepeated = next.isJoint() && before.isJoint() && areSame(before.current(), next.current());
+        boolean isTakenBack = !next.isJoint() && before.isJoint() && areSame(next.current(), before.former());
         watch.require(
                 begins || isRepeated || isTakenBack, "[M3]", () -> "the configuration " + next + " follows " + before);
     }

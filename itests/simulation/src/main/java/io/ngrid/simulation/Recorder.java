@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-import io.ngrid.node.state.Answer;
+import io.ngrid.node.command.Answer;
 import io.ngrid.simulation.check.Call;
 import io.ngrid.simulation.check.History;
 import java.util.ArrayList;

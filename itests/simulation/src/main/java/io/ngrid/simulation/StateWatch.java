@@ -1,16 +1,16 @@
 package io.ngrid.simulation;
 
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.Applied;
-import io.ngrid.node.state.Command;
-import io.ngrid.node.state.CommandCodec;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapAction;
-import io.ngrid.node.state.MapState;
-import io.ngrid.node.state.Outcome;
-import io.ngrid.node.state.QueueState;
-import io.ngrid.node.state.Result;
-import io.ngrid.node.state.StateCodec;
+import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import java.io.ByteArrayOutputStream;
@@ -59,7 +59,7 @@ final class StateWatch implements LogWatch.Committed {
             watch.deliveries.begins(entry);
             watch.goods.begins(entry.time());
             watch.stock.begins(entry.index(), entry.time());
-            Applied applied = states.get(states.size() - 1).apply(entry);
+            ApplyResult applied = states.get(states.size() - 1).apply(entry);
             states.add(applied.state());
             applied.bodies()
                     .forEach(change -> change.forEachNew((queue, sequence, body) -> {

@@ -1,7 +1,7 @@
 package io.ngrid.simulation;
 
 import io.ngrid.node.client.MapWatch;
-import io.ngrid.node.state.MapChange;
+import io.ngrid.node.state.map.MapChange;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.ngrid.simulation;
 
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CompositeAction;
-import io.ngrid.node.state.MapAction;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Result;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

@@ -93,7 +93,7 @@ final class VariedReplication implements Replication {
                 2 * SMALL_BATCH,
                 2 * SMALL_BATCH,
                 options.maxLagBytes(),
-                options.patienceNanos(),
+                options.lagTimeoutNanos(),
                 options.retryNanos());
     }
 
@@ -105,7 +105,7 @@ final class VariedReplication implements Replication {
             leads = event instanceof ReplicationEvent.Lead;
             handsOver = false;
             refusesWrites = false;
-        } else if (event instanceof ReplicationEvent.HandOver handOver) {
+        } else if (event instanceof ReplicationEvent.PrepareTransfer handOver) {
             handsOver = handOver.voter() != null; // until then nothing is appended [E6]
         }
         if (event instanceof ReplicationEvent.DeadlineSet set) {

@@ -31,7 +31,7 @@ final class VoteWatch {
         watch.require(
                 before == null
                         || found.epoch() > before.epoch()
-                        || found.epoch() == before.epoch() && !before.isBrokenBy(found),
+                        || found.epoch() == before.epoch() && !before.isContradictedBy(found),
                 "[E1]",
                 () -> member + " had made " + before + " durable, now it is " + found);
         durable.put(member, found);

@@ -144,8 +144,8 @@ final class WatchedStorage implements Storage {
         }
 
         @Override
-        public void keepHistories(List<StorageHistories.Known> known) {
-            group.keepHistories(known);
+        public void saveHistories(List<StorageHistories.Known> known) {
+            group.saveHistories(known);
         }
 
         @Override
@@ -334,13 +334,13 @@ final class WatchedStorage implements Storage {
         }
 
         @Override
-        public long bytesBehind(long index) {
-            return log.bytesBehind(index);
+        public long bytesAfter(long index) {
+            return log.bytesAfter(index);
         }
 
         @Override
-        public FlushFigures figures() {
-            return log.figures();
+        public FlushStats flushStats() {
+            return log.flushStats();
         }
 
         @Override

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.CompositeAction;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapAction;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.Result;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ class ExactlyOnceTest {
                         if (error == null
                                 && done.result() instanceof Result.Received got
                                 && !got.sequences().isEmpty()) {
-                            DeliveryId id = new DeliveryId(
+                            DeliveryRef id = new DeliveryRef(
                                     ORDERS, got.queue(), got.sequences().get(0), got.receipt());
                             bill(node, id, done.bodies().get(0));
                         } else {
@@ -141,7 +141,7 @@ class ExactlyOnceTest {
                 });
     }
 
-    private void bill(SimulatedNode node, DeliveryId order, byte[] invoice) {
+    private void bill(SimulatedNode node, DeliveryRef order, byte[] invoice) {
         GridClient client = node.client();
         client.read(TOTAL, TIMEOUT)
                 .thenCompose(read -> {

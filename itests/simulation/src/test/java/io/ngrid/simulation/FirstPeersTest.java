@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.spi.view.HealthCheck;
 import io.ngrid.testkit.Loss;
 import java.util.Objects;

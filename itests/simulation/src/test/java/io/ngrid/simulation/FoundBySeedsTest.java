@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeState;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.testkit.Loss;
 import java.util.EnumSet;
 import java.util.Objects;

@@ -2,9 +2,9 @@ package io.ngrid.simulation;
 
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.MemoryDisk;

@@ -170,7 +170,7 @@ class LogWatchTest {
         }
 
         @Override
-        public long bytesBehind(long index) {
+        public long bytesAfter(long index) {
             return 0;
         }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.view.DiskHealth;

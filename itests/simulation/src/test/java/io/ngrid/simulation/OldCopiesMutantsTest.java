@@ -3,7 +3,7 @@ package io.ngrid.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.testkit.Mutant;
-import io.ngrid.testkit.Planted;
+import io.ngrid.testkit.MutationCase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,13 +20,13 @@ class OldCopiesMutantsTest {
 
     @ParameterizedTest
     @MethodSource("planted")
-    void itIsFound(Planted planted) throws IOException {
-        assertThat(planted.isFound(directory)).as(planted.toString()).isTrue();
+    void itIsFound(MutationCase planted) throws IOException {
+        assertThat(planted.isDetected(directory)).as(planted.toString()).isTrue();
     }
 
-    static List<Planted> planted() {
-        return Planted.chosen(List.of(
-                new Planted(
+    static List<MutationCase> planted() {
+        return MutationCase.selected(List.of(
+                new MutationCase(
                         Mutant.of(
                                         "46",
                                         "an older copy is accepted",
@@ -35,7 +35,7 @@ class OldCopiesMutantsTest {
                                         "if (isOutdated || !heard.promises().isEmpty()) {")
                                 .and(OLD_COPIES, "refused.add(from);", "remember(from, heard);"),
                         test("anOlderCopyIsToldAndBeginsAnew")),
-                new Planted(
+                new MutationCase(
                         Mutant.of(
                                 "47",
                                 "the last good log is cut for an older copy",
@@ -43,7 +43,7 @@ class OldCopiesMutantsTest {
                                 "if (lost.acknowledged() >= fromIndex && hasEntryOf(lost.epoch(), fromIndex)) {",
                                 "if (lost.acknowledged() < 0) {"),
                         test("theLastLogThatHasAcknowledgedEntriesIsNotCut")),
-                new Planted(
+                new MutationCase(
                         Mutant.of(
                                 "48",
                                 "a refilled node keeps its old identity, and so its vote",

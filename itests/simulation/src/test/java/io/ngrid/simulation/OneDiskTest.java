@@ -3,8 +3,8 @@ package io.ngrid.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.testkit.Loss;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Durability;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeState;
-import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.NodeState;
 import io.ngrid.api.NotExecutedException;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.testkit.Loss;
 import java.util.ArrayList;
 import java.util.List;

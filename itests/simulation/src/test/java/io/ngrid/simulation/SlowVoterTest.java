@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.testkit.Loss;
 import java.time.Duration;
 import java.util.ArrayDeque;

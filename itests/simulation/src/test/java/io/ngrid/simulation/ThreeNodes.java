@@ -2,8 +2,8 @@ package io.ngrid.simulation;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import java.time.Duration;

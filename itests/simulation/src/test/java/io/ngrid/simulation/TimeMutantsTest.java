@@ -3,7 +3,7 @@ package io.ngrid.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.testkit.Mutant;
-import io.ngrid.testkit.Planted;
+import io.ngrid.testkit.MutationCase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,13 +20,13 @@ class TimeMutantsTest {
 
     @ParameterizedTest
     @MethodSource("planted")
-    void itIsFound(Planted planted) throws IOException {
-        assertThat(planted.isFound(directory)).as(planted.toString()).isTrue();
+    void itIsFound(MutationCase planted) throws IOException {
+        assertThat(planted.isDetected(directory)).as(planted.toString()).isTrue();
     }
 
-    static List<Planted> planted() {
-        return Planted.chosen(List.of(
-                new Planted(
+    static List<MutationCase> planted() {
+        return MutationCase.selected(List.of(
+                new MutationCase(
                         Mutant.of(
                                 "80",
                                 "the largest estimate applies",
@@ -34,7 +34,7 @@ class TimeMutantsTest {
                                 "estimates.getMin() - measured",
                                 "estimates.getMax() - measured"),
                         test("aVoterThatMissedABridgedGapDoesNotRepeatIt")),
-                new Planted(
+                new MutationCase(
                         Mutant.of(
                                 "81",
                                 "an estimate of an earlier timeline counts",

@@ -2,9 +2,9 @@ package io.ngrid.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.node.state.Action;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.testkit.Loss;

@@ -33,7 +33,7 @@ class PlantedTest {
     }
 
     private Optional<String> failure(String method) {
-        return Planted.failure(Sample.class.getName() + "#" + method, directory);
+        return MutationCase.failure(Sample.class.getName() + "#" + method, directory);
     }
 
     @Test

@@ -35,7 +35,7 @@ final class Ballot {
      */
     boolean promise(long epoch, @Nullable Member votedFor) {
         Vote promised = Vote.of(epoch, votedFor);
-        boolean allowed = epoch > vote.epoch() || epoch == vote.epoch() && !vote.isBrokenBy(promised);
+        boolean allowed = epoch > vote.epoch() || epoch == vote.epoch() && !vote.isContradictedBy(promised);
         if (!allowed) {
             throw new IllegalStateException("[E1] promise " + vote + " cannot become " + promised);
         }

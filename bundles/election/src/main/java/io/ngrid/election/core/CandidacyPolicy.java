@@ -220,7 +220,7 @@ final class CandidacyPolicy {
     /** Of those that have lost the leader the highest is chosen, and the best log fetched from: another may join them yet. */
     private boolean isBetterOneComing(List<Hearing.Voter> heard, List<Hearing.Voter> lost, LogPosition last) {
         return heard.stream()
-                .filter(v -> v.shown().fit())
+                .filter(v -> v.shown().healthy())
                 .anyMatch(v ->
                         goesBefore(v) || !lost.contains(v) && v.shown().last().compareTo(last) > 0);
     }

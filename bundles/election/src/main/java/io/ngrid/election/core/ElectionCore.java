@@ -71,13 +71,13 @@ public final class ElectionCore implements Election {
             heartbeats.stateHashed(hashed.hash());
             return false;
         }
-        if (event instanceof ElectionEvent.LeaderHeard heard) {
+        if (event instanceof ElectionEvent.LeaderSeen heard) {
             return leaderHeard(heard.from().node(), heard.epoch());
         }
         if (event instanceof ElectionEvent.EpochSeen seen) {
             return epochSeen(seen.epoch());
         }
-        if (event instanceof ElectionEvent.RoundWanted) {
+        if (event instanceof ElectionEvent.RoundRequested) {
             heartbeats.roundWanted();
             return false;
         }
@@ -92,9 +92,9 @@ public final class ElectionCore implements Election {
             campaign.configured();
         } else if (event instanceof ElectionEvent.FetchEnded ended) {
             campaign.fetchEnded(ended.number(), ended.taken());
-        } else if (event instanceof ElectionEvent.HasEverything has) {
+        } else if (event instanceof ElectionEvent.CaughtUp has) {
             handOver.hasEverything(has.voter());
-        } else if (event instanceof ElectionEvent.HandOverAsked asked) {
+        } else if (event instanceof ElectionEvent.TransferRequested asked) {
             handOver.asked(asked.to());
         } else if (event instanceof ElectionEvent.Closing) {
             handOver.closing();

@@ -102,7 +102,7 @@ final class Fetching {
         }
         epoch = state.ballot.epoch();
         taking = true;
-        state.take(new ElectionEffect.TakeEntries(answer));
+        state.take(new ElectionEffect.AppendFetched(answer));
     }
 
     /** What the leader of this epoch may count is kept as long as this epoch lasts; a tail is cut in a higher one [R1]. */

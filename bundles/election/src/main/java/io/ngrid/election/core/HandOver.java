@@ -115,7 +115,7 @@ final class HandOver {
 
     private void fail(String reason) {
         LOG.info("node={} does not hand over: {}", state.self.node(), reason);
-        state.emit(new ElectionEffect.HandOverFailed(reason));
+        state.emit(new ElectionEffect.TransferFailed(reason));
     }
 
     // ---- time

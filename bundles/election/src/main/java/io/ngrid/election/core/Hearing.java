@@ -18,7 +18,7 @@ final class Hearing {
         }
 
         boolean hears(NodeId other) {
-            return shown.hears().contains(other);
+            return shown.reachable().contains(other);
         }
     }
 

@@ -49,7 +49,7 @@ final class Leading {
                 && state.configuration().isVoter(from)) {
             state.emit(new ElectionEffect.Echoed(from, heartbeat.echoRound()));
         }
-        if (!heartbeat.fit()) {
+        if (!heartbeat.healthy()) {
             rounds.forget(from); // degraded: acknowledges nothing [D1]
         }
     }
@@ -74,7 +74,7 @@ final class Leading {
             return;
         }
         boolean enough = state.configuration().canAnswer(heard::contains);
-        if (told == null || told.enough() != enough || !told.heard().equals(names)) {
+        if (told == null || told.enough() != enough || !told.reachable().equals(names)) {
             told = new ElectionEffect.WritesAllowed(names, enough);
             state.emit(told);
         }

@@ -27,7 +27,7 @@ final class Reason {
         VoterSet needed = configuration.voterSets().stream()
                 .filter(voters -> heard(state, voters).size() < voters.quorums().election())
                 .findFirst()
-                .orElse(configuration.present());
+                .orElse(configuration.current());
         List<NodeId> heard = heard(state, needed);
         List<NodeId> missing = needed.members().stream()
                 .map(Member::node)
@@ -35,7 +35,7 @@ final class Reason {
                 .toList();
         Quorums quorums = needed.quorums();
         String quorum = quorums.election() + " of " + quorums.voters()
-                + (needed.equals(configuration.present())
+                + (needed.equals(configuration.current())
                         ? " voters needed to elect"
                         : " former voters needed to elect, as a change of the voters has not ended")
                 + ", heard: " + names(heard) + (missing.isEmpty() ? "" : "; missing: " + names(missing));
@@ -43,7 +43,7 @@ final class Reason {
             return quorum;
         }
         List<NodeId> failed = state.heard().stream()
-                .filter(voter -> !voter.shown().fit())
+                .filter(voter -> !voter.shown().healthy())
                 .map(Hearing.Voter::node)
                 .toList();
         if (heard.size() - failed.size() < quorums.election()) {

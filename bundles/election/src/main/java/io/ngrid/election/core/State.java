@@ -59,7 +59,7 @@ final class State {
     private Role role = Role.FOLLOWER;
     private long now;
     private List<ElectionEffect> out = new ArrayList<>();
-    private ElectionEffect.@Nullable TakeEntries taken;
+    private ElectionEffect.@Nullable AppendFetched taken;
 
     private ElectionEffect.@Nullable Follow followed;
     private @Nullable NodeId previousLeader;
@@ -110,7 +110,7 @@ final class State {
     }
 
     /** Changes the log, so it comes last: what is sent in this event shows the log as it was. */
-    void take(ElectionEffect.TakeEntries entries) {
+    void take(ElectionEffect.AppendFetched entries) {
         taken = entries;
     }
 
@@ -182,7 +182,7 @@ final class State {
         return full
                 && heard().stream()
                         .map(Hearing.Voter::shown)
-                        .anyMatch(other -> other.fit() && !other.full() && !other.forfeits());
+                        .anyMatch(other -> other.healthy() && !other.full() && !other.forfeits());
     }
 
     void diskChanged(boolean isFull, boolean nowHangs) {

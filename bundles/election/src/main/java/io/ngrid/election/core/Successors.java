@@ -44,7 +44,7 @@ final class Successors {
             return "is being removed";
         }
         if (!mayEver(voter)) {
-            return shown.fit() ? "has a full or slow disk" : "is degraded";
+            return shown.healthy() ? "has a full or slow disk" : "is degraded";
         }
         boolean follows = shown.epoch() == state.ballot.epoch()
                 && state.self.node().equals(shown.leader())
@@ -63,7 +63,7 @@ final class Successors {
 
     /** Whether waiting may help: it is not degraded, and has space, unless this leader has none either [D3]. */
     boolean mayEver(Hearing.Voter voter) {
-        return voter.shown().fit() && (!voter.shown().full() || standsAside(voter) || state.isFull());
+        return voter.shown().healthy() && (!voter.shown().full() || standsAside(voter) || state.isFull());
     }
 
     /** A follower that forfeits leaves the leadership to others; it shows a full disk too, for leaders that do not know that. */
@@ -93,7 +93,7 @@ final class Successors {
                         && heard.stream()
                                 .filter(known -> known.member().equals(other))
                                 .allMatch(known -> known.hears(voter.node())
-                                        && known.shown().fit());
+                                        && known.shown().healthy());
     }
 
     /** Whether a voter is connected to all that this leader hears: callers on the others would lose their leader. */

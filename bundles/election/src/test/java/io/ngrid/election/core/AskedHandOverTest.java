@@ -6,8 +6,8 @@ import static io.ngrid.election.core.TestCluster.MS;
 import static io.ngrid.election.core.TestCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.spi.election.ElectionEffect.HandOverFailed;
 import io.ngrid.spi.election.ElectionEffect.StopAdmitting;
+import io.ngrid.spi.election.ElectionEffect.TransferFailed;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.message.ElectionRequest;
 import io.ngrid.spi.message.LeadershipTransfer;
@@ -30,8 +30,8 @@ class AskedHandOverTest {
     }
 
     private static List<String> failures(TestCluster cluster, int node) {
-        return cluster.node(node).effects(HandOverFailed.class).stream()
-                .map(HandOverFailed::reason)
+        return cluster.node(node).effects(TransferFailed.class).stream()
+                .map(TransferFailed::reason)
                 .toList();
     }
 

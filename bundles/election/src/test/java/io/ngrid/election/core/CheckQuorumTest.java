@@ -94,7 +94,7 @@ class CheckQuorumTest {
         cluster.run(TIMEOUT + HEARTBEAT);
         assertThat(cluster.leaders()).containsExactly(5);
         assertThat(writes(cluster, 5).enough()).isFalse();
-        assertThat(writes(cluster, 5).heard())
+        assertThat(writes(cluster, 5).reachable())
                 .containsExactly(
                         member(1).node(),
                         member(3).node(),

@@ -3,7 +3,7 @@ package io.ngrid.election.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.testkit.Mutant;
-import io.ngrid.testkit.Planted;
+import io.ngrid.testkit.MutationCase;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -29,6 +29,6 @@ class FetchMutantsTest {
                 """
                         if (state.role() == Role.LEADER) {
                 """);
-        assertThat(new Planted(late, TEST).isFound(directory)).isTrue();
+        assertThat(new MutationCase(late, TEST).isDetected(directory)).isTrue();
     }
 }

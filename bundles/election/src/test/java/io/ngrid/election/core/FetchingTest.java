@@ -13,10 +13,10 @@ import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.election.ElectionEffect;
+import io.ngrid.spi.election.ElectionEffect.AppendFetched;
 import io.ngrid.spi.election.ElectionEffect.Fetch;
 import io.ngrid.spi.election.ElectionEffect.Follow;
 import io.ngrid.spi.election.ElectionEffect.PersistVote;
-import io.ngrid.spi.election.ElectionEffect.TakeEntries;
 import io.ngrid.spi.election.ElectionEvent;
 import io.ngrid.spi.election.Vote;
 import io.ngrid.spi.message.ElectionRequest;
@@ -46,7 +46,7 @@ class FetchingTest {
     }
 
     private static boolean takes(List<ElectionEffect> effects) {
-        return !only(effects, TakeEntries.class).isEmpty();
+        return !only(effects, AppendFetched.class).isEmpty();
     }
 
     @Test
@@ -56,7 +56,8 @@ class FetchingTest {
         List<ElectionEffect> effects = node.receives(answer, member(1));
 
         assertThat(effects)
-                .containsSubsequence(new PersistVote(new Vote(7, null)), new Follow(7, null), new TakeEntries(answer));
+                .containsSubsequence(
+                        new PersistVote(new Vote(7, null)), new Follow(7, null), new AppendFetched(answer));
         assertThat(sent(effects, ElectionRequest.class)).isEmpty();
     }
 
@@ -69,7 +70,7 @@ class FetchingTest {
         assertThat(sent(effects, Heartbeat.class))
                 .isNotEmpty()
                 .allMatch(beat -> beat.last().equals(LOG));
-        assertThat(effects).last().isInstanceOf(TakeEntries.class);
+        assertThat(effects).last().isInstanceOf(AppendFetched.class);
     }
 
     /** The leader of epoch 5 may count what it acknowledged there, also if it comes back. */
@@ -82,7 +83,8 @@ class FetchingTest {
         List<ElectionEffect> effects = node.receives(answer, member(1));
 
         assertThat(effects)
-                .containsSubsequence(new PersistVote(new Vote(6, null)), new Follow(6, null), new TakeEntries(answer));
+                .containsSubsequence(
+                        new PersistVote(new Vote(6, null)), new Follow(6, null), new AppendFetched(answer));
     }
 
     /** Its winner would hear of a higher epoch, and step down. */

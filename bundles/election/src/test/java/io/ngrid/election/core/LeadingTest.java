@@ -175,7 +175,7 @@ class LeadingTest {
         node.receives(h, member(1));
 
         Heartbeat asking = new Heartbeat(
-                5, h.leader(), LOG, 0, 0, h.hears(), false, false, true, false, 77, 0, 0, true, StateHash.NONE);
+                5, h.leader(), LOG, 0, 0, h.reachable(), false, false, true, false, 77, 0, 0, true, StateHash.NONE);
         List<ElectionEffect> effects = node.receives(asking, member(1));
 
         assertThat(effects).hasSize(1);
@@ -191,7 +191,7 @@ class LeadingTest {
 
         for (int i = 0; i < 3; i++) {
             long round = node.core.nextRound();
-            List<ElectionEffect> effects = node.handle(new ElectionEvent.RoundWanted());
+            List<ElectionEffect> effects = node.handle(new ElectionEvent.RoundRequested());
             assertThat(sent(effects, Heartbeat.class)).hasSize(2).allMatch(h -> h.round() == round && h.replyWanted());
         }
     }
@@ -200,7 +200,7 @@ class LeadingTest {
     void H35_onlyEchoesInThisEpochFromVotersStillInItConfirm() {
         Solo node = new Solo().leads();
         long round = node.core.nextRound();
-        node.handle(new ElectionEvent.RoundWanted());
+        node.handle(new ElectionEvent.RoundRequested());
 
         assertThat(echoes(node.receives(echo(6, round, 5), member(1))))
                 .as("got in another epoch")
@@ -228,18 +228,18 @@ class LeadingTest {
     void H35_aLeaderThatIsNoneAnyMoreConfirmsNothing() {
         Solo node = new Solo().leads();
         long round = node.core.nextRound();
-        node.handle(new ElectionEvent.RoundWanted());
+        node.handle(new ElectionEvent.RoundRequested());
         node.receives(leading(3, 7), member(3));
 
         assertThat(echoes(node.receives(echo(6, round, 6), member(1)))).isEmpty();
-        assertThat(node.handle(new ElectionEvent.RoundWanted())).isEmpty();
+        assertThat(node.handle(new ElectionEvent.RoundRequested())).isEmpty();
     }
 
     @Test
     void anEchoOfAnOldRoundIsNoSignOfLife() {
         Solo node = new Solo().leads();
         long round = node.core.nextRound();
-        node.handle(new ElectionEvent.RoundWanted());
+        node.handle(new ElectionEvent.RoundRequested());
         node.now += TIMEOUT - 1;
         node.handle(new ElectionEvent.Tick());
 
@@ -260,7 +260,7 @@ class LeadingTest {
         }
         long round = node.core.nextRound();
         long sentAt = node.now = echoedAt;
-        node.handle(new ElectionEvent.RoundWanted());
+        node.handle(new ElectionEvent.RoundRequested());
         node.receives(echo(6, round, 6), member(1));
 
         while (node.core.view().role() == Role.LEADER && node.now - sentAt < 2 * TIMEOUT) {

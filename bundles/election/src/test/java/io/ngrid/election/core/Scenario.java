@@ -124,12 +124,12 @@ final class Scenario implements Function<String, List<String>> {
             return "leads epoch " + lead.epoch();
         }
         if (effect instanceof ElectionEffect.WritesAllowed writes) {
-            return (writes.enough() ? "allows" : "refuses") + " writes, hears " + writes.heard();
+            return (writes.enough() ? "allows" : "refuses") + " writes, hears " + writes.reachable();
         }
         if (effect instanceof ElectionEffect.Fetch fetch) {
             return "-> node-" + number(fetch.from()) + ": fetch " + fetch.number() + ", log " + node.log;
         }
-        if (effect instanceof ElectionEffect.TakeEntries take) {
+        if (effect instanceof ElectionEffect.AppendFetched take) {
             return "takes over fetch " + take.entries().number() + ", log "
                     + take.entries().last();
         }
@@ -139,7 +139,7 @@ final class Scenario implements Function<String, List<String>> {
         if (effect instanceof ElectionEffect.ResumeAdmitting) {
             return "admits again";
         }
-        if (effect instanceof ElectionEffect.HandOverFailed failed) {
+        if (effect instanceof ElectionEffect.TransferFailed failed) {
             return "does not hand over: " + failed.reason();
         }
         if (effect instanceof ElectionEffect.Send send && send.message() instanceof Heartbeat beat) {
@@ -166,10 +166,10 @@ final class Scenario implements Function<String, List<String>> {
                 + (beat.leader() == null ? "" : ", leader " + beat.leader())
                 + (beat.lostLeader() ? ", lost its leader" : "")
                 + (beat.forfeits() ? ", forfeits" : "")
-                + (beat.fit() ? "" : ", not fit")
+                + (beat.healthy() ? "" : ", not fit")
                 + (beat.full() ? ", full" : "")
                 + ", hears "
-                + beat.hears().stream().map(node -> "" + number(node)).collect(Collectors.joining(" ", "[", "]"));
+                + beat.reachable().stream().map(node -> "" + number(node)).collect(Collectors.joining(" ", "[", "]"));
     }
 
     private static String describe(Message message) {

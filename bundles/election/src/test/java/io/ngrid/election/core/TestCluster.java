@@ -168,7 +168,7 @@ final class TestCluster {
     void transfer(int from, int to) {
         node(from)
                 .handle(
-                        new ElectionEvent.HandOverAsked(
+                        new ElectionEvent.TransferRequested(
                                 to == 0 ? null : member(to).node()),
                         now);
     }

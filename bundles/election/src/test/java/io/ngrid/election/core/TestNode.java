@@ -230,7 +230,7 @@ final class TestNode {
         } else if (effect instanceof ElectionEffect.Fetch fetch) {
             LogFetch message = new LogFetch(fetch.number(), 4 << 20, List.of(log));
             cluster.send(number, TestCluster.number(fetch.from()), message, lag);
-        } else if (effect instanceof ElectionEffect.TakeEntries take) {
+        } else if (effect instanceof ElectionEffect.AppendFetched take) {
             takeOver(take.entries(), lag);
         } else if (effect instanceof ElectionEffect.StopAdmitting stop) {
             admits = false;
@@ -281,7 +281,7 @@ final class TestNode {
                 return;
             }
             if (successor.log.equals(log)) {
-                handle(new ElectionEvent.HasEverything(successor.member.node()), cluster.now());
+                handle(new ElectionEvent.CaughtUp(successor.member.node()), cluster.now());
             } else {
                 whenItHasEverything(successor, epoch);
             }

@@ -216,7 +216,7 @@ class VotingTest {
         Solo node = new Solo().forgetsItsLeader();
         node.receives(leading(1, 5), member(1));
         node.now += TIMEOUT - 1;
-        node.handle(new ElectionEvent.LeaderHeard(member(1), 5));
+        node.handle(new ElectionEvent.LeaderSeen(member(1), 5));
         node.now += TIMEOUT - 1;
 
         assertThat(granted(node.receives(node.vote(9, LOG), member(3)))).isFalse();
@@ -311,7 +311,7 @@ class VotingTest {
         node.receives(leading(1, 6), member(1));
         node.forgetsItsLeader();
 
-        assertThatThrownBy(() -> node.handle(new ElectionEvent.LeaderHeard(member(3), 6)))
+        assertThatThrownBy(() -> node.handle(new ElectionEvent.LeaderSeen(member(3), 6)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("6", "node-1", "node-3");
     }

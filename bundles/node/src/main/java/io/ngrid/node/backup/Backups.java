@@ -4,15 +4,17 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.Printable;
+import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.backup.json.JsonLinesReader;
 import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Query;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.lanes.RateLimiter;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.StateContents;
+import io.ngrid.node.state.checkpoint.StateSummary;
 import io.ngrid.spi.storage.Backup;
-import io.ngrid.spi.storage.BackupOrder;
+import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.StorageFactory;
 import io.ngrid.spi.view.NodeStatus;
@@ -88,7 +90,7 @@ public final class Backups {
         long logTime = get(engine.operations().logTime());
         Copying copying = new Copying();
         CompletableFuture<Backup> written = engine.operations()
-                .copy((group, step) -> group.backUp(new BackupOrder(
+                .copy((group, step) -> group.backUp(new BackupRequest(
                         target,
                         spare,
                         config.cluster(),
@@ -167,11 +169,11 @@ public final class Backups {
     }
 
     /** On the lane that copies: the disk has time for the log in between [C2]. */
-    private BackupOrder.Copying pace(Copying copying, Consumer<String> step) {
+    private BackupRequest.ProgressListener pace(Copying copying, Consumer<String> step) {
         RateLimiter limiter = new RateLimiter(config.snapshotRate(), System.nanoTime());
         return (bytes, all) -> {
             long now = System.nanoTime();
-            limiter.took(bytes - copying.bytes, now);
+            limiter.record(bytes - copying.bytes, now);
             copying.bytes = bytes;
             copying.all = all;
             while (true) {
@@ -182,7 +184,7 @@ public final class Backups {
                 if (limiter.allows(now)) {
                     return;
                 }
-                LockSupport.parkNanos(copying, Math.min(PAUSE_NANOS, limiter.freeNanos() - now));
+                LockSupport.parkNanos(copying, Math.min(PAUSE_NANOS, limiter.nextAllowedNanos() - now));
                 now = System.nanoTime();
             }
         };
@@ -226,7 +228,7 @@ public final class Backups {
     }
 
     private static List<String> describe(Checkpoints.Loaded checkpoint) throws IOException {
-        StateContents contents = StateContents.read(checkpoint.state());
+        StateSummary contents = StateSummary.read(checkpoint.state());
         List<String> lines = new ArrayList<>();
         contents.queues().forEach(queue -> lines.add("queue " + queue.name() + " = " + queue.size()));
         contents.maps().forEach(map -> lines.add("map " + map.name() + " = " + map.size()));
@@ -259,18 +261,18 @@ public final class Backups {
     /**
      * Puts the queues and maps of an exported file into the cluster.
      *
-     * @param file the file, as {@link JsonLines} writes it
+     * @param file the file, as {@link io.ngrid.node.backup.json.JsonLinesWriter} writes it
      * @param append whether those here may have elements and entries already
      * @param listener told how far it is
      * @return what was done, as a sentence
      */
     public String importLines(Path file, boolean append, Consumer<String> listener) {
         Path absolute = file.toAbsolutePath().normalize();
-        return load(append, new ProgressReporter(listener), to -> JsonLinesFile.send(absolute, to));
+        return load(append, new ProgressReporter(listener), to -> JsonLinesReader.send(absolute, to));
     }
 
     /** A dry run comes first, so that invalid input or a limit is reported before anything changes. */
-    private String load(boolean append, ProgressReporter progress, Consumer<Content> source) {
+    private String load(boolean append, ProgressReporter progress, Consumer<ContentSink> source) {
         dryRun(append, progress, source);
         ClusterLoader load =
                 new ClusterLoader(currentState(), RestoreTarget.cluster(client, progress), append, progress);
@@ -287,7 +289,7 @@ public final class Backups {
                 + load.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
     }
 
-    private void dryRun(boolean append, ProgressReporter progress, Consumer<Content> source) {
+    private void dryRun(boolean append, ProgressReporter progress, Consumer<ContentSink> source) {
         GridState state = currentState();
         RestoreTarget copy = RestoreTarget.dryRun(state, new MemoryLimits(config.mapsMemoryMax()));
         source.accept(new ClusterLoader(

@@ -2,20 +2,21 @@ package io.ngrid.node.backup;
 
 import io.ngrid.api.Codecs;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.DeadLetterNames;
-import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedProducer;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapState;
-import io.ngrid.node.state.Producers;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.QueueState;
-import io.ngrid.node.state.RestoreAction;
-import io.ngrid.node.state.Result;
-import io.ngrid.node.state.SavedElement;
-import io.ngrid.node.state.SavedEntry;
-import io.ngrid.node.state.SavedProducer;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.DeadLetterNames;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.FeatureLevel;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts saved data to batches of actions and executes them in order, on the cluster or in a dry run [Q22]. */
-final class ClusterLoader implements Content {
+final class ClusterLoader implements ContentSink {
     private static final int BATCH_BYTES = 1 << 20;
     private static final SavedElement.DeadLetter NO_REASON =
             new SavedElement.DeadLetter("restored from a source that did not record the reason", 0, 0);
@@ -268,7 +269,7 @@ final class ClusterLoader implements Content {
                 return new QueueAction.Offer(name, bodies);
             }
             if (elements.stream().allMatch(element -> NO_REASON.equals(element.deadLetter()))) {
-                return new DeliveryAction.Bury(name, bodies, NO_REASON.reason());
+                return new DeliveryAction.AddDeadLetters(name, bodies, NO_REASON.reason());
             }
         }
         return new RestoreAction.AddElements(name, List.copyOf(elements));

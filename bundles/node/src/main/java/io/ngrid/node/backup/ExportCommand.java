@@ -53,7 +53,7 @@ public final class ExportCommand {
             }
             err.println("Reading " + Printable.of(directory));
             Selection selection = new Selection(given.option("--queue"), given.option("--map"), null);
-            Export export = new Export(
+            Exporter export = new Exporter(
                     storage(),
                     !given.has("--checkpoint"),
                     classes(given.option("--classpath")),

@@ -125,7 +125,7 @@ public final class Recovery {
             String givenUp = GIVEN_UP + "/" + old.cluster();
             refuse(disk, wanted, grid.last(), givenUp);
             delete(disk, MAKING);
-            ClusterId cluster = NewCluster.create(
+            ClusterId cluster = ClusterBootstrap.create(
                     storage,
                     grid,
                     old.node(),

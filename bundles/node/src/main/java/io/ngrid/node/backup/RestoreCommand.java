@@ -52,7 +52,7 @@ public final class RestoreCommand {
                 grid.refuseDamage();
                 out.println("restoring " + Printable.of(grid.origin()));
                 grid.uncertain().forEach(line -> out.println(Printable.of(line)));
-                cluster = NewCluster.create(storage, grid, node, directory, new SecureRandom());
+                cluster = ClusterBootstrap.create(storage, grid, node, directory, new SecureRandom());
             }
             out.println("restore: OK " + Printable.of(directory) + " is now the data directory of " + node
                     + ", the only node of the new cluster " + cluster + ". Start it without peers");

@@ -2,12 +2,12 @@ package io.ngrid.node.backup;
 
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

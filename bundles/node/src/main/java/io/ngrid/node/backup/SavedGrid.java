@@ -2,15 +2,16 @@ package io.ngrid.node.backup;
 
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Applied;
+import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.command.SavedProducer;
+import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.BodyChange;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapState;
-import io.ngrid.node.state.QueueState;
-import io.ngrid.node.state.SavedElement;
 import io.ngrid.node.state.SavedItems;
-import io.ngrid.node.state.SavedProducer;
-import io.ngrid.node.state.StateCodec;
+import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Checkpoints;
@@ -102,7 +103,7 @@ public final class SavedGrid implements AutoCloseable {
     }
 
     private void apply(LogEntry entry) {
-        Applied applied = state.apply(entry);
+        ApplyResult applied = state.apply(entry);
         for (BodyChange change : applied.bodies()) {
             change.forEachNew((queue, sequence, body) ->
                     replayed.computeIfAbsent(queue, number -> new TreeMap<>()).put(sequence, body));
@@ -252,7 +253,7 @@ public final class SavedGrid implements AutoCloseable {
      * @param damaged told what cannot be read: it may throw, or the next queue follows
      * @throws IllegalArgumentException if there is no queue or map of the selected name
      */
-    void send(Selection selection, Content to, Consumer<CorruptionException> damaged) {
+    void send(Selection selection, ContentSink to, Consumer<CorruptionException> damaged) {
         if (damagedLog != null) {
             damaged.accept(damagedLog);
         }
@@ -288,14 +289,14 @@ public final class SavedGrid implements AutoCloseable {
                     saved.valueCodec(),
                     saved.valueClasses(),
                     saved.ttl());
-            to.map(new Content.Map(settings, state.level(), map.keyLevel(), map.size()));
+            to.map(new ContentSink.Map(settings, state.level(), map.keyLevel(), map.size()));
             SavedItems.forEachEntry(state, map, to::entry);
         }
         producers.forEach(to::producer);
         to.end();
     }
 
-    private void send(QueueState queue, String name, Content to) {
+    private void send(QueueState queue, String name, ContentSink to) {
         QueueSettings saved = queue.settings();
         boolean renamed = !name.equals(saved.name());
         // A copy cannot share the dead-letter queue of its original.
@@ -312,7 +313,7 @@ public final class SavedGrid implements AutoCloseable {
                 (sequence, body) -> to.element(SavedItems.element(state, queue, sequence, body));
         QueueState origin = origin(queue);
         if (queue.origin() == null) {
-            to.queue(new Content.Queue(
+            to.queue(new ContentSink.Queue(
                     settings,
                     state.level(),
                     queue.present(),
@@ -320,10 +321,10 @@ public final class SavedGrid implements AutoCloseable {
                     renamed ? null : queue.deadLetters()));
             bodies(queue.created(), withState);
         } else if (origin != null && !renamed) {
-            to.queue(new Content.Queue(origin.settings(), state.level(), 0, queue.present(), name));
+            to.queue(new ContentSink.Queue(origin.settings(), state.level(), 0, queue.present(), name));
             bodies(queue, withState);
         } else {
-            to.queue(new Content.Queue(settings, state.level(), queue.present(), 0, null));
+            to.queue(new ContentSink.Queue(settings, state.level(), queue.present(), 0, null));
             bodies(queue, (sequence, body) -> to.element(SavedElement.plain(body)));
         }
     }

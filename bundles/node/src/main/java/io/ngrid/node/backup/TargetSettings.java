@@ -4,10 +4,12 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.MapState;
-import io.ngrid.node.state.QueueState;
+import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.backup.json.JsonLinesWriter;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +46,11 @@ final class TargetSettings {
         DeliverySettings result =
                 target.present() > 0 ? own.deliveries() : own.deliveries().orElse(wanted.withDeadLetters(null));
         compare(what, "capacity", bound(own), bound(saved));
-        compare(what, "full.policy", JsonLines.policy(own.fullPolicy()), JsonLines.policy(saved.fullPolicy()));
+        compare(
+                what,
+                "full.policy",
+                JsonLinesWriter.policy(own.fullPolicy()),
+                JsonLinesWriter.policy(saved.fullPolicy()));
         compare(what, "max.deliveries", maxDeliveries(result), maxDeliveries(wanted));
         compare(what, "element.ttl", result.elementTtl(), wanted.elementTtl());
         compare(what, "capacity.bytes", result.capacityBytes(), wanted.capacityBytes());
@@ -65,7 +71,7 @@ final class TargetSettings {
     }
 
     /** The action that creates or completes the target map. */
-    Action define(Content.Map map, @Nullable MapState target) {
+    Action define(ContentSink.Map map, @Nullable MapState target) {
         MapSettings saved = map.settings();
         String what = "map " + saved.name();
         checkLevel(what, saved.valueCodec(), map.level());

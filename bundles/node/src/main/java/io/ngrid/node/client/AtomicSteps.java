@@ -4,13 +4,13 @@ import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.OperationId;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CompositeAction;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.DeliveryId;
-import io.ngrid.node.state.MapAction;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +41,9 @@ public final class AtomicSteps {
         if (client.level() != GridClient.UNKNOWN) {
             Failures.requireLevel(client, client.level(), "steps of several parts");
         }
-        Action action =
-                id == null ? split.action() : new CompositeAction.Once(id.producer(), id.sequence(), split.action());
+        Action action = id == null
+                ? split.action()
+                : new CompositeAction.Idempotent(id.producer(), id.sequence(), split.action());
         return split.result(Failures.expect(Result.Step.class, ClusterCalls.write(client, action, timeoutNanos)));
     }
 
@@ -68,7 +69,7 @@ public final class AtomicSteps {
         private static Action step(AtomicPart part) {
             if (part instanceof AtomicPart.Ack ack) {
                 io.ngrid.api.DeliveryId id = ack.delivery();
-                return new DeliveryAction.Ack(new DeliveryId(ack.queue(), id.queue(), id.sequence(), id.receipt()));
+                return new DeliveryAction.Ack(new DeliveryRef(ack.queue(), id.queue(), id.sequence(), id.receipt()));
             } else if (part instanceof AtomicPart.Offer offer) {
                 List<byte[]> bodies = List.of(offer.element());
                 return offer.delay().isZero()

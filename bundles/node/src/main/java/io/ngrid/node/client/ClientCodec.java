@@ -1,12 +1,12 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.ActionCodec;
-import io.ngrid.node.state.AnswerCodec;
-import io.ngrid.node.state.ByteReader;
-import io.ngrid.node.state.ByteWriter;
-import io.ngrid.node.state.Outcome;
-import io.ngrid.node.state.QueryCodec;
-import io.ngrid.node.state.ResultCodec;
+import io.ngrid.node.command.ActionCodec;
+import io.ngrid.node.command.AnswerCodec;
+import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.command.ByteWriter;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.QueryCodec;
+import io.ngrid.node.command.ResultCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -4,9 +4,9 @@ import io.ngrid.api.AtomicPart;
 import io.ngrid.api.AtomicResult;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.Printable;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.DeliveryId;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +20,11 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     private final GridClient client;
     private final long timeoutNanos;
-    private final DeliveryId id;
+    private final DeliveryRef id;
     private final int attempt;
     private final E element;
 
-    ClusterDelivery(GridClient client, long timeoutNanos, DeliveryId id, int attempt, E element) {
+    ClusterDelivery(GridClient client, long timeoutNanos, DeliveryRef id, int attempt, E element) {
         this.client = client;
         this.timeoutNanos = timeoutNanos;
         this.id = id;

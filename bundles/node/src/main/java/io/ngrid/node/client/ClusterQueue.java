@@ -9,13 +9,13 @@ import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueConsumer;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.CompositeAction;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.QueueCounts;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.AbstractQueue;
@@ -162,7 +162,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
                     "no elements for " + id + ": an operation with an ID offers at least one");
         }
         return isAccepted(calls.write(
-                new CompositeAction.Once(id.producer(), id.sequence(), new QueueAction.Offer(name, bodies))));
+                new CompositeAction.Idempotent(id.producer(), id.sequence(), new QueueAction.Offer(name, bodies))));
     }
 
     @Override

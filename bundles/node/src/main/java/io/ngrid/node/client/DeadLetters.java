@@ -3,11 +3,11 @@ package io.ngrid.node.client;
 import io.ngrid.api.CodecException;
 import io.ngrid.api.DeadLetter;
 import io.ngrid.api.NotExecutedException;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +54,7 @@ final class DeadLetters {
         String where = builtIn ? "among the dead letters of " + queue : "in queue " + legacy.name();
         CompletableFuture<Boolean> stored = builtIn
                 ? calls.writingInternally(
-                        new DeliveryAction.Bury(queue, bodies, DeliveryAction.shortened(reason(letters))),
+                        new DeliveryAction.AddDeadLetters(queue, bodies, DeliveryAction.shortened(reason(letters))),
                         done -> Failures.expect(Result.Flag.class, done).value())
                 : legacy.offer(bodies);
         stored.whenComplete((kept, error) -> result.complete(
@@ -159,7 +159,7 @@ final class DeadLetters {
         if (name.isEmpty()) { // this is itself a dead-letter queue
             name = queue;
         }
-        return Failures.expect(Answer.Letters.class, calls.read(new Query.Letters(name, sequence, max)))
+        return Failures.expect(Answer.DeadLetters.class, calls.read(new Query.DeadLetters(name, sequence, max)))
                 .letters()
                 .stream()
                 .map(letter -> new DeadLetter(

@@ -3,11 +3,11 @@ package io.ngrid.node.client;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.view.HeldElement;
 import java.util.List;
 

@@ -4,12 +4,12 @@ import io.ngrid.api.CodecException;
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
 import io.ngrid.api.Printable;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +122,7 @@ final class Deliveries<E> {
         List<Delivery<E>> readable = new ArrayList<>(received.sequences().size());
         for (int i = 0; i < received.sequences().size(); i++) {
             long sequence = received.sequences().get(i);
-            DeliveryId id = new DeliveryId(queue, received.queue(), sequence, received.receipt());
+            DeliveryRef id = new DeliveryRef(queue, received.queue(), sequence, received.receipt());
             int attempt = (int) Math.min(Integer.MAX_VALUE, received.attempts().get(i));
             try {
                 E element = decoder.decode(done.bodies().get(i), sequence, "received");
@@ -162,7 +162,7 @@ final class Deliveries<E> {
                 interrupted,
                 Printable.message(failure.getMessage()));
         for (long sequence : received.sequences()) {
-            DeliveryId id = new DeliveryId(queue, received.queue(), sequence, received.receipt());
+            DeliveryRef id = new DeliveryRef(queue, received.queue(), sequence, received.receipt());
             settle(
                     sequence == interrupted
                             ? new DeliveryAction.Nack(
@@ -195,7 +195,7 @@ final class Deliveries<E> {
         return new ClusterDelivery<>(
                 client,
                 calls.timeoutNanos(),
-                new DeliveryId(queue, id.queue(), id.sequence(), id.receipt()),
+                new DeliveryRef(queue, id.queue(), id.sequence(), id.receipt()),
                 delivery.attempt(),
                 delivery.element());
     }

@@ -1,6 +1,6 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.command.DeliveryAction;
 import java.time.Duration;
 
 /** Validates durations before they are sent. The state machine enforces the same limits, with less helpful messages. */

@@ -9,9 +9,9 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.StorageFullException;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.DeliveryId;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +93,7 @@ final class Failures {
         }
     }
 
-    static StaleDeliveryException staleDelivery(DeliveryId id) {
+    static StaleDeliveryException staleDelivery(DeliveryRef id) {
         return new StaleDeliveryException("the delivery of element " + id.sequence() + " of queue " + id.queue()
                 + " is no longer valid: its lease has expired, it was already settled, or the queue was cleared or deleted; extend the"
                 + " lease in time, or receive with a longer one");

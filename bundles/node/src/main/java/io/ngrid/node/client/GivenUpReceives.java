@@ -1,8 +1,8 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.DeliveryId;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Result;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class GivenUpReceives {
             return List.of();
         }
         return received.sequences().stream()
-                .map(element -> new DeliveryId(queue, received.queue(), element, received.receipt()))
+                .map(element -> new DeliveryRef(queue, received.queue(), element, received.receipt()))
                 .map(delivery -> new DeliveryAction.Nack(delivery, 0, false, ""))
                 .map(nack -> new PendingWrite(nack, now, 0, TIMEOUT_NANOS, NO_OWNER))
                 .toList();

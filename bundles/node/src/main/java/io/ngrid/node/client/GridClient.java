@@ -1,13 +1,13 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.Result;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.Printable;
-import io.ngrid.node.state.MapChange;
+import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.callback.ListenerThread;
 import io.ngrid.spi.callback.ListenerThreads;
 import java.time.Duration;

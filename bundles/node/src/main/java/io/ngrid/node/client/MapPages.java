@@ -1,8 +1,8 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Answer;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Query;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.Query;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.Codec;
 import io.ngrid.api.CodecException;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Result;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntSupplier;

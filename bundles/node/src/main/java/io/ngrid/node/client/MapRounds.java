@@ -1,11 +1,11 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.NotExecutedException;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.MapAction;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import io.ngrid.api.MapPosition;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapChange;
+import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Configuration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.CodecException;
 import io.ngrid.api.OverloadedException;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.callback.CallbackExecutor;
 import java.util.List;
 import java.util.concurrent.CancellationException;

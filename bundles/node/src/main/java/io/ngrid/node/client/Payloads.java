@@ -1,8 +1,8 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.Codec;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CompositeAction;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CompositeAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.QueueAction;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

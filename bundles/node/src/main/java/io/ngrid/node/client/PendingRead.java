@@ -1,6 +1,6 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Query;
+import io.ngrid.node.command.Query;
 
 /** A read that has not completed. */
 public final class PendingRead extends Pending<GridClient.Read> {

@@ -1,7 +1,7 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.QueueAction;
 
 /** A write that has not completed, including a poll, receive or offer that waits [S5]. */
 public final class PendingWrite extends Pending<GridClient.Done> {

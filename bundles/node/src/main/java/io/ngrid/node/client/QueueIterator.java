@@ -1,7 +1,7 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.Query;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Query;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 

@@ -1,9 +1,9 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.Command;
-import io.ngrid.node.state.CommandCodec;
-import io.ngrid.node.state.Query;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.Query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

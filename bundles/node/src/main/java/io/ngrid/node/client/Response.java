@@ -1,8 +1,8 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.Outcome;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Result;
 import java.util.List;
 import java.util.UUID;
 

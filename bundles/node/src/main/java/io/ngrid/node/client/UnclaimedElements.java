@@ -2,13 +2,13 @@ package io.ngrid.node.client;
 
 import io.ngrid.api.Printable;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.DeliveryAction;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.QueueState;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +44,7 @@ final class UnclaimedElements {
         }
         for (List<byte[]> bodies : Payloads.chunks(done.bodies(), Payloads::size)) {
             Action store = legacy == null
-                    ? new DeliveryAction.Bury(queue, bodies, REASON)
+                    ? new DeliveryAction.AddDeadLetters(queue, bodies, REASON)
                     : new QueueAction.Offer(legacy, bodies);
             var unused = client.write(store, TIMEOUT_NANOS)
                     .thenApply(

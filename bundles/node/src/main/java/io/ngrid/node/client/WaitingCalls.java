@@ -1,8 +1,8 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.MapAction;
+import io.ngrid.node.command.MapAction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;

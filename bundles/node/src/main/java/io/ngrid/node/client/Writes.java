@@ -1,6 +1,6 @@
 package io.ngrid.node.client;
 
-import io.ngrid.node.state.Action;
+import io.ngrid.node.command.Action;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;

@@ -3,9 +3,11 @@ package io.ngrid.node.loop;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Handback;
 import io.ngrid.api.NGridConfig;
+import io.ngrid.node.loop.group.Timekeeper;
+import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.QueueState;
-import io.ngrid.node.state.StateCodec;
+import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
@@ -43,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * @param dropsProvisional whether the node must instead drop its empty single-node cluster to join its peers [M1]; if
  *     so, the group's storage is already closed
  */
-record GroupBootstrap(
+public record GroupBootstrap(
         Group group,
         GridState state,
         Configuration applied,
@@ -61,7 +63,7 @@ record GroupBootstrap(
     private static final int STALLED_VOTER_TIMEOUTS = 5;
 
     /** The starting state of a cluster that has just formed. */
-    static GroupBootstrap fresh(Group group, Configuration configuration) {
+    public static GroupBootstrap fresh(Group group, Configuration configuration) {
         return new GroupBootstrap(group, GridState.EMPTY, configuration, List.of(), true, false);
     }
 
@@ -197,7 +199,7 @@ record GroupBootstrap(
                 + state.maps().size() + " maps";
     }
 
-    ElectionOptions electionOptions(Member self, NGridConfig config) {
+    public ElectionOptions electionOptions(Member self, NGridConfig config) {
         return new ElectionOptions(
                 self,
                 group.votes().read(),
@@ -209,7 +211,7 @@ record GroupBootstrap(
                 hasPeers(config));
     }
 
-    ReplicationOptions replicationOptions(Member self, NGridConfig config) {
+    public ReplicationOptions replicationOptions(Member self, NGridConfig config) {
         ChangeLog log = group.log();
         long last = log.last().index();
         long time = last == 0 || last < log.firstIndex()
@@ -231,7 +233,7 @@ record GroupBootstrap(
     }
 
     /** An upgrade must not make stored data expire, so an upgraded cluster counts no downtime by default [T4]. */
-    Timekeeper.Options timeOptions(NGridConfig config, InstantSource wallClock) {
+    public Timekeeper.Options timeOptions(NGridConfig config, InstantSource wallClock) {
         Configuration formation = state.formation() == null ? applied : state.formation();
         Duration byDefault = formation.level() < FeatureLevel.DOWNTIME ? Duration.ZERO : DEFAULT_DOWNTIME_MAX;
         Duration configured = NodeOptions.DOWNTIME_MAX.in(config);

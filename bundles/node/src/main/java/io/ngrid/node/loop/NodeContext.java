@@ -1,5 +1,7 @@
 package io.ngrid.node.loop;
 
+import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.transport.Transport;
 import java.util.UUID;

@@ -13,11 +13,22 @@ import io.ngrid.node.client.Pending;
 import io.ngrid.node.client.Request;
 import io.ngrid.node.client.Response;
 import io.ngrid.node.loop.apply.Applier;
+import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.node.loop.membership.InitialVoters;
+import io.ngrid.node.loop.membership.LeadershipTransferTracker;
+import io.ngrid.node.loop.membership.MembershipController;
+import io.ngrid.node.loop.membership.QuorumLossAnalyzer;
+import io.ngrid.node.loop.membership.RefillPolicy;
+import io.ngrid.node.loop.membership.UpgradeCoordinator;
+import io.ngrid.node.loop.peer.ConfiguredPeers;
+import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.loop.snapshot.BackgroundFileTask;
+import io.ngrid.node.loop.status.MembershipWarning;
+import io.ngrid.node.loop.status.StatusBuilder;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapChange;
+import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.LogEntry;
@@ -85,14 +96,14 @@ public final class NodeEngine implements LoopClient.Inbox {
     private final InitialVoters initialVoters;
     private final RemovedPeers removedPeers;
     private final FormationDriver forming;
-    private final StatusBoard board;
-    private final Succession succession;
-    private final UpgradeWatch upgrades;
-    private final MemberChanges changes;
+    private final StatusBuilder board;
+    private final LeadershipTransferTracker succession;
+    private final UpgradeCoordinator upgrades;
+    private final MembershipController changes;
     private final HandshakeIdentity identity;
-    private final Refill refill;
+    private final RefillPolicy refill;
     private final Suspension suspension;
-    private final LostQuorum lost;
+    private final QuorumLossAnalyzer lost;
     private final NodeOperations operations;
     private final CountDownLatch answered = new CountDownLatch(1);
 
@@ -121,18 +132,18 @@ public final class NodeEngine implements LoopClient.Inbox {
         this.listener = listener;
         this.configuredPeers = new ConfiguredPeers(config);
         this.initialVoters = new InitialVoters(config, configuredPeers);
-        this.board = new StatusBoard(
+        this.board = new StatusBuilder(
                 config,
                 new MembershipWarning(config, configuredPeers, connections),
                 seams.lanes().nanoTime());
         this.identity = new HandshakeIdentity(seams.knownLevel());
         this.bodies = new PeerPayloadDecoder(config.nodeId());
-        this.refill = new Refill(seams.lanes().nanoTime());
+        this.refill = new RefillPolicy(seams.lanes().nanoTime());
         this.suspension = new Suspension(config.nodeId());
-        this.lost = new LostQuorum(
+        this.lost = new QuorumLossAnalyzer(
                 board.peers, config.electionTimeout().toNanos(), seams.lanes().nanoTime());
-        this.succession =
-                new Succession(config.nodeId(), config.electionTimeout().toNanos());
+        this.succession = new LeadershipTransferTracker(
+                config.nodeId(), config.electionTimeout().toNanos());
         this.removedPeers = new RemovedPeers(here, config.electionTimeout().toNanos());
         this.forming = new FormationDriver(config, here, this::adopt);
         this.watch = new MapWatch(config.nodeId());
@@ -148,8 +159,9 @@ public final class NodeEngine implements LoopClient.Inbox {
             callback.stop();
             throw e;
         }
-        this.changes = new MemberChanges(config, initialVoters, seams.lanes().nanoTime());
-        this.upgrades = new UpgradeWatch(
+        this.changes =
+                new MembershipController(config, initialVoters, seams.lanes().nanoTime());
+        this.upgrades = new UpgradeCoordinator(
                 config.nodeId(),
                 seams.knownLevel(),
                 config.upgradeSettle().toNanos(),
@@ -198,7 +210,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                     .open(
                             seams.disk().open(),
                             StorageOptions.of(config.nodeId(), config.durability())
-                                    .knowing(seams.knownLevel()),
+                                    .withKnownLevel(seams.knownLevel()),
                             seams.random());
         } catch (IOException e) {
             throw new ConfigurationException(
@@ -230,7 +242,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         transport = started;
         try {
             if (loop.canServe()) {
-                loop.serve(started.startHere());
+                loop.serve(started.startOnCurrentThread());
             } else {
                 started.start();
             }
@@ -627,7 +639,7 @@ public final class NodeEngine implements LoopClient.Inbox {
                 link == null ? null : link.proxy(),
                 applied);
         status = next;
-        if (old == null || StatusBoard.isSignificantChange(old, next)) {
+        if (old == null || StatusBuilder.isSignificantChange(old, next)) {
             callback.execute(listener::changed);
         }
     }

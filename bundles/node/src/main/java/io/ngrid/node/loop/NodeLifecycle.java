@@ -4,6 +4,7 @@ import io.ngrid.api.Durability;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
+import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.spi.replication.LostEntriesException;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.StorageException;

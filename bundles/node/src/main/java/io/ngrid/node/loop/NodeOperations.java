@@ -3,7 +3,12 @@ package io.ngrid.node.loop;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
+import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.node.loop.membership.LeadershipTransferTracker;
+import io.ngrid.node.loop.membership.MembershipController;
+import io.ngrid.node.loop.membership.QuorumLossAnalyzer;
+import io.ngrid.node.loop.membership.UpgradeCoordinator;
 import io.ngrid.node.loop.snapshot.BackgroundFileTask;
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Group;
@@ -64,10 +69,10 @@ public final class NodeOperations {
     private final Host self;
     private final NodeContext node;
     private final Lane loop;
-    private final Succession transfers;
-    private final UpgradeWatch upgrades;
-    private final MemberChanges changes;
-    private final LostQuorum quorumLoss;
+    private final LeadershipTransferTracker transfers;
+    private final UpgradeCoordinator upgrades;
+    private final MembershipController changes;
+    private final QuorumLossAnalyzer quorumLoss;
     private final BackgroundFileTask verifyTask;
     private final BackgroundFileTask backupTask;
     private final List<StatusRequest> statusRequests = new ArrayList<>();
@@ -76,10 +81,10 @@ public final class NodeOperations {
             Host self,
             NodeContext node,
             Lane loop,
-            Succession transfers,
-            UpgradeWatch upgrades,
-            MemberChanges changes,
-            LostQuorum quorumLoss,
+            LeadershipTransferTracker transfers,
+            UpgradeCoordinator upgrades,
+            MembershipController changes,
+            QuorumLossAnalyzer quorumLoss,
             BackgroundFileTask verifyTask,
             BackgroundFileTask backupTask) {
         this.self = self;
@@ -283,8 +288,10 @@ public final class NodeOperations {
                 throw new IllegalStateException("node " + self.id() + " has no log that it can read: it is "
                         + self.state() + ". " + self.reason());
             }
-            LostQuorum.Analysis analysis = quorumLoss.analyze(
-                    LostQuorum.LocalNode.of(node.self(), group, !self.isDegraded()), node.connections(), node.now());
+            QuorumLossAnalyzer.Analysis analysis = quorumLoss.analyze(
+                    QuorumLossAnalyzer.LocalNode.of(node.self(), group, !self.isDegraded()),
+                    node.connections(),
+                    node.now());
             if (marker == null) {
                 result.complete(analysis.report());
             } else if (analysis.better() != null) {

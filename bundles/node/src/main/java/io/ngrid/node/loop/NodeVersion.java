@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.LoggerFactory;
 
 /** The Maven version of this bundle. It is in a resource because a class directory and a shaded jar lack our manifest. */
-final class NodeVersion {
+public final class NodeVersion {
     /** Shown for a node that reports no version. */
-    static final String UNKNOWN = "unknown";
+    public static final String UNKNOWN = "unknown";
 
     static final String CURRENT = read();
 

@@ -6,6 +6,7 @@ import io.ngrid.node.client.ClientProxy;
 import io.ngrid.node.client.Request;
 import io.ngrid.node.client.Response;
 import io.ngrid.node.client.WriteBatches;
+import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.leader.Leadership;
 import io.ngrid.spi.FeatureLevel;

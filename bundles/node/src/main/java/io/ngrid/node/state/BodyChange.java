@@ -1,5 +1,6 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.command.PackedBodies;
 import io.ngrid.spi.storage.Bodies;
 
 /** What applying an entry means to the bodies of queue elements. Queues are known by their creation index. */
@@ -57,7 +58,7 @@ public sealed interface BodyChange {
      * @param first the first element's sequence
      * @param elements the bodies; belong to the store
      */
-    record PutAll(long queue, long first, Elements elements) implements BodyChange {
+    record PutAll(long queue, long first, PackedBodies elements) implements BodyChange {
         @Override
         public void applyTo(Bodies bodies) {
             bodies.put(queue, first, elements.data(), elements.bounds());

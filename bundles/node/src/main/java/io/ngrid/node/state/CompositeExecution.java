@@ -1,7 +1,19 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.Result.Reason;
-import io.ngrid.node.state.Result.Verdict;
+import io.ngrid.node.collect.ByteKey;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.command.Result.Verdict;
+import io.ngrid.node.command.SavedProducer;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.session.Producers;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +42,7 @@ final class CompositeExecution implements CompositeAction.Handler {
             if (map == null) {
                 return Execution.unknownMap(condition.map());
             }
-            Versioned there = map.entries().get(new Key(condition.key()));
+            StoredValue there = map.entries().get(new ByteKey(condition.key()));
             if ((there == null ? 0 : there.version()) != condition.version()) {
                 return new Result.Step(Verdict.CHANGED, i);
             }
@@ -69,7 +81,7 @@ final class CompositeExecution implements CompositeAction.Handler {
 
     /** A refusal has no effect, so it settles nothing; any other result does, also that there was no room. */
     @Override
-    public Result execute(CompositeAction.Once once) {
+    public Result execute(CompositeAction.Idempotent once) {
         if (once.sequence() < 1) {
             return Execution.bad("an action of a producer under sequence " + once.sequence());
         }
@@ -127,7 +139,7 @@ final class CompositeExecution implements CompositeAction.Handler {
                 Reason.TOO_MANY, "there are " + Producers.MOST + " producers, and none is forgotten yet");
     }
 
-    private Result used(Producers producers, CompositeAction.Once once, Producers.Producer last) {
+    private Result used(Producers producers, CompositeAction.Idempotent once, Producers.Producer last) {
         execution.store(producers.with(
                 once.producer(),
                 new Producers.Producer(

@@ -1,8 +1,15 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.DeliveryRecord.Status;
-import io.ngrid.node.state.Result.Reason;
-import io.ngrid.node.state.SequenceTree.Node;
+import io.ngrid.node.collect.SequenceTree.Node;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.PackedBodies;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +129,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     @Override
     public Result execute(DeliveryAction.Ack action) {
-        DeliveryId id = action.delivery();
+        DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
             return STALE;
@@ -136,7 +143,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (action.delayNanos() < 0 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
             return Execution.bad("a delay of " + action.delayNanos() + " ns");
         }
-        DeliveryId id = action.delivery();
+        DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
             return STALE;
@@ -150,7 +157,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (action.leaseNanos() < 1 || action.leaseNanos() > DeliveryAction.MAX_LEASE_NANOS) {
             return Execution.bad("a lease of " + action.leaseNanos() + " ns");
         }
-        DeliveryId id = action.delivery();
+        DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
             return STALE;
@@ -162,7 +169,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     @Override
     public Result execute(DeliveryAction.Reject action) {
-        DeliveryId id = action.delivery();
+        DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
         if (queue == null) {
             return STALE;
@@ -176,12 +183,12 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     /** Returns the delivery's queue, or null if the lease is no longer valid [Q4]. */
-    private @Nullable QueueState leasedFrom(DeliveryId id) {
+    private @Nullable QueueState leasedFrom(DeliveryRef id) {
         QueueState queue = execution.queue(id.queue());
         return queue == null || valid(queue, id.created(), id.sequence(), id.receipt()) == null ? null : queue;
     }
 
-    private static DeliveryRecord lease(QueueState queue, DeliveryId id) {
+    private static DeliveryRecord lease(QueueState queue, DeliveryRef id) {
         return Objects.requireNonNull(queue.deliveries().records().get(id.sequence()));
     }
 
@@ -244,7 +251,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     /** Elements that come as dead letters have sequences of their queue too, so that they can go back into it. */
-    private Result bury(QueueState queue, DeliveryAction.Bury action) {
+    private Result bury(QueueState queue, DeliveryAction.AddDeadLetters action) {
         if (action.bodies().isEmpty() || queue.deadLetters() == null) {
             return action.bodies().isEmpty() ? Execution.bad("no dead letter") : hasLettersOfAnother(queue);
         }
@@ -256,14 +263,14 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             DeliveryRecord none = DeliveryRecord.redriven();
             letters = letters.ready(first + i, none.dead(DeliveryAction.shortened(action.reason()), now, size));
         }
-        execution.put(new BodyChange.PutAll(queue.created(), first, Elements.of(action.bodies())));
+        execution.put(new BodyChange.PutAll(queue.created(), first, PackedBodies.of(action.bodies())));
         execution.store(execution.deadLetters(queue), letters);
         execution.store(queue, queue.passed(count));
         return DONE;
     }
 
     @Override
-    public Result execute(DeliveryAction.Bury action) {
+    public Result execute(DeliveryAction.AddDeadLetters action) {
         QueueState queue = execution.queue(action.queue());
         return queue == null ? Execution.unknownQueue(action.queue()) : bury(queue, action);
     }

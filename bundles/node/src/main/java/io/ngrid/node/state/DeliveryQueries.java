@@ -1,8 +1,12 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.DeliveryRecord.DeadLetter;
-import io.ngrid.node.state.DeliveryRecord.Status;
-import io.ngrid.node.state.SequenceTree.Node;
+import io.ngrid.node.collect.SequenceTree.Node;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
+import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.QueueState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -43,7 +47,7 @@ final class DeliveryQueries {
                 .toList();
     }
 
-    static Answer letters(GridState state, QueueState queue, Query.Letters query) {
+    static Answer letters(GridState state, QueueState queue, Query.DeadLetters query) {
         List<Answer.DeadLetter> letters = new ArrayList<>();
         Iterator<Node<DeliveryRecord>> records = queue.deliveries().records().from(query.sequence());
         while (records.hasNext() && letters.size() < Math.min(query.max(), QueryEvaluator.MAX_ANSWER)) {
@@ -55,6 +59,6 @@ final class DeliveryQueries {
                         next.key, letter.attempts(), letter.reason(), node, state.time() - letter.time()));
             }
         }
-        return new Answer.Letters(letters);
+        return new Answer.DeadLetters(letters);
     }
 }

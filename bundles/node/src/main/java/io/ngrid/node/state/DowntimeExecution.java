@@ -1,7 +1,12 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.Producers.Producer;
-import io.ngrid.node.state.SequenceTree.Node;
+import io.ngrid.node.collect.SequenceTree;
+import io.ngrid.node.collect.SequenceTree.Node;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.DeliveryState;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.session.Producers;
+import io.ngrid.node.state.session.Producers.Producer;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
@@ -24,8 +29,8 @@ final class DowntimeExecution {
         execution.store(new Producers(producers.last().mapValues(last -> shifted(last, bridged)), producers.byUse()));
     }
 
-    private static Deliveries extendLeases(Deliveries deliveries, GridState before, long nanos) {
-        Deliveries extended = deliveries;
+    private static DeliveryState extendLeases(DeliveryState deliveries, GridState before, long nanos) {
+        DeliveryState extended = deliveries;
         SequenceTree<DeliveryRecord> records = deliveries.records();
         int left = deliveries.held().inFlight();
         for (Node<DeliveryRecord> node = records.ceiling(0);

@@ -1,5 +1,7 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 

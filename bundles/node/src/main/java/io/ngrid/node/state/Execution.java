@@ -1,6 +1,21 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.Result.Reason;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.state.map.MapChange;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.session.EndedSession;
+import io.ngrid.node.state.session.Producers;
+import io.ngrid.node.state.session.SessionState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
@@ -36,7 +51,7 @@ final class Execution implements Action.Executor {
     private Map<UUID, EndedSession> ended;
     private Tombstones deleted;
     private boolean used;
-    private Agenda agenda;
+    private ExpiryIndex agenda;
     private Producers producers;
     private String caller = "";
 
@@ -78,7 +93,7 @@ final class Execution implements Action.Executor {
     private void moveDue() {
         int left = MAX_MOVED;
         for (String name = agenda.firstDue(now); name != null && left > 0; name = agenda.firstDue(now)) {
-            MapState map = name.startsWith(Agenda.MAP) ? map(name.substring(Agenda.MAP.length())) : null;
+            MapState map = name.startsWith(ExpiryIndex.MAP) ? map(name.substring(ExpiryIndex.MAP.length())) : null;
             QueueState queue = queue(name);
             if (map != null) {
                 mapping.end(map);
@@ -169,7 +184,7 @@ final class Execution implements Action.Executor {
         return caller;
     }
 
-    Agenda agenda() {
+    ExpiryIndex agenda() {
         return agenda;
     }
 
@@ -232,7 +247,7 @@ final class Execution implements Action.Executor {
     record Savepoint(
             Map<String, QueueState> queues,
             Map<String, MapState> maps,
-            Agenda agenda,
+            ExpiryIndex agenda,
             boolean used,
             int bodies,
             int changes) {}

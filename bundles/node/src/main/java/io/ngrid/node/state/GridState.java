@@ -1,7 +1,29 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.MapSettings;
-import io.ngrid.node.state.Result.Reason;
+import io.ngrid.node.collect.ByteKey;
+import io.ngrid.node.collect.SequenceTree;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.command.StateView;
+import io.ngrid.node.state.map.MapChange;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.DeliveryState;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.session.EndedSession;
+import io.ngrid.node.state.session.Producers;
+import io.ngrid.node.state.session.SessionState;
+import io.ngrid.node.state.session.StoredResults;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
@@ -47,7 +69,7 @@ public record GridState(
         Map<UUID, EndedSession> ended,
         Tombstones deleted,
         boolean used,
-        Agenda agenda,
+        ExpiryIndex agenda,
         Producers producers,
         long hash)
         implements StateView {
@@ -65,7 +87,7 @@ public record GridState(
             HashMap.empty(),
             Tombstones.NONE,
             false,
-            Agenda.EMPTY,
+            ExpiryIndex.EMPTY,
             Producers.NONE,
             0);
 
@@ -77,7 +99,7 @@ public record GridState(
      * @throws IllegalStateException if the entry is not the next one, its epoch or time falls, or it is a configuration
      *     that cannot be read: the log is broken
      */
-    public Applied apply(LogEntry entry) {
+    public ApplyResult apply(LogEntry entry) {
         checkNext(entry);
         Execution execution = new Execution(this, entry);
         execution.begin(this, entry);
@@ -89,7 +111,7 @@ public record GridState(
             latest = configuration(entry);
             execution.configure(configuration, latest);
         }
-        return new Applied(
+        return new ApplyResult(
                 execution.stateAfter(this, entry, latest, outcome), outcome, execution.bodies(), execution.changes());
     }
 
@@ -298,7 +320,7 @@ public record GridState(
                 queues.values().filter(q -> q.created() == queue).toJavaList(); // a queue and its dead letters
         java.util.Set<Long> polled = new java.util.HashSet<>();
         for (SessionState session : sessions.values()) {
-            for (Results.Run run : session.results().runs()) {
+            for (StoredResults.Run run : session.results().runs()) {
                 if (run.result() instanceof Result.Polled taken && taken.queue() == queue) {
                     polled.addAll(taken.sequences());
                 }
@@ -347,8 +369,8 @@ public record GridState(
     public QueueCounts counts(QueueState queue) {
         String name = queue.deadLetters();
         QueueState letters = name == null ? null : queues.get(name).getOrNull();
-        Deliveries.Held held = queue.deliveries().held();
-        Deliveries.Totals own = queue.deliveries().totals();
+        DeliveryState.Held held = queue.deliveries().held();
+        DeliveryState.Totals own = queue.deliveries().totals();
         long dead = letters == null ? 0 : letters.present();
         long acked = own.acked()
                 + (letters == null ? 0 : letters.deliveries().totals().acked());
@@ -466,7 +488,7 @@ public record GridState(
     @Override
     public boolean conditionHolds(MapAction.Put put) {
         MapState map = maps.get(put.map()).getOrNull();
-        return map != null && MapState.takes(put, map.entries().get(new Key(put.key())));
+        return map != null && MapState.takes(put, map.entries().get(new ByteKey(put.key())));
     }
 
     @Override

@@ -1,6 +1,16 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.MapSettings;
+import io.ngrid.node.collect.ByteKey;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.state.map.MapChange;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +71,11 @@ final class MapExecution implements MapAction.Handler {
 
     /** @param ttlNanos how long the value lives; 0 for as long as the map's settings say */
     private Result put(MapState map, MapAction.Put put, long ttlNanos) {
-        Key key = new Key(put.key());
-        Versioned before = map.entries().get(key);
+        ByteKey key = new ByteKey(put.key());
+        StoredValue before = map.entries().get(key);
         boolean holds = MapState.takes(put, before);
         if (holds) {
-            put(map, key, before, new Versioned(put.value(), index, end(map, ttlNanos)));
+            put(map, key, before, new StoredValue(put.value(), index, end(map, ttlNanos)));
         }
         return previous(holds, before);
     }
@@ -73,9 +83,9 @@ final class MapExecution implements MapAction.Handler {
     private Result restore(MapState map, List<SavedEntry> entries) {
         MapState after = map;
         for (SavedEntry entry : entries) {
-            Key key = new Key(entry.key());
-            long end = entry.ttlNanos() == RestoreAction.NO_TTL ? Versioned.NO_END : end(map, entry.ttlNanos());
-            after = put(after, key, after.entries().get(key), new Versioned(entry.value(), index, end));
+            ByteKey key = new ByteKey(entry.key());
+            long end = entry.ttlNanos() == RestoreAction.NO_TTL ? StoredValue.NO_END : end(map, entry.ttlNanos());
+            after = put(after, key, after.entries().get(key), new StoredValue(entry.value(), index, end));
         }
         return new Result.Done();
     }
@@ -87,10 +97,10 @@ final class MapExecution implements MapAction.Handler {
     /** When a value ends that is put now without a time of its own. */
     private long end(MapSettings settings) {
         Duration ttl = settings.ttl();
-        return ttl == null ? Versioned.NO_END : Deadlines.roundUp(now + ttl.toNanos());
+        return ttl == null ? StoredValue.NO_END : Deadlines.roundUp(now + ttl.toNanos());
     }
 
-    private MapState put(MapState map, Key key, @Nullable Versioned before, Versioned value) {
+    private MapState put(MapState map, ByteKey key, @Nullable StoredValue before, StoredValue value) {
         MapState after = map.put(key, before, value);
         execution.use();
         execution.store(map, after);
@@ -105,19 +115,19 @@ final class MapExecution implements MapAction.Handler {
         }
         MapState after = map;
         for (int i = 0; i < all.keys().size(); i++) {
-            Key key = new Key(all.keys().get(i));
+            ByteKey key = new ByteKey(all.keys().get(i));
             after = put(
                     after,
                     key,
                     after.entries().get(key),
-                    new Versioned(all.values().get(i), index, end(map.settings())));
+                    new StoredValue(all.values().get(i), index, end(map.settings())));
         }
         return new Result.Done();
     }
 
     private Result remove(MapState map, MapAction.Remove remove) {
-        Key key = new Key(remove.key());
-        Versioned before = map.entries().get(key);
+        ByteKey key = new ByteKey(remove.key());
+        StoredValue before = map.entries().get(key);
         Long version = remove.version();
         boolean holds = before != null && (version == null || before.version() == version);
         if (before != null && holds) {
@@ -126,7 +136,7 @@ final class MapExecution implements MapAction.Handler {
         return previous(holds, before);
     }
 
-    private void remove(MapState map, Key key, Versioned before) {
+    private void remove(MapState map, ByteKey key, StoredValue before) {
         execution.store(map, map.remove(key, before, index));
         execution.changed(new MapChange(map.settings().name(), index, key.bytes(), null));
     }
@@ -139,8 +149,8 @@ final class MapExecution implements MapAction.Handler {
 
     /** Removes the entry that ends first. */
     void end(MapState map) {
-        Key key = map.history().firstToEnd();
-        Versioned before = map.entries().get(key);
+        ByteKey key = map.history().firstToEnd();
+        StoredValue before = map.entries().get(key);
         if (before == null) {
             throw new IllegalStateException("map " + map.settings().name() + " has no key " + key + ", which ends");
         }
@@ -148,7 +158,7 @@ final class MapExecution implements MapAction.Handler {
         execution.moved(map.created(), key.hashCode(), ENDED);
     }
 
-    private static Result previous(boolean done, @Nullable Versioned before) {
+    private static Result previous(boolean done, @Nullable StoredValue before) {
         return before == null
                 ? new Result.Previous(done, null, 0)
                 : new Result.Previous(done, before.value(), before.version());

@@ -1,6 +1,12 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.Result.Reason;
+import io.ngrid.node.collect.ByteKey;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.QueueState;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -44,7 +50,7 @@ final class QueryEvaluator {
         if (query instanceof Query.Deliveries deliveries) {
             QueueState queue = state.queues().get(deliveries.queue()).getOrNull();
             return queue == null ? unknownQueue(deliveries.queue()) : DeliveryQueries.deliveries(state, queue);
-        } else if (query instanceof Query.Letters letters) {
+        } else if (query instanceof Query.DeadLetters letters) {
             QueueState queue = state.queues().get(letters.queue()).getOrNull();
             return queue == null ? unknownQueue(letters.queue()) : DeliveryQueries.letters(state, queue, letters);
         }
@@ -54,7 +60,7 @@ final class QueryEvaluator {
     }
 
     private static Answer value(MapState map, byte[] key) {
-        Versioned value = map.entries().get(new Key(key));
+        StoredValue value = map.entries().get(new ByteKey(key));
         return value == null ? new Answer.Value(null, 0) : new Answer.Value(value.value(), value.version());
     }
 
@@ -77,13 +83,14 @@ final class QueryEvaluator {
             return bad("a page of " + page.max() + " entries");
         }
         byte[] after = page.after();
-        Iterator<Map.Entry<Key, Versioned>> entries = map.entries().after(after == null ? null : new Key(after));
+        Iterator<Map.Entry<ByteKey, StoredValue>> entries =
+                map.entries().after(after == null ? null : new ByteKey(after));
         List<byte[]> keys = new ArrayList<>();
         List<byte[]> values = new ArrayList<>();
         List<Long> versions = new ArrayList<>();
         long bytes = 0;
         while (entries.hasNext() && keys.size() < Math.min(page.max(), MAX_ANSWER) && bytes < PAGE_BYTES) {
-            Map.Entry<Key, Versioned> entry = entries.next();
+            Map.Entry<ByteKey, StoredValue> entry = entries.next();
             keys.add(entry.getKey().bytes());
             values.add(entry.getValue().value());
             versions.add(entry.getValue().version());

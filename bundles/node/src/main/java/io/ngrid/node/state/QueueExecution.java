@@ -1,7 +1,17 @@
 package io.ngrid.node.state;
 
 import io.ngrid.api.FullPolicy;
-import io.ngrid.node.state.Result.Reason;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.PackedBodies;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +72,7 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     /** Offers that need no look at each; false, and nothing happens, if they have to be looked at one by one. */
-    boolean offerInARow(QueueState queue, Elements elements) {
+    boolean offerInARow(QueueState queue, PackedBodies elements) {
         if (queue.room() < elements.count()
                 || queue.origin() != null
                 || queue.settings().deliveries().capacityBytes() != null) {
@@ -95,7 +105,7 @@ final class QueueExecution implements QueueAction.Handler {
         execution.put(
                 count == 1
                         ? new BodyChange.Put(queue.created(), before.tail(), elements.get(0))
-                        : new BodyChange.PutAll(queue.created(), before.tail(), Elements.of(elements)));
+                        : new BodyChange.PutAll(queue.created(), before.tail(), PackedBodies.of(elements)));
         execution.store(queue, after);
         return new Result.Flag(true);
     }
@@ -143,7 +153,7 @@ final class QueueExecution implements QueueAction.Handler {
         execution.put(new BodyChange.PutAll(
                 queue.created(),
                 queue.tail(),
-                Elements.of(elements.stream().map(SavedElement::body).toList())));
+                PackedBodies.of(elements.stream().map(SavedElement::body).toList())));
         execution.store(execution.deadLetters(queue), letters);
         execution.store(queue, after);
         return new Result.Flag(true);

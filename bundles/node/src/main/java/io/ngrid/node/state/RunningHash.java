@@ -1,5 +1,7 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.LogEntry;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,17 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.collect.SequenceTree;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedProducer;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.Deadlines;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.session.Producers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -67,7 +79,7 @@ public final class SavedItems {
         long permanent = map.settings().ttl() == null ? RestoreAction.DEFAULT_TTL : RestoreAction.NO_TTL;
         map.entries().forEach(entry -> {
             long end = entry.getValue().end();
-            long ttl = end == Versioned.NO_END
+            long ttl = end == StoredValue.NO_END
                     ? permanent
                     : Math.max(1, Math.min(end - state.time(), DeliveryAction.MAX_DELAY_NANOS));
             to.accept(new SavedEntry(entry.getKey().bytes(), entry.getValue().value(), ttl));

@@ -15,13 +15,13 @@ public record Tombstones(Map<String, Long> queues, Map<String, Long> maps, long 
     /** The oldest deletions are forgotten, so that a program which always makes new names does not fill the memory. */
     static final int MOST = 10_000;
 
-    static final Tombstones NONE = new Tombstones(TreeMap.empty(), TreeMap.empty(), 0);
+    public static final Tombstones NONE = new Tombstones(TreeMap.empty(), TreeMap.empty(), 0);
 
-    Tombstones withQueue(String name, long index) {
+    public Tombstones withQueue(String name, long index) {
         return new Tombstones(with(queues, name, index), maps, index);
     }
 
-    Tombstones withMap(String name, long index) {
+    public Tombstones withMap(String name, long index) {
         return new Tombstones(queues, with(maps, name, index), index);
     }
 

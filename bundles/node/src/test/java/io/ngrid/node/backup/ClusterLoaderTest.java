@@ -11,11 +11,12 @@ import io.ngrid.api.OperationId;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
+import io.ngrid.node.backup.json.JsonLinesReader;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.state.DryRun;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapAction;
 import io.ngrid.node.state.MemoryLimits;
-import io.ngrid.node.state.Result;
 import io.ngrid.node.state.SavedItems;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
@@ -245,7 +246,7 @@ class ClusterLoaderTest {
                 ? new Result.Failed(Result.Reason.STORAGE_FULL, "full")
                 : cluster.execute(action);
         ClusterLoader load = new ClusterLoader(cluster.state(), failing, false, new ProgressReporter(line -> {}));
-        assertThatThrownBy(() -> JsonLinesFile.send(file(PRODUCER + QUEUE + ELEMENT + MAP + ENTRY), load))
+        assertThatThrownBy(() -> JsonLinesReader.send(file(PRODUCER + QUEUE + ELEMENT + MAP + ENTRY), load))
                 .hasMessageContaining("map m: full");
         assertThat(load.counts()).isEqualTo("queue q = 1, map m = 0");
         assertThat(SavedItems.producers(cluster.state())).isEmpty();
@@ -269,7 +270,7 @@ class ClusterLoaderTest {
         GridState state = emptyAt(level);
         ClusterLoader load = new ClusterLoader(
                 state, RestoreTarget.dryRun(state, new MemoryLimits(1_000)), false, new ProgressReporter(line -> {}));
-        JsonLinesFile.send(file(lines), load);
+        JsonLinesReader.send(file(lines), load);
         return load.counts();
     }
 }

@@ -12,7 +12,7 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.spi.FeatureLevel;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -3,11 +3,11 @@ package io.ngrid.node.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.Elements;
-import io.ngrid.node.state.Outcome;
-import io.ngrid.node.state.Samples;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.PackedBodies;
+import io.ngrid.node.command.Samples;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +26,7 @@ class ClientCodecTest {
         assertThat(decoded).isInstanceOf(request.getClass());
         assertThat(decoded)
                 .usingRecursiveComparison()
-                .withEqualsForType(Elements::equals, Elements.class)
+                .withEqualsForType(PackedBodies::equals, PackedBodies.class)
                 .isEqualTo(request);
     }
 

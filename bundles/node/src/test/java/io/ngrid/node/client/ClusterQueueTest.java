@@ -15,7 +15,7 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;

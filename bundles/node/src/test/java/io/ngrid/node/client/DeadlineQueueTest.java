@@ -2,7 +2,7 @@ package io.ngrid.node.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.node.state.Query;
+import io.ngrid.node.command.Query;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,14 +3,14 @@ package io.ngrid.node.client;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Applied;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.Command;
-import io.ngrid.node.state.CommandCodec;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.Outcome;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.Result;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
@@ -166,7 +166,8 @@ final class FakeCluster {
     }
 
     private Outcome apply(Command command) {
-        Applied applied = state.apply(new LogEntry(++index, 1, index, EntryKind.COMMAND, CommandCodec.encode(command)));
+        ApplyResult applied =
+                state.apply(new LogEntry(++index, 1, index, EntryKind.COMMAND, CommandCodec.encode(command)));
         GridState before = state;
         state = applied.state();
         // bodies are never released, because the test inspects them much later

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OverloadedException;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.QueueAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +55,8 @@ class LoopClientTest {
         }
     }
 
-    private static final GridClient.Done OK = new GridClient.Done(new io.ngrid.node.state.Result.Flag(true), List.of());
+    private static final GridClient.Done OK =
+            new GridClient.Done(new io.ngrid.node.command.Result.Flag(true), List.of());
 
     private final RecordingInbox inbox = new RecordingInbox();
 

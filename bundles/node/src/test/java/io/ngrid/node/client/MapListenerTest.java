@@ -8,7 +8,7 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.MapListener;
 import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
-import io.ngrid.node.state.CatalogAction;
+import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.testkit.Timeouts;

@@ -6,15 +6,15 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Answer;
-import io.ngrid.node.state.Applied;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.Command;
-import io.ngrid.node.state.CommandCodec;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.Outcome;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.Result;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -326,7 +326,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     private Outcome apply(Command command) {
-        Applied applied = applied(state, command);
+        ApplyResult applied = applied(state, command);
         state = applied.state();
         localState = state;
         watch.applied(state, applied.changes());
@@ -336,7 +336,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         return Objects.requireNonNull(applied.outcome());
     }
 
-    private Applied applied(GridState before, Command command) {
+    private ApplyResult applied(GridState before, Command command) {
         long index = before.appliedIndex() + 1;
         return before.apply(new LogEntry(index, 1, index + logNanos, EntryKind.COMMAND, CommandCodec.encode(command)));
     }

@@ -1,14 +1,14 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.Command;
-import io.ngrid.node.state.CommandCodec;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.Outcome;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

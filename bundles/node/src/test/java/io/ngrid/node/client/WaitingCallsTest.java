@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.node.client.Response.Refused;
-import io.ngrid.node.state.Result;
+import io.ngrid.node.command.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

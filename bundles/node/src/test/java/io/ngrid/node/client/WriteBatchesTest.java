@@ -2,9 +2,9 @@ package io.ngrid.node.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.MapAction;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

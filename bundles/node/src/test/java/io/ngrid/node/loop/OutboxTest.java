@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.client.ClientCodec;
 import io.ngrid.node.client.Request;
-import io.ngrid.node.state.Query;
+import io.ngrid.node.command.Query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

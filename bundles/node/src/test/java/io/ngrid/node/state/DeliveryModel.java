@@ -1,6 +1,6 @@
 package io.ngrid.node.state;
 
-import io.ngrid.node.state.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

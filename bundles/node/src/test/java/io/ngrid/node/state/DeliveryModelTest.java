@@ -5,6 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
@@ -22,7 +32,7 @@ class DeliveryModelTest {
     private static final long MILLI = 1_000_000;
 
     /** A delivery that somebody was told. */
-    private record Held(boolean dead, DeliveryId id) {}
+    private record Held(boolean dead, DeliveryRef id) {}
 
     @Property(tries = 400)
     void everyEntryComesToWhatTheModelSays(@ForAll long seed) throws IOException {
@@ -99,7 +109,7 @@ class DeliveryModelTest {
         for (int i = 0; i < received.sequences().size(); i++) {
             long sequence = received.sequences().get(i);
             told.put(sequence, received.attempts().get(i).intValue());
-            held.add(new Held(dead, new DeliveryId(queue, received.queue(), sequence, received.receipt())));
+            held.add(new Held(dead, new DeliveryRef(queue, received.queue(), sequence, received.receipt())));
         }
         assertThat(told).isEqualTo(model.receive(dead, max, lease));
     }

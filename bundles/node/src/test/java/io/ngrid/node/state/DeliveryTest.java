@@ -7,8 +7,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Result.Reason;
-import io.ngrid.node.state.Result.Verdict;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.command.Result.Verdict;
+import io.ngrid.node.state.checkpoint.StateCodecTest;
+import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.FeatureLevel;
 import java.io.IOException;
@@ -41,8 +54,8 @@ class DeliveryTest {
         return (Result.Received) grid.run(new DeliveryAction.Receive("q", max, SECOND));
     }
 
-    private static DeliveryId id(Result.Received received, int position) {
-        return new DeliveryId("q", received.queue(), received.sequences().get(position), received.receipt());
+    private static DeliveryRef id(Result.Received received, int position) {
+        return new DeliveryRef("q", received.queue(), received.sequences().get(position), received.receipt());
     }
 
     private static DeliveryAction.Ack ack(Result.Received received) {
@@ -113,7 +126,7 @@ class DeliveryTest {
         grid.run(new DeliveryAction.Reject(id(receive(1), 0), "no"));
         grid.run(new DeliveryAction.Redrive("q", 1));
         grid.run(poll("q"));
-        grid.run(new DeliveryAction.Bury("q", List.of(new byte[1]), "no"));
+        grid.run(new DeliveryAction.AddDeadLetters("q", List.of(new byte[1]), "no"));
         grid.run(new DeliveryAction.Redrive("q", 1));
         grid.pass(9 * SECOND + SECOND / 2);
         Result.Received held = receive(1);
@@ -169,13 +182,13 @@ class DeliveryTest {
     void thereAreALimitedNumberOfProducersAndTheOldestMakeRoomAfterAWeek() {
         grid.createQueue("small", 1, FullPolicy.DROP_OLDEST);
         for (int i = 0; i < Producers.MOST; i++) {
-            grid.run(new CompositeAction.Once("producer-" + i, 1, offer("small", "a")));
+            grid.run(new CompositeAction.Idempotent("producer-" + i, 1, offer("small", "a")));
         }
-        Action another = new CompositeAction.Once("another", 1, offer("small", "b"));
+        Action another = new CompositeAction.Idempotent("another", 1, offer("small", "b"));
         Result.Failed refused = (Result.Failed) grid.run(another);
         assertThat(refused.reason()).isEqualTo(Reason.TOO_MANY);
         assertThat(refused.message()).isEqualTo("there are 100000 producers, and none is forgotten yet");
-        assertThat(grid.run(new CompositeAction.Once("producer-0", 2, offer("small", "c"))))
+        assertThat(grid.run(new CompositeAction.Idempotent("producer-0", 2, offer("small", "c"))))
                 .as("one that is known goes on")
                 .isEqualTo(YES);
 
@@ -186,15 +199,18 @@ class DeliveryTest {
     @Test
     void aProducerDoesNothingTwice() {
         create(null, null, FullPolicy.REJECT);
-        Action once = new CompositeAction.Once("p", 5, offer("q", "a"));
+        Action once = new CompositeAction.Idempotent("p", 5, offer("q", "a"));
         assertThat(grid.run(once)).isEqualTo(YES);
         assertThat(grid.run(once)).isEqualTo(YES);
         assertThat(grid.state.readyCount("q")).isEqualTo(1);
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("r", "bytes")));
-        assertThat(reason(new CompositeAction.Once("p", 5, offer("r", "a")))).isEqualTo(Reason.NOT_ALLOWED);
-        assertThat(reason(new CompositeAction.Once("p", 4, offer("q", "a")))).isEqualTo(Reason.SUPERSEDED);
+        assertThat(reason(new CompositeAction.Idempotent("p", 5, offer("r", "a"))))
+                .isEqualTo(Reason.NOT_ALLOWED);
+        assertThat(reason(new CompositeAction.Idempotent("p", 4, offer("q", "a"))))
+                .isEqualTo(Reason.SUPERSEDED);
         grid.pass(Producers.RETENTION_NANOS);
-        assertThat(grid.run(new CompositeAction.Once("p", 1, offer("q", "b")))).isEqualTo(YES);
+        assertThat(grid.run(new CompositeAction.Idempotent("p", 1, offer("q", "b"))))
+                .isEqualTo(YES);
     }
 
     @Test
@@ -205,7 +221,9 @@ class DeliveryTest {
         assertThat(step.footprint(grid.state).mapBytes())
                 .isEqualTo(put.footprint(grid.state).mapBytes())
                 .isPositive();
-        assertThat(new CompositeAction.Once("p", 1, step).footprint(grid.state).mapBytes())
+        assertThat(new CompositeAction.Idempotent("p", 1, step)
+                        .footprint(grid.state)
+                        .mapBytes())
                 .isEqualTo(put.footprint(grid.state).mapBytes());
     }
 

@@ -3,6 +3,9 @@ package io.ngrid.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.FullPolicy;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
@@ -57,10 +60,10 @@ class DowntimeExecutionTest {
     @Test
     void aProducerThatRetriesAfterTheDowntimeIsStillDeduplicated() {
         leaseForAMinute(FeatureLevel.DOWNTIME);
-        grid.run(new CompositeAction.Once("shop", 1, TestGrid.offer("q", "b")));
+        grid.run(new CompositeAction.Idempotent("shop", 1, TestGrid.offer("q", "b")));
         bridge();
-        grid.run(new CompositeAction.Once("other", 1, TestGrid.offer("q", "c")));
-        grid.run(new CompositeAction.Once("shop", 1, TestGrid.offer("q", "b")));
+        grid.run(new CompositeAction.Idempotent("other", 1, TestGrid.offer("q", "c")));
+        grid.run(new CompositeAction.Idempotent("shop", 1, TestGrid.offer("q", "b")));
         assertThat(grid.state.readyCount("q")).isEqualTo(2);
     }
 }

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.checkpoint.StateCodecTest;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import java.io.IOException;
@@ -89,7 +96,7 @@ class GridStateModelTest {
         GridState state = GridState.EMPTY;
         int first = grid.log.size() - COMMANDS;
         for (LogEntry entry : grid.log) {
-            Applied applied = state.apply(entry);
+            ApplyResult applied = state.apply(entry);
             state = applied.state();
             int at = (int) entry.index() - 1 - first;
             if (at >= 0) {
@@ -111,14 +118,14 @@ class GridStateModelTest {
         GridState straight = GridState.EMPTY;
         LiveBodies straightBodies = new LiveBodies();
         for (LogEntry checkpointed : grid.log) {
-            Applied applied = straight.apply(checkpointed);
+            ApplyResult applied = straight.apply(checkpointed);
             straight = applied.state();
             straightBodies.accept(applied.bodies());
 
             GridState recovered = StateCodecTest.read(StateCodecTest.write(straight));
             LiveBodies bodies = straightBodies.copy();
             for (LogEntry entry : grid.log.subList((int) checkpointed.index(), grid.log.size())) {
-                Applied replayed = recovered.apply(entry);
+                ApplyResult replayed = recovered.apply(entry);
                 recovered = replayed.state();
                 bodies.accept(replayed.bodies());
             }

@@ -10,7 +10,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
-import io.ngrid.node.state.Result.Reason;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import org.junit.jupiter.api.Test;

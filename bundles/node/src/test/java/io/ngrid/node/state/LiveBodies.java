@@ -1,5 +1,9 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.session.SessionState;
+import io.ngrid.node.state.session.StoredResults;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.FrozenBodies;
 import java.util.HashMap;
@@ -91,7 +95,7 @@ final class LiveBodies implements Bodies {
             });
         }
         for (SessionState session : state.sessions().values()) {
-            for (Results.Run run : session.results().runs()) {
+            for (StoredResults.Run run : session.results().runs()) {
                 if (run.result() instanceof Result.Polled polled) {
                     polled.sequences().forEach(sequence -> {
                         if (!references.add(polled.queue() + "/" + sequence)) {

@@ -5,6 +5,13 @@ import static io.ngrid.node.state.TestGrid.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.MapSettings;
+import io.ngrid.node.collect.ByteKey;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.node.state.checkpoint.StateSummary;
+import io.ngrid.node.state.map.MapHistory;
+import io.ngrid.node.state.map.MapState;
 import io.ngrid.spi.FeatureLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -38,9 +45,9 @@ class MapHistoryTest {
         byte[] written = stored.toByteArray();
         assertThat(StateCodec.read(new DataInputStream(new ByteArrayInputStream(written))))
                 .isEqualTo(grid.state);
-        assertThat(StateContents.read(new DataInputStream(new ByteArrayInputStream(written)))
+        assertThat(StateSummary.read(new DataInputStream(new ByteArrayInputStream(written)))
                         .maps())
-                .containsExactly(new StateContents.Part("m", map().size()));
+                .containsExactly(new StateSummary.Part("m", map().size()));
     }
 
     private MapState map() {
@@ -72,7 +79,7 @@ class MapHistoryTest {
         assertThat(map().size()).isEqualTo(3);
         grid.pass(SECOND / 50);
         grid.tick();
-        assertThat(map().entries().get(new Key(bytes("a")))).isNull();
+        assertThat(map().entries().get(new ByteKey(bytes("a")))).isNull();
         assertThat(map().size()).isEqualTo(2);
         grid.pass(100 * SECOND);
         grid.tick();
@@ -98,10 +105,10 @@ class MapHistoryTest {
         grid.pass(SECOND + SECOND / 50);
         grid.tick();
         assertThat(behind(0)).filteredOn(change -> change.endsWith("=-")).hasSize(1);
-        assertThat(map().entries().get(new Key(bytes("b")))).isNull();
+        assertThat(map().entries().get(new ByteKey(bytes("b")))).isNull();
         grid.pass(SECOND);
         grid.tick();
-        assertThat(map().entries().get(new Key(bytes("a")))).isNull();
+        assertThat(map().entries().get(new ByteKey(bytes("a")))).isNull();
         assertThat(map().size()).isEqualTo(2);
         grid.pass(3 * SECOND);
         grid.tick();

@@ -6,8 +6,15 @@ import static io.ngrid.node.state.TestGrid.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.MapSettings;
-import io.ngrid.node.state.MapAction.Condition;
-import io.ngrid.node.state.Result.Reason;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.MapAction.Condition;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.state.map.MapState;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

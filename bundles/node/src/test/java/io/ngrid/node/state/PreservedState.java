@@ -4,8 +4,23 @@ import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.DeliveryRecord.DeadLetter;
-import io.ngrid.node.state.DeliveryRecord.Status;
+import io.ngrid.node.collect.ByteKey;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.map.StoredValue;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
+import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.DeliveryState;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
@@ -28,13 +43,13 @@ final class PreservedState {
             QueueState.class,
             QueueSettings.class,
             DeliverySettings.class,
-            Deliveries.class,
+            DeliveryState.class,
             DeliveryRecord.class,
             Status.class,
             DeadLetter.class,
             MapState.class,
             MapSettings.class,
-            Versioned.class,
+            StoredValue.class,
             Producers.Producer.class);
 
     /** These describe one cluster's log and members, or are derived from values that have a row. */
@@ -99,8 +114,8 @@ final class PreservedState {
             new Row(
                     "Deliveries.held",
                     s -> queue(s).deliveries().held(),
-                    new Deliveries.Held(1, 1, 1),
-                    new Deliveries.Held(0, 1, 1)),
+                    new DeliveryState.Held(1, 1, 1),
+                    new DeliveryState.Held(0, 1, 1)),
             same("Deliveries.records", s -> queue(s).deliveries().records().size(), 5),
             same("Deliveries.sizes", s -> queue(s).deliveries().sizes().bytes(), 47),
             same("Deliveries.stamps", s -> left(s, queue(s).expiry(sequence(s, "old"))), 90),
@@ -141,7 +156,7 @@ final class PreservedState {
                     s -> entry(s, "own").version() > map(s).created()
                             && entry(s, "own").version() <= s.appliedIndex(),
                     true),
-            same("Versioned.end", s -> entry(s, "permanent").end(), Versioned.NO_END),
+            same("Versioned.end", s -> entry(s, "permanent").end(), StoredValue.NO_END),
             same("Versioned.end", s -> left(s, entry(s, "default").end()), 40),
             same("Versioned.end", s -> left(s, entry(s, "own").end()), 60),
             same("Producer.sequence", s -> s.producers().known("shop").sequence(), Long.MAX_VALUE),
@@ -175,14 +190,14 @@ final class PreservedState {
         grid.run(TestGrid.offer("q", "old"));
         grid.run(TestGrid.poll("q"));
         long created = ((Result.Received) grid.run(new DeliveryAction.Receive("q", 5, HOUR))).queue();
-        grid.run(new DeliveryAction.Reject(new DeliveryId("q", created, 2, 1), "first"));
-        grid.run(new DeliveryAction.Reject(new DeliveryId("q", created, 3, 1), "bad \"IBAN\"\n"));
-        grid.run(new DeliveryAction.Nack(new DeliveryId("q", created, 4, 1), 15 * HOUR, true, "later"));
+        grid.run(new DeliveryAction.Reject(new DeliveryRef("q", created, 2, 1), "first"));
+        grid.run(new DeliveryAction.Reject(new DeliveryRef("q", created, 3, 1), "bad \"IBAN\"\n"));
+        grid.run(new DeliveryAction.Nack(new DeliveryRef("q", created, 4, 1), 15 * HOUR, true, "later"));
         grid.pass(6 * HOUR);
         Action tooLarge = TestGrid.offer("q", "x".repeat(6_000));
-        grid.run(new CompositeAction.Once("shop", Long.MAX_VALUE, TestGrid.offer("q", "young")));
-        grid.run(new CompositeAction.Once("full", 1, tooLarge));
-        grid.run(new CompositeAction.Once(
+        grid.run(new CompositeAction.Idempotent("shop", Long.MAX_VALUE, TestGrid.offer("q", "young")));
+        grid.run(new CompositeAction.Idempotent("full", 1, tooLarge));
+        grid.run(new CompositeAction.Idempotent(
                 "step", 1, new CompositeAction.Atomically(List.of(), List.of(TestGrid.put("m", "k", "v"), tooLarge))));
         grid.pass(4 * HOUR);
         grid.run(new DeliveryAction.Receive("q", 1, HOUR));
@@ -218,8 +233,8 @@ final class PreservedState {
                 .get(sequence(state, element));
     }
 
-    private static Versioned entry(GridState state, String key) {
-        return map(state).entries().get(new Key(TestGrid.bytes(key)));
+    private static StoredValue entry(GridState state, String key) {
+        return map(state).entries().get(new ByteKey(TestGrid.bytes(key)));
     }
 
     private static long left(GridState state, long time) {

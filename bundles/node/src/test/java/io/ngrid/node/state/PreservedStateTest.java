@@ -7,6 +7,8 @@ import io.ngrid.api.NodeId;
 import io.ngrid.node.NGridBackups;
 import io.ngrid.node.NGridNodes;
 import io.ngrid.node.state.PreservedState.Row;
+import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;

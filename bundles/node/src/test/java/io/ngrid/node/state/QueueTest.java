@@ -6,7 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Result.Reason;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.Result.Reason;
+import io.ngrid.node.state.queue.QueueState;
 import io.ngrid.spi.EntryKind;
 import java.util.ArrayList;
 import java.util.List;

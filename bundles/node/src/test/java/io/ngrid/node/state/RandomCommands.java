@@ -1,5 +1,10 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,9 @@
 package io.ngrid.node.state;
 
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,6 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.command.SavedProducer;
+import io.ngrid.node.state.queue.OfferTimes;
+import io.ngrid.node.state.session.Producers;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
@@ -39,26 +48,26 @@ class RestoreActionTest {
     void elementsThatAreOlderThanTheClusterExpireWithTheirRemainingTime() {
         restore(RestoreAction.NO_TTL);
         restore(10 * SECOND);
-        for (int batch = 0; batch < 3 * Stamps.MOST; batch++) {
+        for (int batch = 0; batch < 3 * OfferTimes.MOST; batch++) {
             restore(500 * SECOND);
         }
         grid.run(TestGrid.offer("q", "new"));
-        assertThat(readyAfter(9)).isEqualTo(3 * Stamps.MOST + 3);
-        assertThat(readyAfter(3)).isEqualTo(3 * Stamps.MOST + 2);
+        assertThat(readyAfter(9)).isEqualTo(3 * OfferTimes.MOST + 3);
+        assertThat(readyAfter(3)).isEqualTo(3 * OfferTimes.MOST + 2);
         assertThat(readyAfter(490)).isEqualTo(2);
         assertThat(readyAfter(500)).isEqualTo(1);
     }
 
     @Test
     void appendingOlderElementsExpiresNoOtherElementEarly() {
-        for (int i = 0; i < Stamps.MOST; i++) {
+        for (int i = 0; i < OfferTimes.MOST; i++) {
             grid.run(TestGrid.offer("q", "new"));
             restore(SECOND);
         }
         readyAfter(999);
         assertThat(grid.elements(grid.run(new QueueAction.Poll("q", 10_000))))
                 .filteredOn("new"::equals)
-                .hasSize(Stamps.MOST);
+                .hasSize(OfferTimes.MOST);
     }
 
     @Test
@@ -66,7 +75,7 @@ class RestoreActionTest {
         for (int first = 0; first < Producers.MOST; first += RestoreAction.MAX_ITEMS) {
             assertThat(merge(first, RestoreAction.MAX_ITEMS)).isEqualTo(new Result.Done());
         }
-        assertThat(grid.run(new CompositeAction.Once("p5", 2, TestGrid.offer("q", "next"))))
+        assertThat(grid.run(new CompositeAction.Idempotent("p5", 2, TestGrid.offer("q", "next"))))
                 .isEqualTo(new Result.Flag(true));
         assertThat(SavedItems.producers(grid.state)).hasSize(Producers.MOST);
         assertThat(((Result.Failed) merge(Producers.MOST, 1)).reason()).isEqualTo(Result.Reason.TOO_MANY);

@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +39,7 @@ class RetryExpiryTest {
         assertThat(counts.expired())
                 .as("the elements that no consumer attempted")
                 .isEqualTo(2);
-        assertThat(((Answer.Letters) grid.state.query(new Query.Letters("q.dlq", 0, 9)))
+        assertThat(((Answer.DeadLetters) grid.state.query(new Query.DeadLetters("q.dlq", 0, 9)))
                         .letters()
                         .get(0)
                         .reason())
@@ -60,8 +68,8 @@ class RetryExpiryTest {
                         .withCapacityBytes(100L))));
         grid.run(TestGrid.offer("q", "failed", "prefetched", "untouched"));
         Result.Received received = (Result.Received) grid.run(new DeliveryAction.Receive("q", 2, 30 * SECOND));
-        grid.run(new DeliveryAction.Nack(new DeliveryId("q", received.queue(), 2, received.receipt()), 0, false, ""));
-        DeliveryId failed = new DeliveryId("q", received.queue(), 1, received.receipt());
+        grid.run(new DeliveryAction.Nack(new DeliveryRef("q", received.queue(), 2, received.receipt()), 0, false, ""));
+        DeliveryRef failed = new DeliveryRef("q", received.queue(), 1, received.receipt());
         switch (when) {
             case DURING_THE_DELAY -> grid.run(new DeliveryAction.Nack(failed, 20 * SECOND, true, "why"));
             case DURING_AN_UNCOUNTED_DELAY -> grid.run(new DeliveryAction.Nack(failed, 20 * SECOND, false, ""));

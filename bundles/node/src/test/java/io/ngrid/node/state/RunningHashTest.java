@@ -2,6 +2,9 @@ package io.ngrid.node.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import java.util.HashMap;

@@ -9,6 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;

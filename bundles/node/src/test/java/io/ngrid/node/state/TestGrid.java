@@ -3,6 +3,14 @@ package io.ngrid.node.state;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.spi.ClusterId;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;
@@ -17,7 +25,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A state that is fed with commands, its log, and the bodies that are live. */
-final class TestGrid {
+public final class TestGrid {
     static final UUID SESSION = new UUID(0, 1);
     static final Member NODE_1 = new Member(new NodeId("node-1"), new StorageId(new UUID(7, 1)));
     static final Member NODE_2 = new Member(new NodeId("node-2"), new StorageId(new UUID(7, 2)));
@@ -25,13 +33,13 @@ final class TestGrid {
 
     final List<LogEntry> log = new ArrayList<>();
     final LiveBodies bodies = new LiveBodies();
-    GridState state = GridState.EMPTY;
+    public GridState state = GridState.EMPTY;
     private long sequence;
 
     /** Log time that has passed besides 10 ns an entry. */
     private long passedNanos;
 
-    static TestGrid withSession() {
+    public static TestGrid withSession() {
         TestGrid grid = new TestGrid();
         grid.open(SESSION, NODE_1, 1);
         return grid;
@@ -41,7 +49,7 @@ final class TestGrid {
     Outcome apply(EntryKind kind, byte[] payload) {
         LogEntry entry = new LogEntry(log.size() + 1, 1, log.size() * 10L + passedNanos, kind, payload);
         log.add(entry);
-        Applied applied = state.apply(entry);
+        ApplyResult applied = state.apply(entry);
         state = applied.state();
         bodies.accept(applied.bodies());
         return applied.outcome();
@@ -76,7 +84,7 @@ final class TestGrid {
         apply(EntryKind.CONFIGURATION, new Configuration(new ClusterId(new UUID(1, 1)), List.of(voters), 0).encode());
     }
 
-    void raise(int level) {
+    public void raise(int level) {
         Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(NODE_1), 0);
         apply(EntryKind.CONFIGURATION, alone.atLevel(level).encode());
     }
@@ -86,7 +94,7 @@ final class TestGrid {
     }
 
     /** Executes an action under the next sequence of {@link #SESSION}; everything before it is settled. */
-    Result run(Action action) {
+    public Result run(Action action) {
         sequence++;
         return ((Outcome.Executed) execute(sequence, sequence, action)).result();
     }

@@ -3,6 +3,10 @@ package io.ngrid.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.FullPolicy;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
 import java.util.ArrayList;
@@ -34,7 +38,7 @@ class ThroughputTest {
             long bodies = 0;
             long begin = System.nanoTime();
             for (LogEntry entry : log) {
-                Applied applied = state.apply(entry);
+                ApplyResult applied = state.apply(entry);
                 state = applied.state();
                 bodies += applied.bodies().size();
             }

@@ -33,7 +33,7 @@ public final class BackupCheck {
         try {
             manifest = Manifest.read(disk);
         } catch (CorruptionException e) {
-            return List.of(new FileCheck(Manifest.NAME, MANIFEST, 0, 0, Verdict.CORRUPT, e.what()));
+            return List.of(new FileCheck(Manifest.NAME, MANIFEST, 0, 0, Verdict.CORRUPT, e.detail()));
         }
         List<FileCheck> found = new ArrayList<>();
         String note = "entry " + manifest.position().epoch() + ":"

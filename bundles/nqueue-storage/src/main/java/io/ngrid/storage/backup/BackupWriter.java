@@ -2,7 +2,7 @@ package io.ngrid.storage.backup;
 
 import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.storage.Backup;
-import io.ngrid.spi.storage.BackupOrder;
+import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Checkpoints;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.Disk;
@@ -34,16 +34,16 @@ public final class BackupWriter {
     private static final long FORCED_BYTES = 8L << 20;
 
     private final PinnedSnapshot snapshot;
-    private final BackupOrder order;
+    private final BackupRequest order;
     private long copied;
 
-    private BackupWriter(PinnedSnapshot snapshot, BackupOrder order) {
+    private BackupWriter(PinnedSnapshot snapshot, BackupRequest order) {
         this.snapshot = snapshot;
         this.order = order;
     }
 
     /** Makes the directory, and writes the backup. */
-    public static Backup write(PinnedSnapshot snapshot, Identity identity, BackupOrder order) {
+    public static Backup write(PinnedSnapshot snapshot, Identity identity, BackupRequest order) {
         Path directory = order.directory();
         try {
             Files.createDirectory(directory);
@@ -67,7 +67,7 @@ public final class BackupWriter {
     }
 
     /** The same on an empty disk. */
-    public static Backup write(Disk disk, PinnedSnapshot snapshot, Identity identity, BackupOrder order) {
+    public static Backup write(Disk disk, PinnedSnapshot snapshot, Identity identity, BackupRequest order) {
         boolean done = false;
         try {
             Backup backup = new BackupWriter(snapshot, order).write(disk, identity);
@@ -118,10 +118,10 @@ public final class BackupWriter {
                     disk,
                     snapshot.parts().get(0).name(),
                     "queues",
-                    file -> order.copying().copied(copied, snapshot.length()));
+                    file -> order.progress().copied(copied, snapshot.length()));
         } catch (CorruptionException e) {
             throw new CorruptionException(
-                    e.file(), e.offset(), e.what() + ", or the node's own file is damaged: see ngrid:log-verify");
+                    e.file(), e.offset(), e.detail() + ", or the node's own file is damaged: see ngrid:log-verify");
         }
         List<String> content = List.copyOf(order.describer()
                 .describe(new Checkpoints.Loaded(written.index, written.epoch, written.time, written.state())));
@@ -146,7 +146,7 @@ public final class BackupWriter {
                     StorageFailures.force(file, part.name());
                     forced = at;
                 }
-                order.copying().copied(copied, snapshot.length());
+                order.progress().copied(copied, snapshot.length());
             }
             StorageFailures.force(file, part.name());
         }

@@ -2,7 +2,7 @@ package io.ngrid.storage.log;
 
 import io.ngrid.api.Printable;
 import io.ngrid.spi.LogEntry;
-import io.ngrid.spi.storage.ChangeLog.FlushFigures;
+import io.ngrid.spi.storage.ChangeLog.FlushStats;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.storage.file.NoSpaceException;
@@ -52,7 +52,7 @@ final class LogFlush {
     private volatile boolean stalled;
     private volatile @Nullable Shortage shortage;
     private volatile long endPosition;
-    private volatile FlushFigures figures = new FlushFigures(0, 0, 0, 0, 0);
+    private volatile FlushStats figures = new FlushStats(0, 0, 0, 0, 0);
 
     /**
      * @param root where the disk is, for messages
@@ -87,7 +87,7 @@ final class LogFlush {
     }
 
     /** Any thread. */
-    FlushFigures figures() {
+    FlushStats figures() {
         return figures;
     }
 
@@ -198,8 +198,8 @@ final class LogFlush {
         long begun = System.nanoTime();
         writer.force();
         long took = System.nanoTime() - begun;
-        FlushFigures f = figures;
-        figures = new FlushFigures(
+        FlushStats f = figures;
+        figures = new FlushStats(
                 f.forces() + 1,
                 f.entries() + written,
                 f.bytes() + writer.position() - before,

@@ -278,7 +278,7 @@ public final class SegmentedLog implements ChangeLog {
     }
 
     @Override
-    public long bytesBehind(long index) {
+    public long bytesAfter(long index) {
         long waiting;
         synchronized (this) {
             if (index >= cache.first() - 1) {
@@ -305,7 +305,7 @@ public final class SegmentedLog implements ChangeLog {
     }
 
     @Override
-    public FlushFigures figures() {
+    public FlushStats flushStats() {
         return flush.figures();
     }
 

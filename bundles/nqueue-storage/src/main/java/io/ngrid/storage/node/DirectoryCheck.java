@@ -73,7 +73,7 @@ public final class DirectoryCheck {
     }
 
     /** All of a directory that no node has open. */
-    public DirectoryCheck whole() throws IOException {
+    public DirectoryCheck verifyOffline() throws IOException {
         Identity identity = identity();
         if (!disk.exists(GROUP)) {
             if (identity != null && identity.cluster() != null) {
@@ -357,7 +357,7 @@ public final class DirectoryCheck {
     }
 
     private void corrupt(CorruptionException e, String content) {
-        add(e.file(), content, 0, 0, Verdict.CORRUPT, "at offset " + e.offset() + ": " + e.what());
+        add(e.file(), content, 0, 0, Verdict.CORRUPT, "at offset " + e.offset() + ": " + e.detail());
     }
 
     private void ok(String path, String content, long records, long bytes, String note) {

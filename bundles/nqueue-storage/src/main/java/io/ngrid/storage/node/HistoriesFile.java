@@ -53,10 +53,10 @@ final class HistoriesFile {
             out.writeLong(storage.getLeastSignificantBits());
             out.writeLong(history.end());
             out.writeLong(history.acknowledged());
-            out.writeInt(history.promises().size());
-            for (StorageHistory.Promise promise : history.promises()) {
+            out.writeInt(history.votes().size());
+            for (StorageHistory.VoteRecord promise : history.votes()) {
                 out.writeLong(promise.epoch());
-                out.writeLong(promise.mark());
+                out.writeLong(promise.nonce());
                 out.writeLong(promise.end());
             }
         }
@@ -75,9 +75,9 @@ final class HistoriesFile {
             Member member = new Member(new NodeId(in.readUTF()), new StorageId(new UUID(in.readLong(), in.readLong())));
             long end = in.readLong();
             long acknowledged = in.readLong();
-            List<StorageHistory.Promise> promises = new ArrayList<>();
+            List<StorageHistory.VoteRecord> promises = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
-                promises.add(new StorageHistory.Promise(in.readLong(), in.readLong(), in.readLong()));
+                promises.add(new StorageHistory.VoteRecord(in.readLong(), in.readLong(), in.readLong()));
             }
             histories.add(new Known(member, new StorageHistory(promises, end, acknowledged)));
         }

@@ -6,7 +6,7 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.election.Vote;
 import io.ngrid.spi.message.StorageHistories;
 import io.ngrid.spi.storage.Backup;
-import io.ngrid.spi.storage.BackupOrder;
+import io.ngrid.spi.storage.BackupRequest;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.Checkpoints;
@@ -160,7 +160,7 @@ public final class NodeGroup implements Group {
     }
 
     @Override
-    public void keepHistories(List<StorageHistories.Known> known) {
+    public void saveHistories(List<StorageHistories.Known> known) {
         try {
             HistoriesFile.write(disk, DIRECTORY, known);
         } catch (IOException e) {
@@ -279,7 +279,7 @@ public final class NodeGroup implements Group {
     }
 
     @Override
-    public Backup backUp(BackupOrder order) {
+    public Backup backUp(BackupRequest order) {
         try (PinnedSnapshot snapshot = (PinnedSnapshot) checkpoints.pin()) {
             Identity identity = IdentityFile.read(disk);
             if (snapshot == null || identity == null) {

@@ -207,7 +207,7 @@ public final class NodeStorage implements Storage {
     @Override
     public StorageReport verify(Consumer<String> reading) {
         try {
-            return new DirectoryCheck(disk, reading).whole().report();
+            return new DirectoryCheck(disk, reading).verifyOffline().report();
         } catch (IOException e) {
             throw StorageFailures.of(disk, "verify the storage", e);
         }

@@ -79,7 +79,7 @@ public final class VoteFile implements VoteStore, AutoCloseable {
     @Override
     public synchronized void write(Vote newVote, StorageHistory newHistory) {
         writeCopy();
-        boolean taken = newVote.epoch() == vote.epoch() && vote.isBrokenBy(newVote);
+        boolean taken = newVote.epoch() == vote.epoch() && vote.isContradictedBy(newVote);
         if (newVote.epoch() < vote.epoch() || taken) { // [E1]
             throw new IllegalStateException("promise " + newVote + " breaks " + vote);
         }
@@ -127,14 +127,14 @@ public final class VoteFile implements VoteStore, AutoCloseable {
         if (votedFor != null) {
             bytes.put(votedFor.value().getBytes(StandardCharsets.UTF_8));
         }
-        if (storage != null || !history.promises().isEmpty()) {
+        if (storage != null || !history.votes().isEmpty()) {
             bytes.put((byte) 0).put((byte) (storage == null ? 0 : 1));
             if (storage != null) {
                 bytes.putLong(storage.value().getMostSignificantBits())
                         .putLong(storage.value().getLeastSignificantBits());
             }
-            for (StorageHistory.Promise promise : history.promises()) {
-                bytes.putLong(promise.epoch()).putLong(promise.mark()).putLong(promise.end());
+            for (StorageHistory.VoteRecord promise : history.votes()) {
+                bytes.putLong(promise.epoch()).putLong(promise.nonce()).putLong(promise.end());
             }
         }
         return Arrays.copyOf(bytes.array(), bytes.position());
@@ -153,9 +153,9 @@ public final class VoteFile implements VoteStore, AutoCloseable {
     }
 
     private static StorageHistory decodeHistory(ByteBuffer in) {
-        List<StorageHistory.Promise> promises = new ArrayList<>();
+        List<StorageHistory.VoteRecord> promises = new ArrayList<>();
         while (in.hasRemaining()) {
-            promises.add(new StorageHistory.Promise(in.getLong(), in.getLong(), in.getLong()));
+            promises.add(new StorageHistory.VoteRecord(in.getLong(), in.getLong(), in.getLong()));
         }
         return new StorageHistory(promises, 0, 0);
     }

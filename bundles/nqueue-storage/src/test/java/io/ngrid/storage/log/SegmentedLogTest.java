@@ -233,7 +233,7 @@ public class SegmentedLogTest {
         }
         model.flush();
         assertThat(disk.counters().forces()).isEqualTo(before + 1);
-        assertThat(model.log.figures().entries()).isEqualTo(10);
+        assertThat(model.log.flushStats().entries()).isEqualTo(10);
     }
 
     @Test

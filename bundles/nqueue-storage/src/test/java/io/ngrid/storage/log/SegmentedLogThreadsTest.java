@@ -54,7 +54,7 @@ class SegmentedLogThreadsTest {
                 List<LogEntry> found = log.entries(from, 5000);
                 LogModel.assertSame(found, expected.subList((int) from - 1, (int) from - 1 + found.size()));
                 assertThat(log.last()).isEqualTo(entry.position());
-                assertThat(log.bytesBehind(from)).isNotNegative();
+                assertThat(log.bytesAfter(from)).isNotNegative();
             }
             flush.get();
             assertThat(log.flush(0)).isEqualTo(ticket);

@@ -16,7 +16,7 @@ class ClockFileTest {
 
     private static FileCheck.Verdict verdict(MemoryDisk disk) throws IOException {
         return new DirectoryCheck(disk, path -> {})
-                .whole().report().files().stream()
+                .verifyOffline().report().files().stream()
                         .filter(file -> file.file().equals(ClockFile.PATH))
                         .findFirst()
                         .orElseThrow()

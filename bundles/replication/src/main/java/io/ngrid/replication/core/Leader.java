@@ -219,7 +219,7 @@ final class Leader {
         Progress next = voter == null ? null : followers.get(voter);
         if (next != null && next.match() == log.last().index()) {
             successor = null;
-            out.tell(new ReplicationEffect.HasEverything(next.member().node()));
+            out.tell(new ReplicationEffect.CaughtUp(next.member().node()));
         }
     }
 
@@ -241,7 +241,7 @@ final class Leader {
             return joint.settled();
         }
         boolean isOwn = local.configurationIndex() > noOpIndex; // nobody else can have ended it
-        return nowNanos >= takeBackNanos() && (isOwn || isSettledBy(tallies.get(1))) ? joint.takenBack() : null;
+        return nowNanos >= takeBackNanos() && (isOwn || isSettledBy(tallies.get(1))) ? joint.reverted() : null;
     }
 
     /**
@@ -255,7 +255,7 @@ final class Leader {
 
     private long takeBackNanos() {
         boolean mayBeStuck = local.configuration().isJoint() && !handsOver;
-        return mayBeStuck ? jointSinceNanos + local.options.patienceNanos() : Long.MAX_VALUE;
+        return mayBeStuck ? jointSinceNanos + local.options.lagTimeoutNanos() : Long.MAX_VALUE;
     }
 
     /** While it hands over, the log stays as it is. */

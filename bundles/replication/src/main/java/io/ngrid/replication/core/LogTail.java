@@ -62,7 +62,7 @@ final class LogTail {
 
     /** Bytes of the entries behind an index. */
     long bytesBehind(long index) {
-        long bytes = log.bytesBehind(Math.max(index, log.firstIndex() - 1));
+        long bytes = log.bytesAfter(Math.max(index, log.firstIndex() - 1));
         if (log.last().index() < last.index()) { // what this step appends has not been carried out
             for (LogEntry entry : appended) {
                 bytes += entry.index() > index ? entry.size() : 0;

@@ -61,7 +61,7 @@ final class Progress {
         this.log = local.tail;
         this.epoch = epoch;
         this.next = next;
-        this.lag = new Lag(member, local.options.maxLagBytes(), local.options.patienceNanos());
+        this.lag = new Lag(member, local.options.maxLagBytes(), local.options.lagTimeoutNanos());
     }
 
     Member member() {

@@ -66,13 +66,13 @@ public final class ReplicationCore implements Replication {
             disconnected(peer.peer());
         } else if (event instanceof ReplicationEvent.Requested requested) {
             requested(requested, out, nowNanos);
-        } else if (event instanceof ReplicationEvent.FetchWanted wanted) {
+        } else if (event instanceof ReplicationEvent.FetchNeeded wanted) {
             catchUp.ask(wanted.from(), wanted.number(), out);
-        } else if (event instanceof ReplicationEvent.FetchAsked asked) {
+        } else if (event instanceof ReplicationEvent.FetchReceived asked) {
             catchUp.answer(asked.from(), asked.fetch(), epoch, out);
         } else if (event instanceof ReplicationEvent.EntriesFetched fetched) {
             entriesFetched(fetched.entries(), out, nowNanos);
-        } else if (event instanceof ReplicationEvent.CommitHeard heard) {
+        } else if (event instanceof ReplicationEvent.LeaderCommit heard) {
             commitHeard(heard, out);
         } else if (event instanceof ReplicationEvent.Flushed flushed) {
             flushed(flushed.ticket(), out);
@@ -80,7 +80,7 @@ public final class ReplicationCore implements Replication {
             local.deadline(set.logTime());
         } else if (event instanceof ReplicationEvent.Proposed proposed) {
             leading(proposed).proposed(proposed.proposals(), connected.values(), out, nowNanos);
-        } else if (event instanceof ReplicationEvent.HandOver handOver) {
+        } else if (event instanceof ReplicationEvent.PrepareTransfer handOver) {
             leading(handOver).handOver(handOver.voter(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.WritesRefused writes) {
             leading(writes).writesRefused(writes.refused(), out, nowNanos);
@@ -103,13 +103,13 @@ public final class ReplicationCore implements Replication {
             leader.acked(acked.from(), acked.ack(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.Echoed echoed) {
             leader.echoed(echoed.from(), echoed.round());
-        } else if (event instanceof ReplicationEvent.DiskShown shown) {
-            leader.diskShown(shown.from(), shown.weak());
-        } else if (event instanceof ReplicationEvent.CallersMoved moved) {
+        } else if (event instanceof ReplicationEvent.DiskReported shown) {
+            leader.diskShown(shown.from(), shown.impaired());
+        } else if (event instanceof ReplicationEvent.BusiestNodeChanged moved) {
             leader.callersMoved(moved.node());
         } else if (event instanceof ReplicationEvent.SnapshotPinned pinned) {
             leader.snapshotPinned(pinned.to(), pinned.index());
-        } else if (event instanceof ReplicationEvent.SnapshotMoved moved) {
+        } else if (event instanceof ReplicationEvent.SnapshotProgressed moved) {
             leader.snapshotMoved(moved.to(), moved.bytes(), nowNanos);
         } else if (event instanceof ReplicationEvent.Tick) {
             leader.tick(out, nowNanos);
@@ -198,7 +198,7 @@ public final class ReplicationCore implements Replication {
         catchUp.taken(fetched, follower.takeOver(fetched, out, nowNanos), out);
     }
 
-    private void commitHeard(ReplicationEvent.CommitHeard heard, Effects out) {
+    private void commitHeard(ReplicationEvent.LeaderCommit heard, Effects out) {
         if (leader == null && heard.epoch() == epoch) {
             follower.commitHeard(heard.commitIndex(), heard.releaseIndex(), out);
         }

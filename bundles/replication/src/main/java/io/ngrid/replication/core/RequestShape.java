@@ -14,7 +14,7 @@ final class RequestShape {
     }
 
     static void check(long epoch, LogPosition previous, List<LogEntry> entries) {
-        String fault = LogEntry.fault(epoch, previous, entries);
+        String fault = LogEntry.findViolation(epoch, previous, entries);
         if (fault != null) {
             throw new IllegalStateException("a request makes no sense: " + fault);
         }

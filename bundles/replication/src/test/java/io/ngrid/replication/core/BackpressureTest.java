@@ -125,11 +125,11 @@ class BackpressureTest {
     void whoHasAWeakDiskIsNotWaitedForUntilThatIsSound() {
         propose(70);
         assertThat(leader.core.room()).isZero();
-        leader.handle(new ReplicationEvent.DiskShown(THREE, true));
+        leader.handle(new ReplicationEvent.DiskReported(THREE, true));
         assertThat(leader.core.room()).isEqualTo(FREE);
         threeTakes(2);
         assertThat(leader.core.room()).as("what it takes changes nothing").isEqualTo(FREE);
-        leader.handle(new ReplicationEvent.DiskShown(THREE, false));
+        leader.handle(new ReplicationEvent.DiskReported(THREE, false));
         threeTakes(1);
         assertThat(three().awaited()).as("its disk is sound, and it goes on").isTrue();
     }
@@ -201,7 +201,7 @@ class BackpressureTest {
         assertThat(leader.core.room()).isEqualTo(LAG - 42 * ENTRY);
         propose(22);
         assertThat(leader.core.room()).isZero();
-        leader.handle(new ReplicationEvent.SnapshotMoved(THREE, 10 * ENTRY));
+        leader.handle(new ReplicationEvent.SnapshotProgressed(THREE, 10 * ENTRY));
         assertThat(leader.core.room()).isEqualTo(5 * ENTRY);
         propose(5);
         assertThat(leader.core.room()).isZero();

@@ -198,12 +198,12 @@ class CatchUpTest {
     }
 
     private static LogFetch ask(Solo node, long number) {
-        return (LogFetch) Solo.sent(node.handle(new ReplicationEvent.FetchWanted(Solo.TWO.node(), number)))
+        return (LogFetch) Solo.sent(node.handle(new ReplicationEvent.FetchNeeded(Solo.TWO.node(), number)))
                 .get(0);
     }
 
     private static LogEntries answer(Solo node, LogFetch fetch) {
-        return (LogEntries) Solo.sent(node.handle(new ReplicationEvent.FetchAsked(Solo.TWO, fetch)))
+        return (LogEntries) Solo.sent(node.handle(new ReplicationEvent.FetchReceived(Solo.TWO, fetch)))
                 .get(0);
     }
 

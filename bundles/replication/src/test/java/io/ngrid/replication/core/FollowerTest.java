@@ -47,7 +47,7 @@ class FollowerTest {
         node.request(2, at(1, 1), 0, entry(2, 2), entry(3, 2));
         node.follow(3, Solo.THREE);
         assertThat(sent(node.flush())).as("acknowledged to nobody").isEmpty();
-        node.handle(new ReplicationEvent.CommitHeard(Solo.THREE, 3, 3, 3));
+        node.handle(new ReplicationEvent.LeaderCommit(Solo.THREE, 3, 3, 3));
         assertThat(node.core.view().commitIndex()).isZero();
         assertThat(node.core.view().releaseIndex()).isZero();
     }
@@ -160,15 +160,15 @@ class FollowerTest {
     @Test
     void theCommitIndexIsObeyedOnlyAsFarAsTheEpochHasVerified() {
         Solo node = new Solo(1, 2, 2, 2).follow(3, Solo.TWO);
-        node.handle(new ReplicationEvent.CommitHeard(Solo.TWO, 3, 4, 4));
+        node.handle(new ReplicationEvent.LeaderCommit(Solo.TWO, 3, 4, 4));
         assertThat(node.core.view().commitIndex()).isZero();
         node.request(3, at(2, 2), 4);
         assertThat(node.core.view().commitIndex()).isEqualTo(2);
-        node.handle(new ReplicationEvent.CommitHeard(Solo.TWO, 2, 4, 4));
+        node.handle(new ReplicationEvent.LeaderCommit(Solo.TWO, 2, 4, 4));
         assertThat(node.core.view().commitIndex()).as("another epoch's").isEqualTo(2);
         assertThat(node.core.view().releaseIndex()).isZero();
         node.request(3, at(2, 3), 2);
-        assertThat(node.handle(new ReplicationEvent.CommitHeard(Solo.TWO, 3, 3, 3)))
+        assertThat(node.handle(new ReplicationEvent.LeaderCommit(Solo.TWO, 3, 3, 3)))
                 .containsExactly(new ReplicationEffect.Committed(3), new ReplicationEffect.Releasable(3));
     }
 
@@ -214,7 +214,7 @@ class FollowerTest {
     void whatMayBeReleasedIsOnDiskHere() {
         Solo node = new Solo(1).follow(2, Solo.TWO);
         node.request(2, at(1, 1), 3, entry(2, 2), entry(3, 2));
-        node.handle(new ReplicationEvent.CommitHeard(Solo.TWO, 2, 3, 3));
+        node.handle(new ReplicationEvent.LeaderCommit(Solo.TWO, 2, 3, 3));
         assertThat(node.core.view().commitIndex()).isEqualTo(3);
         assertThat(node.core.view().releaseIndex()).isEqualTo(1);
     }

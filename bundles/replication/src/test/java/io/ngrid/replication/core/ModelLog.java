@@ -43,7 +43,7 @@ final class ModelLog implements LogReader {
     }
 
     @Override
-    public long bytesBehind(long index) {
+    public long bytesAfter(long index) {
         return visible.subList((int) Math.min(index, visible.size()), visible.size()).stream()
                 .mapToLong(LogEntry::size)
                 .sum();

@@ -110,7 +110,7 @@ final class SimNode {
     /** [E4] A node that does not lead would close the gap to a better log. */
     void fetch(SimNode better) {
         fetchEpoch = epoch;
-        handle(new ReplicationEvent.FetchWanted(better.member.node(), ++fetchNumber));
+        handle(new ReplicationEvent.FetchNeeded(better.member.node(), ++fetchNumber));
     }
 
     /** What the election core makes sure of before entries are taken over. */
@@ -152,14 +152,14 @@ final class SimNode {
             }
             handle(new ReplicationEvent.Acked(from, ack));
         } else if (message instanceof LogFetch fetch) {
-            handle(new ReplicationEvent.FetchAsked(from, fetch));
+            handle(new ReplicationEvent.FetchReceived(from, fetch));
         } else if (message instanceof LogEntries entries) {
             fetched(entries);
         } else if (message instanceof SimCluster.Beat beat && beat.epoch() >= epoch) {
             if (beat.epoch() > epoch) {
                 follow(beat.epoch(), from.node());
             }
-            handle(new ReplicationEvent.CommitHeard(from, beat.epoch(), beat.commitIndex(), beat.releaseIndex()));
+            handle(new ReplicationEvent.LeaderCommit(from, beat.epoch(), beat.commitIndex(), beat.releaseIndex()));
             cluster.post(member, from.node(), new SimCluster.Echo(beat.epoch(), beat.round()));
         } else if (message instanceof SimCluster.Echo echo && leading && echo.epoch() == epoch) {
             handle(new ReplicationEvent.Echoed(from, echo.round()));
@@ -228,7 +228,7 @@ final class SimNode {
         } else if (effect instanceof ReplicationEffect.ReadConfirmed read) {
             truth.readConfirmed(this, read.read(), read.index());
             confirmed.add(read.read());
-        } else if (effect instanceof ReplicationEffect.FetchEnded ended && ended.taken()) {
+        } else if (effect instanceof ReplicationEffect.FetchEnded ended && ended.appended()) {
             fetches++;
         } else if (effect instanceof ReplicationEffect.Releasable releasable) {
             truth.releasable(

@@ -103,11 +103,11 @@ class ThriftTest {
 
     @Test
     void theNodeWhoseCallersWriteIsChosenIfItIsFastEnough() {
-        leader.handle(new ReplicationEvent.CallersMoved(THREE));
+        leader.handle(new ReplicationEvent.BusiestNodeChanged(THREE));
         commitFirstBy(THREE, 2);
         commitFirstBy(TWO, 6);
         assertThat(sizes(leader.propose(SMALL), TWO)).isEmpty();
-        leader.handle(new ReplicationEvent.CallersMoved(THREE));
+        leader.handle(new ReplicationEvent.BusiestNodeChanged(THREE));
         commitFirstBy(TWO, 8);
         assertThat(sizes(leader.propose(SMALL), THREE)).isEmpty();
     }
@@ -141,7 +141,7 @@ class ThriftTest {
     @Test
     void whoeverIsToLeadNextGetsEverythingAtOnce() {
         commit();
-        assertThat(sizes(leader.handle(new ReplicationEvent.HandOver(THREE.node())), THREE))
+        assertThat(sizes(leader.handle(new ReplicationEvent.PrepareTransfer(THREE.node())), THREE))
                 .containsExactly(1);
     }
 

@@ -52,7 +52,7 @@ public sealed interface ElectionEffect {
      *
      * @param entries the entries
      */
-    record TakeEntries(LogEntries entries) implements ElectionEffect {}
+    record AppendFetched(LogEntries entries) implements ElectionEffect {}
 
     /**
      * A voter has echoed a round number in the epoch that this node leads [E5], [L1].
@@ -64,7 +64,7 @@ public sealed interface ElectionEffect {
 
     /**
      * Leader only: stop proposing so that a voter can catch up; callers wait meanwhile [E6]. Report
-     * {@link ElectionEvent.HasEverything} once it has. Ends with the leadership or with {@link ResumeAdmitting}.
+     * {@link ElectionEvent.CaughtUp} once it has. Ends with the leadership or with {@link ResumeAdmitting}.
      *
      * @param to the transfer target
      */
@@ -78,13 +78,13 @@ public sealed interface ElectionEffect {
      *
      * @param reason a human-readable reason
      */
-    record HandOverFailed(String reason) implements ElectionEffect {}
+    record TransferFailed(String reason) implements ElectionEffect {}
 
     /**
      * The voters that this leader reaches have changed [E5]. It rejects writes while they are fewer than W.
      *
-     * @param heard the reachable voters, including this node
+     * @param reachable the reachable voters, including this node
      * @param enough whether there are at least W
      */
-    record WritesAllowed(java.util.List<NodeId> heard, boolean enough) implements ElectionEffect {}
+    record WritesAllowed(java.util.List<NodeId> reachable, boolean enough) implements ElectionEffect {}
 }

@@ -42,7 +42,7 @@ public sealed interface ElectionEvent {
      * @param from the sender
      * @param epoch the request's epoch
      */
-    record LeaderHeard(Member from, long epoch) implements ElectionEvent {}
+    record LeaderSeen(Member from, long epoch) implements ElectionEvent {}
 
     /**
      * An epoch was seen in a REPLICATION_ACK or another message that does not claim leadership.
@@ -75,7 +75,7 @@ public sealed interface ElectionEvent {
     record Configured(Configuration configuration) implements ElectionEvent {}
 
     /**
-     * The entries of an {@link ElectionEffect.TakeEntries} are durable in the log, or were rejected. Any change to the
+     * The entries of an {@link ElectionEffect.AppendFetched} are durable in the log, or were rejected. Any change to the
      * log or its configuration is reported first.
      *
      * @param number the fetch ID
@@ -88,25 +88,25 @@ public sealed interface ElectionEvent {
      *
      * @param voter the voter
      */
-    record HasEverything(NodeId voter) implements ElectionEvent {}
+    record CaughtUp(NodeId voter) implements ElectionEvent {}
 
     /**
-     * An operator has requested a leadership transfer [E6]. Either {@link ElectionEffect.HandOverFailed} gives the
+     * An operator has requested a leadership transfer [E6]. Either {@link ElectionEffect.TransferFailed} gives the
      * reason for failure, or this node soon becomes a follower.
      *
      * @param to the target, or null for the ready voter with the highest ID
      */
-    record HandOverAsked(@Nullable NodeId to) implements ElectionEvent {}
+    record TransferRequested(@Nullable NodeId to) implements ElectionEvent {}
 
     /**
      * This node is about to close [E6]. Within a second, a leader transfers leadership to the ready voter with the
-     * highest ID, or emits {@link ElectionEffect.HandOverFailed} if there is none. From now on the node leaves
+     * highest ID, or emits {@link ElectionEffect.TransferFailed} if there is none. From now on the node leaves
      * leadership to others.
      */
     record Closing() implements ElectionEvent {}
 
     /** A read is waiting for confirmation [L1]: immediately send a round of heartbeats that request replies. */
-    record RoundWanted() implements ElectionEvent {}
+    record RoundRequested() implements ElectionEvent {}
 
     /**
      * The disk's health has changed [D3].

@@ -52,7 +52,7 @@ public record Vote(
      * @param other the other vote
      * @return true if this vote was cast, and the other is for a different candidate or for none
      */
-    public boolean isBrokenBy(Vote other) {
+    public boolean isContradictedBy(Vote other) {
         boolean sameStorage = storage == null || other.storage == null || storage.equals(other.storage);
         return votedFor != null && !(votedFor.equals(other.votedFor) && sameStorage);
     }

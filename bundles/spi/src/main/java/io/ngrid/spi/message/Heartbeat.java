@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param commitIndex the sender's commit index
  * @param releaseIndex from a leader, the index up to which the log is durable on every voter and may be compacted;
  *     otherwise 0
- * @param hears the other voters that the sender has heard from within an election timeout
+ * @param reachable the other voters that the sender has heard from within an election timeout
  * @param lostLeader whether the sender has lost its leader [E4]
  * @param forfeits whether the sender will not campaign for now although it has lost its leader, so that others need not
  *     wait for it [E4]
- * @param fit whether the sender is not degraded, and so may lead and acknowledge [E6]
+ * @param healthy whether the sender is not degraded, and so may lead and acknowledge [E6]
  * @param full whether other nodes should lead because the sender's disk is full, slow or hung [D3]. Together with
  *     {@code forfeits} and a leader, it means instead that the sender stands aside, because it is closing or an
  *     operator transferred leadership away from it [E6]
@@ -36,10 +36,10 @@ public record Heartbeat(
         LogPosition last,
         long commitIndex,
         long releaseIndex,
-        List<NodeId> hears,
+        List<NodeId> reachable,
         boolean lostLeader,
         boolean forfeits,
-        boolean fit,
+        boolean healthy,
         boolean full,
         long round,
         long echoRound,
@@ -55,10 +55,10 @@ public record Heartbeat(
             LogPosition last,
             long commitIndex,
             long releaseIndex,
-            List<NodeId> hears,
+            List<NodeId> reachable,
             boolean lostLeader,
             boolean forfeits,
-            boolean fit,
+            boolean healthy,
             boolean full,
             long round,
             long echoRound,
@@ -71,10 +71,10 @@ public record Heartbeat(
                 last,
                 commitIndex,
                 releaseIndex,
-                hears,
+                reachable,
                 lostLeader,
                 forfeits,
-                fit,
+                healthy,
                 full,
                 round,
                 echoRound,
@@ -96,10 +96,10 @@ public record Heartbeat(
                 last,
                 commitIndex,
                 releaseIndex,
-                hears,
+                reachable,
                 lostLeader,
                 forfeits,
-                fit,
+                healthy,
                 full,
                 round,
                 echoRound,
@@ -115,7 +115,7 @@ public record Heartbeat(
      *
      * @return true if it is
      */
-    public boolean showsWeakDisk() {
+    public boolean reportsImpairedDisk() {
         return full && !(forfeits && leader != null);
     }
 }

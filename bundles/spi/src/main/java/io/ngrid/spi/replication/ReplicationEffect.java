@@ -58,19 +58,19 @@ public sealed interface ReplicationEffect {
     record ReadConfirmed(long read, long index) implements ReplicationEffect {}
 
     /**
-     * The leader's whole log is durable on the voter named by {@link ReplicationEvent.HandOver}.
+     * The leader's whole log is durable on the voter named by {@link ReplicationEvent.PrepareTransfer}.
      *
      * @param voter the voter
      */
-    record HasEverything(NodeId voter) implements ReplicationEffect {}
+    record CaughtUp(NodeId voter) implements ReplicationEffect {}
 
     /**
      * Fetched entries are durable in the log, or were rejected [E4].
      *
      * @param number the fetch ID
-     * @param taken whether the log now ends where the sender's did
+     * @param appended whether the log now ends where the sender's did
      */
-    record FetchEnded(long number, boolean taken) implements ReplicationEffect {}
+    record FetchEnded(long number, boolean appended) implements ReplicationEffect {}
 
     /**
      * The latest configuration in the log changed.

@@ -82,22 +82,22 @@ public sealed interface ReplicationEvent {
      * @param commitIndex the leader's commit index
      * @param releaseIndex the leader's release index
      */
-    record CommitHeard(Member from, long epoch, long commitIndex, long releaseIndex) implements ReplicationEvent {}
+    record LeaderCommit(Member from, long epoch, long commitIndex, long releaseIndex) implements ReplicationEvent {}
 
     /**
      * Leader only: a heartbeat has reported a change in a node's disk health.
      *
      * @param from the sender
-     * @param weak whether the disk is full, slow or hung [D3]
+     * @param impaired whether the disk is full, slow or hung [D3]
      */
-    record DiskShown(Member from, boolean weak) implements ReplicationEvent {}
+    record DiskReported(Member from, boolean impaired) implements ReplicationEvent {}
 
     /**
      * Leader only: a different node now submits most of the writes [R5].
      *
      * @param node that node; may be the leader
      */
-    record CallersMoved(Member node) implements ReplicationEvent {}
+    record BusiestNodeChanged(Member node) implements ReplicationEvent {}
 
     /**
      * This node has no leader and needs entries from a peer [E4]: request them.
@@ -105,7 +105,7 @@ public sealed interface ReplicationEvent {
      * @param from the peer
      * @param number the fetch ID
      */
-    record FetchWanted(NodeId from, long number) implements ReplicationEvent {}
+    record FetchNeeded(NodeId from, long number) implements ReplicationEvent {}
 
     /**
      * A peer has requested entries from this node: respond.
@@ -113,7 +113,7 @@ public sealed interface ReplicationEvent {
      * @param from the peer
      * @param fetch the request
      */
-    record FetchAsked(Member from, LogFetch fetch) implements ReplicationEvent {}
+    record FetchReceived(Member from, LogFetch fetch) implements ReplicationEvent {}
 
     /**
      * Append fetched entries, replacing any that conflict. The election core has validated them [E4], and the sender's
@@ -153,7 +153,7 @@ public sealed interface ReplicationEvent {
      *
      * @param voter the target, or null to cancel
      */
-    record HandOver(@Nullable NodeId voter) implements ReplicationEvent {}
+    record PrepareTransfer(@Nullable NodeId voter) implements ReplicationEvent {}
 
     /**
      * The log is durable up to the ticket of an {@link ReplicationEffect.Append} or {@link ReplicationEffect.Truncate}.
@@ -192,7 +192,7 @@ public sealed interface ReplicationEvent {
      * @param to the follower
      * @param bytes the additional bytes
      */
-    record SnapshotMoved(Member to, long bytes) implements ReplicationEvent {}
+    record SnapshotProgressed(Member to, long bytes) implements ReplicationEvent {}
 
     /**
      * An entry to append.

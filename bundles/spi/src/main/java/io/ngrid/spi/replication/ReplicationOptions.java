@@ -18,7 +18,7 @@ import java.util.List;
  * @param maxInFlightBytes maximum unacknowledged bytes per follower [R4]
  * @param maxFetchBytes maximum bytes to fetch before campaigning [E4]; 0 disables fetching
  * @param maxLagBytes how far a connected voter may lag before proposals wait for it [R7]
- * @param patienceNanos how long proposals wait for a lagging voter that acknowledges less than 1/64 of that limit
+ * @param lagTimeoutNanos how long proposals wait for a lagging voter that acknowledges less than 1/64 of that limit
  * @param retryNanos the timeout after which an unacknowledged request is resent
  */
 public record ReplicationOptions(
@@ -32,7 +32,7 @@ public record ReplicationOptions(
         long maxInFlightBytes,
         long maxFetchBytes,
         long maxLagBytes,
-        long patienceNanos,
+        long lagTimeoutNanos,
         long retryNanos) {
     /** Default of {@code maxBatchBytes}: 1 MiB. */
     public static final int DEFAULT_MAX_BATCH_BYTES = 1 << 20;

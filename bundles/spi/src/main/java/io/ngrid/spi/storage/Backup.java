@@ -8,6 +8,6 @@ import java.util.List;
  *
  * @param position the last entry included
  * @param bytes the size
- * @param content the summary from the {@link BackupOrder.Describer}
+ * @param content the summary from the {@link BackupRequest.Describer}
  */
 public record Backup(LogPosition position, long bytes, List<String> content) {}

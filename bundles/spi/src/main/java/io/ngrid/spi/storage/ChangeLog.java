@@ -93,7 +93,7 @@ public interface ChangeLog extends LogReader {
      *
      * @return the statistics
      */
-    FlushFigures figures();
+    FlushStats flushStats();
 
     /**
      * Flush statistics.
@@ -104,5 +104,5 @@ public interface ChangeLog extends LogReader {
      * @param lastForceNanos duration of the last fsync
      * @param maxForceNanos duration of the longest fsync
      */
-    record FlushFigures(long forces, long entries, long bytes, long lastForceNanos, long maxForceNanos) {}
+    record FlushStats(long forces, long entries, long bytes, long lastForceNanos, long maxForceNanos) {}
 }

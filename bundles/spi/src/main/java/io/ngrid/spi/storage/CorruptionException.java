@@ -6,20 +6,20 @@ public class CorruptionException extends StorageException {
 
     private final String file;
     private final long offset;
-    private final String what;
+    private final String detail;
 
     /**
      * Creates the exception.
      *
      * @param file the file
      * @param offset the byte offset of the corruption
-     * @param what describes the corruption
+     * @param detail describes the corruption
      */
-    public CorruptionException(String file, long offset, String what) {
-        super(file + " is corrupt at offset " + offset + ": " + what, null);
+    public CorruptionException(String file, long offset, String detail) {
+        super(file + " is corrupt at offset " + offset + ": " + detail, null);
         this.file = file;
         this.offset = offset;
-        this.what = what;
+        this.detail = detail;
     }
 
     /**
@@ -45,7 +45,7 @@ public class CorruptionException extends StorageException {
      *
      * @return the description
      */
-    public String what() {
-        return what;
+    public String detail() {
+        return detail;
     }
 }

@@ -27,7 +27,7 @@ public interface Group extends AutoCloseable {
      * @throws UnfinishedException if there is no space
      * @throws StorageException if an fsync failed [D1]
      */
-    void keepHistories(List<StorageHistories.Known> known);
+    void saveHistories(List<StorageHistories.Known> known);
 
     /**
      * Reads the saved clock [T2].
@@ -69,12 +69,12 @@ public interface Group extends AutoCloseable {
     /**
      * Disk space [D3].
      *
-     * @param leftBytes the estimated free space after the next checkpoint
+     * @param freeBytes the estimated free space after the next checkpoint
      * @param lowBytes the free space below which operations that need space are rejected
-     * @param reserveLacks the part of the reserve that is not yet allocated
+     * @param reserveShortfall the part of the reserve that is not yet allocated
      * @param isCritical whether the reserve has been used, or was not even sufficient
      */
-    record Space(long leftBytes, long lowBytes, long reserveLacks, boolean isCritical) {
+    record Space(long freeBytes, long lowBytes, long reserveShortfall, boolean isCritical) {
         /**
          * The free space needed to recover from a low-space condition: 25% above the threshold.
          *
@@ -140,7 +140,7 @@ public interface Group extends AutoCloseable {
      * @throws IllegalStateException if there is no checkpoint yet
      * @throws StorageException if it cannot be written or a file of the node is corrupt; the partial backup is deleted
      */
-    default Backup backUp(BackupOrder request) {
+    default Backup backUp(BackupRequest request) {
         throw new UnsupportedOperationException("this storage is not backed by a directory");
     }
 

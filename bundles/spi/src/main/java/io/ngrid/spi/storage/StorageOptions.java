@@ -53,7 +53,7 @@ public record StorageOptions(
      * @param highest the highest supported level
      * @return the settings
      */
-    public StorageOptions knowing(int highest) {
+    public StorageOptions withKnownLevel(int highest) {
         return new StorageOptions(node, durability, logSegmentBytes, queueSegmentBytes, tailCacheBytes, highest);
     }
 }

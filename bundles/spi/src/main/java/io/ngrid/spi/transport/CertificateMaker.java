@@ -15,5 +15,5 @@ public interface CertificateMaker {
      * @throws io.ngrid.api.ConfigurationException if a node specification is invalid
      * @throws IllegalStateException if generation fails
      */
-    List<String> make(Path directory, List<String> nodes);
+    List<String> generate(Path directory, List<String> nodes);
 }

@@ -23,12 +23,12 @@ public interface Transport extends AutoCloseable {
      * @throws IOException as {@link #start}
      * @throws UnsupportedOperationException if this transport does not support it
      */
-    default Sockets startHere() throws IOException {
+    default IoLoop startOnCurrentThread() throws IOException {
         throw new UnsupportedOperationException("this transport requires a dedicated thread");
     }
 
     /** The I/O loop of a transport without a dedicated thread. */
-    interface Sockets {
+    interface IoLoop {
         /**
          * Performs pending I/O, or waits for some. Transport thread only.
          *

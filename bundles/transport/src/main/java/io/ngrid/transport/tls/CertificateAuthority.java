@@ -33,7 +33,7 @@ public final class CertificateAuthority implements CertificateMaker {
     public CertificateAuthority() {}
 
     @Override
-    public List<String> make(Path directory, List<String> nodes) {
+    public List<String> generate(Path directory, List<String> nodes) {
         List<CertificateSubject> subjects =
                 nodes.stream().map(CertificateSubject::parse).toList();
         if (subjects.isEmpty()) {
@@ -45,13 +45,13 @@ public final class CertificateAuthority implements CertificateMaker {
             }
         }
         try {
-            return make(directory, subjects, Validity.fromNow(NODE_DAYS));
+            return generate(directory, subjects, Validity.fromNow(NODE_DAYS));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("no certificates were made in " + directory + ": " + e.getMessage(), e);
         }
     }
 
-    static List<String> make(Path directory, List<CertificateSubject> subjects, Validity validity)
+    static List<String> generate(Path directory, List<CertificateSubject> subjects, Validity validity)
             throws IOException, GeneralSecurityException {
         List<String> lines = new ArrayList<>();
         Path home = directory.resolve(AUTHORITY);

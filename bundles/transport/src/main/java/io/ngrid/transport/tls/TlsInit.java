@@ -18,7 +18,7 @@ public final class TlsInit {
         }
         try {
             new CertificateAuthority()
-                    .make(Path.of(arguments[0]), Arrays.asList(arguments).subList(1, arguments.length))
+                    .generate(Path.of(arguments[0]), Arrays.asList(arguments).subList(1, arguments.length))
                     .forEach(line -> System.out.println(Printable.of(line)));
         } catch (ConfigurationException | IllegalStateException e) {
             System.err.println("ngrid-tls-init: " + Printable.message(e.getMessage()));

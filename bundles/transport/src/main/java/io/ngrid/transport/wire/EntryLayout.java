@@ -39,7 +39,7 @@ final class EntryLayout {
         for (int i = 0; i < count; i++) {
             entries.add(read(in));
         }
-        String fault = LogEntry.fault(epoch, previous, entries);
+        String fault = LogEntry.findViolation(epoch, previous, entries);
         if (fault != null) {
             throw new FrameException("the entries make no sense: " + fault);
         }

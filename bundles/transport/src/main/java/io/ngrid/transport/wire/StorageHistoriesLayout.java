@@ -21,9 +21,9 @@ final class StorageHistoriesLayout implements Layout<StorageHistories> {
                     .uuid(known.member().storage().value())
                     .varint(history.end())
                     .varint(history.acknowledged())
-                    .varint(history.promises().size());
-            for (StorageHistory.Promise promise : history.promises()) {
-                out.varint(promise.epoch()).varint(promise.mark()).varint(promise.end());
+                    .varint(history.votes().size());
+            for (StorageHistory.VoteRecord promise : history.votes()) {
+                out.varint(promise.epoch()).varint(promise.nonce()).varint(promise.end());
             }
         }
     }
@@ -38,9 +38,9 @@ final class StorageHistoriesLayout implements Layout<StorageHistories> {
             long end = in.number();
             long acknowledged = in.number();
             int size = in.count(LEAST_PROMISE_BYTES);
-            List<StorageHistory.Promise> promises = new ArrayList<>(size);
+            List<StorageHistory.VoteRecord> promises = new ArrayList<>(size);
             for (int j = 0; j < size; j++) {
-                promises.add(new StorageHistory.Promise(in.epoch(), in.varint(), in.number()));
+                promises.add(new StorageHistory.VoteRecord(in.epoch(), in.varint(), in.number()));
             }
             known.add(new Known(member, new StorageHistory(promises, end, acknowledged)));
         }

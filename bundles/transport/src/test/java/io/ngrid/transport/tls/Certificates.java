@@ -48,7 +48,7 @@ public final class Certificates {
     private Certificates() {}
 
     static void issue(Path directory, Validity validity, String... nodes) throws IOException, GeneralSecurityException {
-        CertificateAuthority.make(
+        CertificateAuthority.generate(
                 directory, Arrays.stream(nodes).map(CertificateSubject::parse).toList(), validity);
     }
 

@@ -79,7 +79,7 @@ final class Messages {
                 new StorageHistories(list(() -> new StorageHistories.Known(
                         new Member(node(), new StorageId(uuid())),
                         new StorageHistory(
-                                list(() -> new StorageHistory.Promise(number(), random.nextLong(), number())),
+                                list(() -> new StorageHistory.VoteRecord(number(), random.nextLong(), number())),
                                 number(),
                                 number())))));
     }

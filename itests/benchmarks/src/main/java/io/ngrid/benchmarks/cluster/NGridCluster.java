@@ -86,7 +86,7 @@ final class NGridCluster extends CollectionsCluster<NGridNode> {
     /** The same with TLS. */
     static NGridCluster withTls(Path directory, int[] ports) {
         Path made = directory.resolve("certificates");
-        new CertificateAuthority().make(made, List.of("all@127.0.0.1"));
+        new CertificateAuthority().generate(made, List.of("all@127.0.0.1"));
         Path own = made.resolve("all");
         return with(
                 directory,

@@ -67,7 +67,10 @@ public final class ManyFiles {
             assertThat(((NodeView) node).verify().corrupt()).isZero();
         }
         try (NioDisk disk = NioDisk.readOnly(directory.resolve("first"))) {
-            assertThat(new DirectoryCheck(disk, file -> {}).whole().report().corrupt())
+            assertThat(new DirectoryCheck(disk, file -> {})
+                            .verifyOffline()
+                            .report()
+                            .corrupt())
                     .isZero();
         }
         done("verified");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.api.Durability;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.StateCodec;
+import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.StateHash;
 import io.ngrid.spi.storage.Checkpoints;

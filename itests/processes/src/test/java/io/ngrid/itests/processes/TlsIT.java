@@ -24,7 +24,9 @@ class TlsIT {
 
     private static void makeCertificates(Path directory) {
         new CertificateAuthority()
-                .make(directory, NODES.stream().map(node -> node + "@127.0.0.1").toList());
+                .generate(
+                        directory,
+                        NODES.stream().map(node -> node + "@127.0.0.1").toList());
     }
 
     private void restartAll(PlainProcess caller) throws IOException {

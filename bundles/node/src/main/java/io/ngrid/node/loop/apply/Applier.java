@@ -1,9 +1,9 @@
 package io.ngrid.node.loop.apply;
 
-import io.ngrid.node.state.Applied;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapChange;
-import io.ngrid.node.state.Outcome;
+import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;
 import io.ngrid.spi.storage.FrozenBodies;
@@ -81,7 +81,7 @@ public final class Applier {
         long bytes = 0;
         for (LogEntry entry : entries) {
             bytes += entry.size();
-            Applied applied = next.apply(entry);
+            ApplyResult applied = next.apply(entry);
             applied.bodies().forEach(change -> change.applyTo(bodies));
             next = applied.state();
             changes.addAll(applied.changes());

@@ -1,9 +1,9 @@
 package io.ngrid.node.loop.apply;
 
+import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.loop.lanes.GroupLanes;
-import io.ngrid.node.state.CommandCodec;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapChange;
+import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.storage.Bodies;

@@ -3,7 +3,7 @@ package io.ngrid.node.loop.apply;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.RetryTimer;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.StateCodec;
+import io.ngrid.node.state.checkpoint.StateCodec;
 import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.UnfinishedException;
@@ -148,7 +148,7 @@ public final class Checkpointer {
         long threshold = store.log().segmentBytes();
         return nowNanos - dirtySinceNanos >= (spaceNeeded ? FULL_AGE_NANOS : MAX_AGE_NANOS)
                 || store.bodies().memoryBytes() >= Math.min(threshold, ApplyScheduler.MAX_BODIES_IN_MEMORY / 2)
-                || store.log().bytesBehind(index) >= Math.max(threshold, lastBytes);
+                || store.log().bytesAfter(index) >= Math.max(threshold, lastBytes);
     }
 
     private void start() {

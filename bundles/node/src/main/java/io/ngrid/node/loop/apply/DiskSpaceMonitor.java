@@ -51,8 +51,8 @@ public final class DiskSpaceMonitor {
             reportShortage("");
             evaluate(space);
             long reserveThreshold =
-                    space.isCritical() ? space.enoughBytes() + space.reserveLacks() : 4 * space.lowBytes();
-            if (space.leftBytes() >= reserveThreshold && store.checkpoints().index() > 0 && buildReserve()) {
+                    space.isCritical() ? space.enoughBytes() + space.reserveShortfall() : 4 * space.lowBytes();
+            if (space.freeBytes() >= reserveThreshold && store.checkpoints().index() > 0 && buildReserve()) {
                 nextNanos = now + RESERVE_STEP_NANOS;
             }
         } catch (UnfinishedException e) {
@@ -101,12 +101,12 @@ public final class DiskSpaceMonitor {
         boolean wasFull = !full.isEmpty();
         long required = wasFull || space.isCritical() ? space.enoughBytes() : space.lowBytes();
         if (space.isCritical()) {
-            required += space.reserveLacks();
+            required += space.reserveShortfall();
         }
-        boolean low = space.leftBytes() < required || space.isCritical();
+        boolean low = space.freeBytes() < required || space.isCritical();
         String reason = "";
         if (low) {
-            reason = "storage full: " + Math.max(0, space.leftBytes() >> 20) + " MiB will be left on the disk after the"
+            reason = "storage full: " + Math.max(0, space.freeBytes() >> 20) + " MiB will be left on the disk after the"
                     + " next checkpoint, " + ceilMib(required) + " MiB are needed to accept writes"
                     + (space.isCritical() ? "; the log ran out of space, and no reserve is held" + reserveFailure : "")
                     + ". Consume elements, or free disk space";

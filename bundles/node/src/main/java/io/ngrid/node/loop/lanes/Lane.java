@@ -28,7 +28,7 @@ public interface Lane {
      *
      * @param sockets the sockets, or null to stop serving them
      */
-    default void serve(Transport.@Nullable Sockets sockets) {
+    default void serve(Transport.@Nullable IoLoop sockets) {
         throw new UnsupportedOperationException("this lane serves no sockets");
     }
 

@@ -6,7 +6,7 @@ public final class RateLimiter {
     private static final long BURST_NANOS = 10_000_000L;
 
     private final long bytesPerSecond;
-    private long freeNanos;
+    private long nextAllowedNanos;
 
     /**
      * Creates a limiter.
@@ -15,21 +15,21 @@ public final class RateLimiter {
      */
     public RateLimiter(long bytesPerSecond, long now) {
         this.bytesPerSecond = bytesPerSecond;
-        this.freeNanos = now;
+        this.nextAllowedNanos = now;
     }
 
     public boolean allows(long now) {
-        return now - freeNanos >= 0;
+        return now - nextAllowedNanos >= 0;
     }
 
     /** The time at which more bytes are allowed. */
-    public long freeNanos() {
-        return freeNanos;
+    public long nextAllowedNanos() {
+        return nextAllowedNanos;
     }
 
-    public void took(long bytes, long now) {
+    public void record(long bytes, long now) {
         if (bytesPerSecond > 0) {
-            freeNanos = Math.max(freeNanos, now - BURST_NANOS) + bytes * SECOND / bytesPerSecond;
+            nextAllowedNanos = Math.max(nextAllowedNanos, now - BURST_NANOS) + bytes * SECOND / bytesPerSecond;
         }
     }
 }

@@ -46,7 +46,7 @@ public final class ThreadLanes implements Lanes {
         private final Consumer<Throwable> failed;
         private final Thread thread;
         private @Nullable Throwable unreported;
-        private volatile Transport.@Nullable Sockets sockets;
+        private volatile Transport.@Nullable IoLoop sockets;
 
         /** Whether the thread is blocked or about to block. Only then does a signal need a system call. */
         private volatile boolean waiting;
@@ -79,7 +79,7 @@ public final class ThreadLanes implements Lanes {
         }
 
         private void unblock() {
-            Transport.Sockets served = sockets;
+            Transport.IoLoop served = sockets;
             if (served == null) {
                 LockSupport.unpark(thread);
             } else {
@@ -93,7 +93,7 @@ public final class ThreadLanes implements Lanes {
         }
 
         @Override
-        public void serve(Transport.@Nullable Sockets served) {
+        public void serve(Transport.@Nullable IoLoop served) {
             sockets = served;
         }
 
@@ -133,7 +133,7 @@ public final class ThreadLanes implements Lanes {
                     return;
                 }
                 long wait = next == Long.MAX_VALUE ? Long.MAX_VALUE : next - System.nanoTime();
-                Transport.Sockets served = sockets;
+                Transport.IoLoop served = sockets;
                 waiting = true;
                 boolean mayWait = !signalled.get() && !stopping;
                 if (served != null) {
@@ -146,7 +146,7 @@ public final class ThreadLanes implements Lanes {
             }
         }
 
-        private void serve(Transport.Sockets served, long nanos) {
+        private void serve(Transport.IoLoop served, long nanos) {
             try {
                 served.run(nanos);
             } catch (Throwable e) {

@@ -1,6 +1,6 @@
 package io.ngrid.node.loop.leader;
 
-import io.ngrid.node.state.Outcome;
+import io.ngrid.node.command.Outcome;
 import io.ngrid.spi.Member;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

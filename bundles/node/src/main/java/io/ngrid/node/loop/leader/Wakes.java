@@ -1,9 +1,9 @@
 package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.client.Response;
-import io.ngrid.node.state.Action;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.QueueAction;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -292,7 +292,7 @@ public final class SnapshotSender {
     public long nextNanos() {
         for (Transfer transfer : transfers.values()) {
             if (isSending(transfer)) {
-                return rateLimiter.freeNanos();
+                return rateLimiter.nextAllowedNanos();
             }
         }
         return Long.MAX_VALUE;
@@ -409,7 +409,7 @@ public final class SnapshotSender {
         }
         long now = lanes.nanoTime();
         if (transfer.sent == position) {
-            rateLimiter.took(bytes.length, now);
+            rateLimiter.record(bytes.length, now);
             host.send(
                     transfer.to.node(),
                     new SnapshotChunk(epoch, position(snapshot), snapshot.checkpointLength(), position, bytes));

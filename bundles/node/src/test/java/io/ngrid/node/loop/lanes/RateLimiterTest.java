@@ -15,7 +15,7 @@ class RateLimiterTest {
         long sent = 0;
         for (long now = 0; now < 10 * SECOND; now += 3 * MILLI) {
             for (int i = 0; i < 100 && limiter.allows(now); i++) {
-                limiter.took(64 << 10, now);
+                limiter.record(64 << 10, now);
                 sent += 64 << 10;
             }
         }
@@ -28,16 +28,16 @@ class RateLimiterTest {
         long now = 60 * SECOND;
         int sent = 0;
         for (; sent < 100 && limiter.allows(now); sent++) {
-            limiter.took(8 << 10, now);
+            limiter.record(8 << 10, now);
         }
         assertThat(sent * 8).as("KiB").isLessThanOrEqualTo(16 + 8);
-        assertThat(limiter.freeNanos()).isGreaterThan(now);
+        assertThat(limiter.nextAllowedNanos()).isGreaterThan(now);
     }
 
     @Test
     void zeroMeansUnlimited() {
         RateLimiter limiter = new RateLimiter(0, 0);
-        limiter.took(1L << 40, 0);
+        limiter.record(1L << 40, 0);
         assertThat(limiter.allows(0)).isTrue();
     }
 }

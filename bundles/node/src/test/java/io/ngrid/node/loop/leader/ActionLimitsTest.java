@@ -13,22 +13,22 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.client.Request;
 import io.ngrid.node.client.Response;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.ByteWriter;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
 import io.ngrid.node.loop.leader.ActionTable.Limit;
 import io.ngrid.node.loop.leader.ActionTable.Row;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.Agenda;
-import io.ngrid.node.state.ByteWriter;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.Command;
-import io.ngrid.node.state.CommandCodec;
-import io.ngrid.node.state.CompositeAction;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.DeliveryId;
+import io.ngrid.node.state.ExpiryIndex;
 import io.ngrid.node.state.GridState;
-import io.ngrid.node.state.MapAction;
-import io.ngrid.node.state.Outcome;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.Result;
 import io.ngrid.testkit.GoldenTrace;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -115,7 +115,9 @@ class ActionLimitsTest {
                         .holding(1_999_999)
                         .rejects(new QueueAction.OfferDelayed("q", BODY, MINUTE), Sent.FIRST))
                 .isFalse();
-        assertThat(new Cluster().holding(2_099_999).rejects(new DeliveryAction.Bury("q", BODY, "why"), Sent.FIRST))
+        assertThat(new Cluster()
+                        .holding(2_099_999)
+                        .rejects(new DeliveryAction.AddDeadLetters("q", BODY, "why"), Sent.FIRST))
                 .isFalse();
     }
 
@@ -129,9 +131,9 @@ class ActionLimitsTest {
             bound(100, 100);
             run(LeaderScript.offer("1"));
             run(LeaderScript.offer("2"));
-            run(new CompositeAction.Once("known", 1, LeaderScript.offer("3")));
+            run(new CompositeAction.Idempotent("known", 1, LeaderScript.offer("3")));
             run(new DeliveryAction.Receive("q", 2, MINUTE));
-            run(new DeliveryAction.Reject(new DeliveryId("q", 3, 1, 1), "why"));
+            run(new DeliveryAction.Reject(new DeliveryRef("q", 3, 1, 1), "why"));
             run(new CatalogAction.CreateQueue(QueueSettings.of("other", "bytes")));
             run(new QueueAction.Offer("other", BODY));
             run(new CatalogAction.CreateMap(ActionTable.MAP));
@@ -172,7 +174,7 @@ class ActionLimitsTest {
         /** Sets only the counter, because two million real elements for each cell of the table would take minutes. */
         Cluster holding(long held) {
             GridState real = script.state();
-            Agenda agenda = new Agenda(real.agenda().dues(), 0, 0, held);
+            ExpiryIndex agenda = new ExpiryIndex(real.agenda().dues(), 0, 0, held);
             script.leader.applied(
                     new GridState(
                             real.appliedIndex(),

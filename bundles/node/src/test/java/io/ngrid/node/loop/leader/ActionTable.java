@@ -10,18 +10,18 @@ import static io.ngrid.node.loop.leader.ActionTable.Limit.MAP_MEMORY;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.state.Action;
-import io.ngrid.node.state.CatalogAction;
-import io.ngrid.node.state.CompositeAction;
-import io.ngrid.node.state.DeliveryAction;
-import io.ngrid.node.state.DeliveryId;
-import io.ngrid.node.state.MapAction;
-import io.ngrid.node.state.QueueAction;
-import io.ngrid.node.state.RestoreAction;
-import io.ngrid.node.state.Result;
-import io.ngrid.node.state.SavedElement;
-import io.ngrid.node.state.SavedEntry;
-import io.ngrid.node.state.SavedProducer;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedProducer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -53,7 +53,7 @@ final class ActionTable {
     static final MapSettings MAP = MapSettings.of("m", "bytes", "bytes");
     static final List<byte[]> BODY = List.of(new byte[] {42});
 
-    private static final DeliveryId IN_FLIGHT = new DeliveryId("q", 3, 2, 1);
+    private static final DeliveryRef IN_FLIGHT = new DeliveryRef("q", 3, 2, 1);
     private static final QueueSettings NEW_QUEUE = QueueSettings.of("new", "bytes");
     private static final QueueSettings STRICT = NEW_QUEUE.with(DeliverySettings.UNSET.withStrict(true));
     private static final MapSettings EXPIRING = MAP.withTtl(Duration.ofHours(1));
@@ -93,7 +93,7 @@ final class ActionTable {
             row("nack", 4, new DeliveryAction.Nack(IN_FLIGHT, MINUTE, true, "why")),
             row("extend", 4, new DeliveryAction.Extend(IN_FLIGHT, MINUTE)),
             row("reject", 4, new DeliveryAction.Reject(IN_FLIGHT, "why")),
-            row("add-dead-letters", 4, new DeliveryAction.Bury("q", BODY, "why"), DISK, HELD_RESERVE),
+            row("add-dead-letters", 4, new DeliveryAction.AddDeadLetters("q", BODY, "why"), DISK, HELD_RESERVE),
             row("redrive", 4, new DeliveryAction.Redrive("q", 2), CAPACITY, CAPACITY_BYTES),
             row("redrive-page", 6, new DeliveryAction.RedrivePage("q", 2, 1, Long.MAX_VALUE), CAPACITY, CAPACITY_BYTES),
             row("atomic-offer", 4, atomically(OFFER), DISK, CAPACITY, CAPACITY_BYTES),
@@ -105,7 +105,7 @@ final class ActionTable {
             row("idempotent-offer", 4, once(OFFER), DISK, CAPACITY, CAPACITY_BYTES),
             row("idempotent-delayed", 4, once(DELAYED), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
             row("idempotent-atomic-put", 4, once(atomically(put('b', 1))), DISK, MAP_MEMORY),
-            row("idempotent-duplicate", 4, new CompositeAction.Once("known", 1, DELAYED), DISK),
+            row("idempotent-duplicate", 4, new CompositeAction.Idempotent("known", 1, DELAYED), DISK),
             row("restore-element", 6, restore(0, null), DISK, CAPACITY, CAPACITY_BYTES),
             row("restore-delayed", 6, restore(MINUTE, null), DISK, CAPACITY, CAPACITY_BYTES, HELD, HELD_RESERVE),
             row(
@@ -151,7 +151,7 @@ final class ActionTable {
     }
 
     private static Action once(Action action) {
-        return new CompositeAction.Once("producer", 7, action);
+        return new CompositeAction.Idempotent("producer", 7, action);
     }
 
     private static Action restore(long delay, SavedElement.@Nullable DeadLetter letter) {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.node.client.Request;
 import io.ngrid.node.client.Response;
-import io.ngrid.node.state.Query;
-import io.ngrid.node.state.QueueAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

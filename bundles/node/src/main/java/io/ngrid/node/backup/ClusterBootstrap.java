@@ -1,0 +1,78 @@
+package io.ngrid.node.backup;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.ClusterId;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.StorageId;
+import io.ngrid.spi.storage.Identity;
+import io.ngrid.spi.storage.SavedState;
+import io.ngrid.spi.storage.Seed;
+import io.ngrid.spi.storage.StorageFactory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Makes the data directory of a node that is a new cluster, with the queues and maps of an old one. */
+public final class ClusterBootstrap {
+    private ClusterBootstrap() {}
+
+    /**
+     * Makes it.
+     *
+     * @param storage writes it
+     * @param grid what the cluster begins with
+     * @param node ID of its node
+     * @param directory its data directory, missing or empty
+     * @param random makes IDs
+     * @return the cluster's ID
+     */
+    public static ClusterId create(
+            StorageFactory storage, SavedGrid grid, NodeId node, Path directory, RandomGenerator random) {
+        return create(storage, grid, node, directory, random, 0, grid.state().level());
+    }
+
+    /**
+     * The same beyond an epoch, and at a feature level.
+     *
+     * @param epoch one that the old cluster may have reached
+     * @param level the feature level, not below that of the old cluster
+     */
+    static ClusterId create(
+            StorageFactory storage,
+            SavedGrid grid,
+            NodeId node,
+            Path directory,
+            RandomGenerator random,
+            long epoch,
+            int level) {
+        GridState old = grid.state();
+        ClusterId cluster = new ClusterId(new UUID(random.nextLong(), random.nextLong()));
+        StorageId own = new StorageId(new UUID(random.nextLong(), random.nextLong()));
+        Configuration alone = new Configuration(cluster, List.of(new Member(node, own)), 0, level);
+        // One entry farther, in an epoch of its own: the old cluster never had this state.
+        LogPosition position =
+                new LogPosition(Math.max(epoch, old.appliedEpoch()) + 1, Math.max(2, old.appliedIndex() + 1));
+        GridState state = old.inNewCluster(position, alone);
+        Map<Long, Consumer<SavedState.BodySink>> bodies = new TreeMap<>();
+        for (QueueState queue : state.queues().values()) {
+            if (queue.present() > 0) {
+                bodies.put(queue.created(), sink -> grid.bodies(queue.created(), sink));
+            }
+        }
+        storage.create(
+                directory,
+                new Identity(node, own, cluster, 0, level),
+                new Seed(position, state.time(), out -> StateCodec.write(state, out), bodies),
+                random);
+        return cluster;
+    }
+}

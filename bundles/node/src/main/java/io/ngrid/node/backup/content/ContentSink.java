@@ -1,0 +1,55 @@
+package io.ngrid.node.backup.content;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedProducer;
+import org.jspecify.annotations.Nullable;
+
+/** Receives saved data as a stream: each queue or map followed by its content, and the producers. */
+public interface ContentSink {
+    /** In place of a count that the source does not specify. */
+    long UNKNOWN = -1;
+
+    /**
+     * A queue. Its elements and dead letters follow, in the order in which they were offered.
+     *
+     * @param settings its settings
+     * @param level feature level that readers of its elements need [U1]
+     * @param elements number of elements, or {@link #UNKNOWN}
+     * @param deadLetters number of dead letters, or {@link #UNKNOWN}
+     * @param deadLetterQueue name of its dead-letter queue at the source, if known
+     */
+    record Queue(
+            QueueSettings settings,
+            int level,
+            long elements,
+            long deadLetters,
+            @Nullable String deadLetterQueue) {}
+
+    /**
+     * A map. Its entries follow.
+     *
+     * @param settings its settings
+     * @param level feature level that readers of its values need
+     * @param keyLevel feature level for which its keys are encoded
+     * @param entries number of entries, or {@link #UNKNOWN}
+     */
+    record Map(MapSettings settings, int level, int keyLevel, long entries) {}
+
+    /** Called first, if the source knows these totals. */
+    default void begin(long queues, long maps, long producers) {}
+
+    void queue(Queue queue);
+
+    void element(SavedElement element);
+
+    void map(Map map);
+
+    void entry(SavedEntry entry);
+
+    void producer(SavedProducer producer);
+
+    void end();
+}

@@ -1,0 +1,308 @@
+package io.ngrid.node.backup.json;
+
+import io.ngrid.api.CodecException;
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.OperationId;
+import io.ngrid.api.Printable;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.backup.content.ContentSink;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.RestoreAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.command.SavedElement;
+import io.ngrid.node.command.SavedEntry;
+import io.ngrid.node.command.SavedProducer;
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the format that {@link JsonLinesWriter} writes. Errors name the file and the line. */
+public final class JsonLinesReader {
+    /** Enough for an element of 8 MiB in which every character is escaped. */
+    private static final int LONGEST_LINE = 64 << 20;
+
+    private static final char BYTE_ORDER_MARK = 0xFEFF;
+
+    private final ContentSink to;
+    private long lines;
+    private boolean empty = true;
+
+    /** The current queue or map, as in {@code queue orders}. */
+    private String section = "";
+
+    private String keyCodec = "";
+    private String codec = "";
+    private final Count queues = new Count("queues");
+    private final Count maps = new Count("maps");
+    private final Count producers = new Count("producers");
+    private final Count items = new Count("lines");
+    private final Count deadLetters = new Count("dead letters");
+
+    private JsonLinesReader(ContentSink to) {
+        this.to = to;
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @throws IllegalArgumentException if it is invalid; the lines before the error have been passed on
+     */
+    public static void send(Path file, ContentSink to) {
+        if (!Files.isRegularFile(file)) {
+            throw new IllegalArgumentException(file
+                    + (Files.exists(file)
+                            ? " is not a file; load a backup directory with ngrid:restore"
+                            : " does not exist"));
+        }
+        JsonLinesReader reader = new JsonLinesReader(to);
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            reader.read(new BufferedReader(new InputStreamReader(in, charset(in).newDecoder())));
+        } catch (IllegalArgumentException | ConfigurationException | CodecException e) {
+            throw new IllegalArgumentException(file + ", line " + Math.max(1, reader.lines) + ": " + e.getMessage(), e);
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException(file + " is not encoded in UTF-8, near line " + (reader.lines + 1), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Windows PowerShell redirects output as UTF-16 with a byte order mark. */
+    private static Charset charset(InputStream in) throws IOException {
+        in.mark(2);
+        int mark = (in.read() << 8) | in.read();
+        in.reset();
+        return mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    }
+
+    private void read(BufferedReader in) throws IOException {
+        for (String line = next(in); line != null; line = next(in)) {
+            if (!line.isBlank()) {
+                empty = false;
+                line(parse(line));
+            }
+        }
+        if (empty) {
+            throw new IllegalArgumentException("the file is empty. Check that the export and the copy succeeded");
+        }
+        endExport();
+        to.end();
+    }
+
+    private @Nullable String next(BufferedReader in) throws IOException {
+        StringBuilder line = new StringBuilder();
+        int c = in.read();
+        if (c < 0) {
+            return null;
+        }
+        lines++;
+        for (c = c == BYTE_ORDER_MARK ? in.read() : c; c >= 0 && c != '\n'; c = in.read()) {
+            if (line.length() == LONGEST_LINE) {
+                throw new IllegalArgumentException("it has more than " + LONGEST_LINE + " characters");
+            }
+            line.append((char) c);
+        }
+        return line.toString();
+    }
+
+    private static JsonMembers parse(String line) {
+        try {
+            return new JsonMembers(line);
+        } catch (IllegalArgumentException e) {
+            throw line.startsWith("{") && !line.stripTrailing().endsWith("}")
+                    ? new IllegalArgumentException(
+                            e.getMessage() + ". The file is cut short, or an object spans several lines", e)
+                    : e;
+        }
+    }
+
+    private void line(JsonMembers line) {
+        if (line.contains("map")) {
+            if (line.contains("keyCodec") || line.contains("valueCodec")) {
+                map(line);
+            } else {
+                entry(line);
+            }
+        } else if (line.contains("codec")) {
+            queue(line);
+        } else if (line.contains("queue")) {
+            element(line);
+        } else if (line.contains("producer")) {
+            producer(line);
+        } else if (line.contains("export")) {
+            header(line);
+        } else {
+            throw new IllegalArgumentException("a line needs one of the members queue, map, producer and export");
+        }
+        line.refuseUnknown();
+    }
+
+    private void header(JsonMembers line) {
+        endExport(); // exports may be concatenated
+        if (line.number("export") > JsonLinesWriter.VERSION) {
+            throw new IllegalArgumentException(
+                    "export format " + line.number("export") + " requires a newer version of NGrid");
+        }
+        for (Count total : List.of(queues, maps, producers)) {
+            total.expect("the export", line.number(total.unit));
+        }
+    }
+
+    private void queue(JsonMembers line) {
+        endSection();
+        queues.add();
+        codec = line.text("codec");
+        DeliverySettings deliveries = new DeliverySettings(
+                line.has("maxDeliveries") ? line.integer("maxDeliveries", 0) : null,
+                line.duration("elementTtl"),
+                line.has("capacityBytes") ? line.number("capacityBytes") : null,
+                line.has("strict") ? line.bool("strict") : null,
+                line.has("deadLetterQueue") ? line.text("deadLetterQueue") : null);
+        QueueSettings settings = new QueueSettings(
+                line.text("queue"),
+                codec,
+                line.list("classes"),
+                line.number("capacity", Long.MAX_VALUE),
+                line.has("fullPolicy")
+                        ? line.choice("fullPolicy", FullPolicy.values(), JsonLinesWriter::policy)
+                        : FullPolicy.REJECT,
+                deliveries);
+        section = "queue " + settings.name();
+        items.expect(section, line.number("elements", ContentSink.UNKNOWN));
+        deadLetters.expect(section, line.number("deadLetters", ContentSink.UNKNOWN));
+        to.queue(new ContentSink.Queue(settings, line.integer("level", 0), items.expected, deadLetters.expected, null));
+    }
+
+    private void element(JsonMembers line) {
+        String queue = line.text("queue");
+        SavedElement.DeadLetter letter = null;
+        if (line.has("deadLetterOf")) {
+            queue = line.text("deadLetterOf");
+            letter = new SavedElement.DeadLetter(
+                    line.text("reason"), line.integer("failedAttempts", 0), line.nanos("age", RestoreAction.MAX_NANOS));
+        }
+        requireSection("queue " + queue);
+        (letter == null ? items : deadLetters).add();
+        boolean retry = line.has("retryDelay");
+        to.element(new SavedElement(
+                line.bytes("element", codec),
+                line.integer("attempts", 0),
+                line.nanos(retry ? "retryDelay" : "delay", DeliveryAction.MAX_DELAY_NANOS),
+                retry,
+                letter == null ? line.ttl(RestoreAction.MAX_NANOS) : RestoreAction.DEFAULT_TTL,
+                line.has("node") ? new NodeId(line.text("node")).value() : null,
+                letter));
+    }
+
+    private void map(JsonMembers line) {
+        endSection();
+        maps.add();
+        keyCodec = line.text("keyCodec");
+        codec = line.text("valueCodec");
+        MapSettings settings = new MapSettings(
+                line.text("map"),
+                keyCodec,
+                line.list("keyClasses"),
+                codec,
+                line.list("valueClasses"),
+                line.duration("ttl"));
+        section = "map " + settings.name();
+        items.expect(section, line.number("entries", ContentSink.UNKNOWN));
+        int level = line.integer("level", 0);
+        to.map(new ContentSink.Map(settings, level, line.integer("keyLevel", level), items.expected));
+    }
+
+    private void entry(JsonMembers line) {
+        requireSection("map " + line.text("map"));
+        items.add();
+        to.entry(new SavedEntry(
+                line.bytes("key", keyCodec), line.bytes("value", codec), line.ttl(DeliveryAction.MAX_DELAY_NANOS)));
+    }
+
+    private void producer(JsonMembers line) {
+        producers.add();
+        OperationId id = new OperationId(line.text("producer"), line.number("sequence"));
+        String target = "";
+        Result result;
+        if (line.has("status")) {
+            result = new Result.Step(
+                    line.choice("status", Result.Verdict.values(), JsonLinesWriter::status),
+                    line.integer("position", 0));
+        } else {
+            target = line.text("offeredTo");
+            Names.check("queue", target);
+            result = new Result.Flag(line.bool("added"));
+        }
+        to.producer(new SavedProducer(
+                id.producer(), id.sequence(), target, result, line.nanos("idle", RestoreAction.MAX_NANOS)));
+    }
+
+    private void requireSection(String own) {
+        if (!own.equals(section)) {
+            throw new IllegalArgumentException(
+                    "a line with the codec of " + Printable.value(own) + " must precede its content");
+        }
+    }
+
+    private void endSection() {
+        items.end();
+        deadLetters.end();
+        section = "";
+    }
+
+    private void endExport() {
+        endSection();
+        queues.end();
+        maps.end();
+        producers.end();
+    }
+
+    /** Compares a count that the file declares with its content. */
+    private final class Count {
+        final String unit;
+        long expected = ContentSink.UNKNOWN;
+        private String owner = "";
+        private long declaredAt;
+        private long seen;
+
+        Count(String unit) {
+            this.unit = unit;
+        }
+
+        void expect(String of, long count) {
+            owner = of;
+            expected = count;
+            declaredAt = lines;
+            seen = 0;
+        }
+
+        void add() {
+            if (seen++ == expected) {
+                throw new IllegalArgumentException(owner + " has more " + unit + " than the " + expected + " that line "
+                        + declaredAt + " declares");
+            }
+        }
+
+        void end() {
+            if (seen < expected) {
+                throw new IllegalArgumentException(owner + " ends here with " + seen + " of " + expected + " " + unit
+                        + ": the file is cut short. To import the incomplete data, correct the number in line "
+                        + declaredAt);
+            }
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.ngrid.node.backup.json;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.Printable;
+import io.ngrid.node.command.RestoreAction;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Typed access to the members of one imported line. It records the names that were requested, to detect misspelt ones. */
+final class JsonMembers {
+    private final Map<String, @Nullable Object> members;
+    private final Set<String> known = new LinkedHashSet<>();
+
+    JsonMembers(String line) {
+        members = JsonReader.object(line);
+    }
+
+    /** Tests for a member without accepting its name. */
+    boolean contains(String name) {
+        return members.containsKey(name);
+    }
+
+    /** Tests for an optional member. */
+    boolean has(String name) {
+        known.add(name);
+        return contains(name);
+    }
+
+    private @Nullable Object get(String name) {
+        known.add(name);
+        return members.get(name);
+    }
+
+    String text(String name) {
+        if (get(name) instanceof String text) {
+            return text;
+        }
+        throw new IllegalArgumentException(
+                "it needs a member " + name + " with a text, and has " + Printable.value(members.keySet()));
+    }
+
+    long number(String name) {
+        if (get(name) instanceof Long number && number >= 0) {
+            return number;
+        }
+        throw invalid(name, "a non-negative integer");
+    }
+
+    long number(String name, long otherwise) {
+        return has(name) ? number(name) : otherwise;
+    }
+
+    int integer(String name, int otherwise) {
+        long number = number(name, otherwise);
+        if (number > Integer.MAX_VALUE) {
+            throw invalid(name, "at most " + Integer.MAX_VALUE);
+        }
+        return (int) number;
+    }
+
+    boolean bool(String name) {
+        if (get(name) instanceof Boolean value) {
+            return value;
+        }
+        throw invalid(name, "true, false");
+    }
+
+    @Nullable
+    Duration duration(String name) {
+        return has(name) ? Duration.ofNanos(nanos(name, RestoreAction.MAX_NANOS)) : null;
+    }
+
+    /** An optional duration; 0 if it is absent. */
+    long nanos(String name, long max) {
+        if (!has(name)) {
+            return 0;
+        }
+        String allowed = "an ISO 8601 duration such as \"PT90S\", from 0 to "
+                + Duration.ofNanos(max).toDays() + " days";
+        try {
+            long nanos = Duration.parse(String.valueOf(get(name))).toNanos();
+            if (nanos < 0 || nanos > max) {
+                throw invalid(name, allowed);
+            }
+            return nanos;
+        } catch (DateTimeParseException | ArithmeticException e) {
+            throw new IllegalArgumentException(invalid(name, allowed).getMessage(), e);
+        }
+    }
+
+    /** The remaining time to live of an element or entry. */
+    long ttl(long max) {
+        if (!has("ttl")) {
+            return RestoreAction.DEFAULT_TTL;
+        }
+        return Objects.equals(get("ttl"), "none") ? RestoreAction.NO_TTL : Math.max(1, nanos("ttl", max));
+    }
+
+    <T> T choice(String name, T[] choices, Function<T, String> spelling) {
+        return Stream.of(choices)
+                .filter(choice -> spelling.apply(choice).equals(get(name)))
+                .findAny()
+                .orElseThrow(
+                        () -> invalid(name, Stream.of(choices).map(spelling).collect(Collectors.joining(", "))));
+    }
+
+    List<String> list(String name) {
+        if (!has(name)) {
+            return List.of();
+        }
+        if (get(name) instanceof List<?> list && list.stream().allMatch(String.class::isInstance)) {
+            return list.stream().map(String.class::cast).toList();
+        }
+        throw invalid(name, "a list of strings");
+    }
+
+    /** The stored bytes of an element, key or value. */
+    byte[] bytes(String name, String codec) {
+        known.add(name);
+        if (has(name + JsonLinesWriter.BASE64)) {
+            return Base64.getDecoder().decode(text(name + JsonLinesWriter.BASE64));
+        }
+        if (!codec.equals(Codecs.string().name())) {
+            throw new IllegalArgumentException("codec " + codec + " needs a member " + name + JsonLinesWriter.BASE64
+                    + "; only codec string takes text");
+        }
+        return Codecs.string().encode(text(name));
+    }
+
+    /** Fails if the line has a member that was never requested. */
+    void refuseUnknown() {
+        for (String name : members.keySet()) {
+            if (!known.contains(name)) {
+                throw new IllegalArgumentException("unknown member " + Printable.value(name)
+                        + "; allowed in this line: " + String.join(", ", known));
+            }
+        }
+    }
+
+    private IllegalArgumentException invalid(String name, String allowed) {
+        return new IllegalArgumentException(
+                contains(name)
+                        ? name + " = " + Printable.value(String.valueOf(get(name))) + " is not allowed: " + allowed
+                        : "member " + name + " is missing: " + allowed);
+    }
+}

@@ -1,0 +1,133 @@
+package io.ngrid.node.collect;
+
+import io.ngrid.node.collect.SequenceTree.Node;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable set of sequences as runs: a million in a row cost as much as one. Runs never touch, so equal sets have equal runs.
+ *
+ * @param lengths the length of each run by its first sequence
+ */
+public record SequenceSet(SequenceTree<Long> lengths) {
+    public static final SequenceSet NONE = new SequenceSet(SequenceTree.empty(new SequenceTree.Measure<>() {
+        @Override
+        public long of(Long length) {
+            return length;
+        }
+
+        @Override
+        public long join(long a, long b) {
+            return a + b;
+        }
+
+        @Override
+        public long none() {
+            return 0;
+        }
+    }));
+
+    /** How many sequences are in it. */
+    public long count() {
+        return lengths.measured();
+    }
+
+    public boolean isEmpty() {
+        return lengths.isEmpty();
+    }
+
+    /** The lowest sequence; there has to be one. */
+    long first() {
+        return found(lengths.ceiling(Long.MIN_VALUE)).key;
+    }
+
+    /** The highest sequence and 1; 0 if there is none. */
+    public long end() {
+        Node<Long> last = lengths.floor(Long.MAX_VALUE);
+        return last == null ? 0 : last.key + last.value;
+    }
+
+    /** The first sequence of the last run; there has to be one. */
+    public long lastRun() {
+        return found(lengths.floor(Long.MAX_VALUE)).key;
+    }
+
+    public boolean contains(long sequence) {
+        Node<Long> run = lengths.floor(sequence);
+        return run != null && sequence < run.key + run.value;
+    }
+
+    /** The lowest sequence that is not below a given one; {@link Long#MAX_VALUE} if there is none. */
+    public long ceiling(long sequence) {
+        if (contains(sequence)) {
+            return sequence;
+        }
+        Node<Long> next = lengths.ceiling(sequence);
+        return next == null ? Long.MAX_VALUE : next.key;
+    }
+
+    /** The sequence that has so many lower ones; {@link Long#MAX_VALUE} if there are not so many. */
+    public long at(long position) {
+        long left = position;
+        Node<Long> node = lengths.root();
+        while (node != null) {
+            long lower = lengths.measured(node.left);
+            if (left < lower) {
+                node = node.left;
+            } else if (left < lower + node.value) {
+                return node.key + left - lower;
+            } else {
+                left -= lower + node.value;
+                node = node.right;
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** With sequences in a row, none of which is in it. */
+    public SequenceSet with(long first, long count) {
+        if (count == 0) {
+            return this;
+        }
+        SequenceTree<Long> changed = lengths;
+        long from = first;
+        long end = first + count;
+        Node<Long> before = lengths.floor(first);
+        if (before != null && before.key + before.value == first) {
+            from = before.key;
+        }
+        Long after = lengths.get(end);
+        if (after != null) {
+            changed = changed.without(end);
+            end += after;
+        }
+        return new SequenceSet(changed.with(from, end - from));
+    }
+
+    /** Without sequences in a row, all of which are in it. */
+    public SequenceSet without(long first, long count) {
+        if (count == 0) {
+            return this;
+        }
+        Node<Long> run = found(lengths.floor(first));
+        long end = run.key + run.value;
+        SequenceTree<Long> changed =
+                first == run.key ? lengths.without(run.key) : lengths.with(run.key, first - run.key);
+        if (first + count < end) {
+            changed = changed.with(first + count, end - first - count);
+        }
+        return new SequenceSet(changed);
+    }
+
+    /** The runs that begin not below a sequence, in their order. */
+    public Iterator<Node<Long>> from(long sequence) {
+        return lengths.from(sequence);
+    }
+
+    private static Node<Long> found(@Nullable Node<Long> run) {
+        if (run == null) {
+            throw new IllegalStateException("no such sequence is in it");
+        }
+        return run;
+    }
+}

@@ -1,0 +1,262 @@
+package io.ngrid.node.collect;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable sorted map from sequences to values (AVL tree with shared branches), in which each branch knows the measure of all its
+ * values together, such as their earliest end. Equal when the entries are, whatever the shape.
+ */
+public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
+    /** What a branch knows of its values. */
+    public interface Measure<V> {
+        /** Of one value. */
+        long of(V value);
+
+        /** Of two parts together. */
+        long join(long a, long b);
+
+        /** Of nothing. */
+        long none();
+    }
+
+    private final Measure<V> measure;
+    private final @Nullable Node<V> root;
+    private final int size;
+
+    private SequenceTree(Measure<V> measure, @Nullable Node<V> root, int size) {
+        this.measure = measure;
+        this.root = root;
+        this.size = size;
+    }
+
+    public static <V> SequenceTree<V> empty(Measure<V> measure) {
+        return new SequenceTree<>(measure, null, 0);
+    }
+
+    public int size() {
+        return size;
+    }
+
+    public boolean isEmpty() {
+        return root == null;
+    }
+
+    /** For searches by the measure. */
+    public @Nullable Node<V> root() {
+        return root;
+    }
+
+    /** The measure of all values together. */
+    public long measured() {
+        return measured(root);
+    }
+
+    public long measured(@Nullable Node<V> branch) {
+        return branch == null ? measure.none() : branch.measured;
+    }
+
+    public @Nullable V get(long key) {
+        Node<V> node = floor(key);
+        return node != null && node.key == key ? node.value : null;
+    }
+
+    /** The entry with the greatest key that is not above a given one. */
+    public @Nullable Node<V> floor(long key) {
+        Node<V> best = null;
+        Node<V> node = root;
+        while (node != null && (best == null || best.key != key)) {
+            boolean fits = node.key <= key;
+            best = fits ? node : best;
+            node = fits ? node.right : node.left;
+        }
+        return best;
+    }
+
+    /** The entry with the smallest key that is not below a given one. */
+    public @Nullable Node<V> ceiling(long key) {
+        Node<V> best = null;
+        Node<V> node = root;
+        while (node != null) {
+            boolean fits = node.key >= key;
+            best = fits ? node : best;
+            node = fits ? node.left : node.right;
+        }
+        return best;
+    }
+
+    public SequenceTree<V> with(long key, V value) {
+        boolean replaces = get(key) != null;
+        return new SequenceTree<>(measure, put(root, key, value), replaces ? size : size + 1);
+    }
+
+    public SequenceTree<V> without(long key) {
+        return get(key) == null ? this : new SequenceTree<>(measure, remove(root, key), size - 1);
+    }
+
+    private Node<V> put(@Nullable Node<V> node, long key, V value) {
+        if (node == null) {
+            return node(key, value, null, null);
+        }
+        if (key == node.key) {
+            return node(key, value, node.left, node.right);
+        }
+        return key < node.key
+                ? balance(node, put(node.left, key, value), node.right)
+                : balance(node, node.left, put(node.right, key, value));
+    }
+
+    private @Nullable Node<V> remove(@Nullable Node<V> node, long key) {
+        if (node == null) {
+            return null;
+        }
+        if (key < node.key) {
+            return balance(node, remove(node.left, key), node.right);
+        }
+        if (key > node.key) {
+            return balance(node, node.left, remove(node.right, key));
+        }
+        if (node.left == null || node.right == null) {
+            return node.left == null ? node.right : node.left;
+        }
+        Node<V> next = node.right;
+        while (next.left != null) {
+            next = next.left;
+        }
+        return balance(next, node.left, remove(node.right, next.key));
+    }
+
+    /** A node with the entry of {@code at} over two trees whose heights differ by two at most. */
+    private Node<V> balance(Node<V> at, @Nullable Node<V> left, @Nullable Node<V> right) {
+        int lean = height(left) - height(right);
+        if (lean > 1 && left != null) {
+            Node<V> inner = left.right;
+            if (inner != null && height(left.left) < inner.height) {
+                return over(inner, over(left, left.left, inner.left), over(at, inner.right, right));
+            }
+            return over(left, left.left, over(at, left.right, right));
+        }
+        if (lean < -1 && right != null) {
+            Node<V> inner = right.left;
+            if (inner != null && height(right.right) < inner.height) {
+                return over(inner, over(at, left, inner.left), over(right, inner.right, right.right));
+            }
+            return over(right, over(at, left, right.left), right.right);
+        }
+        return over(at, left, right);
+    }
+
+    private Node<V> over(Node<V> entry, @Nullable Node<V> left, @Nullable Node<V> right) {
+        return node(entry.key, entry.value, left, right);
+    }
+
+    private Node<V> node(long key, V value, @Nullable Node<V> left, @Nullable Node<V> right) {
+        long all = measure.join(measure.join(measured(left), measure.of(value)), measured(right));
+        return new Node<>(key, value, left, right, all, 1 + Math.max(height(left), height(right)));
+    }
+
+    private static int height(@Nullable Node<?> node) {
+        return node == null ? 0 : node.height;
+    }
+
+    @Override
+    public Iterator<Node<V>> iterator() {
+        return from(Long.MIN_VALUE);
+    }
+
+    /** The entries whose keys are not below a given one, in their order. */
+    public Iterator<Node<V>> from(long key) {
+        Deque<Node<V>> path = new ArrayDeque<>();
+        Node<V> node = root;
+        while (node != null) {
+            if (node.key >= key) {
+                path.push(node);
+            }
+            node = node.key >= key ? node.left : node.right;
+        }
+        return new InOrder<>(path);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        if (!(other instanceof SequenceTree<?> tree) || tree.size != size) {
+            return false;
+        }
+        Iterator<?> theirs = tree.iterator();
+        for (Node<V> node : tree.root == root ? empty(measure) : this) {
+            Node<?> their = (Node<?>) theirs.next();
+            if (their.key != node.key || !node.value.equals(their.value)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public int hashCode() {
+        int hash = 1;
+        for (Node<V> node : this) {
+            hash = 31 * (31 * hash + Long.hashCode(node.key)) + node.value.hashCode();
+        }
+        return hash;
+    }
+
+    @Override
+    public String toString() {
+        StringBuilder text = new StringBuilder("{");
+        for (Node<V> node : this) {
+            text.append(text.length() > 1 ? ", " : "")
+                    .append(node.key)
+                    .append('=')
+                    .append(node.value);
+        }
+        return text.append('}').toString();
+    }
+
+    /** An entry, and the branch under it. */
+    public static final class Node<V> {
+        public final long key;
+        public final V value;
+        public final @Nullable Node<V> left;
+        public final @Nullable Node<V> right;
+        public final long measured;
+        final int height;
+
+        private Node(long key, V value, @Nullable Node<V> left, @Nullable Node<V> right, long measured, int height) {
+            this.key = key;
+            this.value = value;
+            this.left = left;
+            this.right = right;
+            this.measured = measured;
+            this.height = height;
+        }
+    }
+
+    private static final class InOrder<V> implements Iterator<Node<V>> {
+        private final Deque<Node<V>> path;
+
+        InOrder(Deque<Node<V>> path) {
+            this.path = path;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return !path.isEmpty();
+        }
+
+        @Override
+        public Node<V> next() {
+            if (path.isEmpty()) {
+                throw new NoSuchElementException();
+            }
+            Node<V> next = path.pop();
+            for (Node<V> node = next.right; node != null; node = node.left) {
+                path.push(node);
+            }
+            return next;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.ngrid.node.command;
+
+import io.ngrid.node.command.ActionCodec.Opcode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A replicated operation.
+ *
+ * <p>To add one, declare its record and a {@code Handler} method in the interface of its family, and add an {@link Opcode}. The
+ * compiler then requires the decoder in {@link ActionCodec} and the handler's implementation in the state machine. The methods
+ * that limits depend on deliberately have no default.
+ */
+public sealed interface Action
+        permits CatalogAction, QueueAction, DeliveryAction, MapAction, CompositeAction, RestoreAction {
+    /** The feature level that introduced {@link QueueAction.Move} and the actions that delete or redefine queues and maps. */
+    int SECOND_LEVEL = 1;
+
+    /** Maximum total size of the elements, keys and values in one action. */
+    int MAX_BYTES = 8 << 20;
+
+    /** Provides the handler for each family of actions. Implemented by the state machine. */
+    interface Executor {
+        CatalogAction.Handler catalog();
+
+        QueueAction.Handler queues();
+
+        DeliveryAction.Handler deliveries();
+
+        MapAction.Handler maps();
+
+        CompositeAction.Handler composites();
+    }
+
+    Opcode opcode();
+
+    /** Total size of the elements, keys and values that this action carries. */
+    long bytes();
+
+    /** The bounded resources that this action would use if it were executed on the given state. */
+    Footprint footprint(StateView state);
+
+    /** Writes the fields that follow the opcode, in the order in which {@link ActionCodec} reads them. */
+    void encodeFields(ByteWriter out);
+
+    /** Dispatches to the handler method for this action. */
+    Result execute(Executor executor);
+
+    default void encode(ByteWriter out) {
+        out.u8(opcode().code);
+        encodeFields(out);
+    }
+
+    /** The minimum feature level. Below it, every release rejects the action in the same way [U1]. */
+    default int level() {
+        return opcode().level;
+    }
+
+    /** Whether this action may be batched with other operations in one entry. */
+    default boolean mayShareAnEntry() {
+        return opcode().batchable;
+    }
+
+    /**
+     * The queue that this action consumes from, if that is its only effect; otherwise null. While that queue has no ready
+     * element, the leader can serve the action as a read [L1].
+     */
+    default @Nullable String sourceQueue() {
+        return null;
+    }
+
+    default String takesFrom() {
+        return java.util.Objects.requireNonNullElse(sourceQueue(), "");
+    }
+
+    static long total(List<byte[]> parts) {
+        long bytes = 0;
+        for (int i = 0, count = parts.size(); i < count; i++) { // every write comes here, so without an iterator
+            bytes += parts.get(i).length;
+        }
+        return bytes;
+    }
+}

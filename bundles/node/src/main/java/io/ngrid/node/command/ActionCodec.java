@@ -1,0 +1,220 @@
+package io.ngrid.node.command;
+
+import io.ngrid.spi.FeatureLevel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Opcodes and decoding of an {@link Action}. The codes are stored and sent; never reuse one. */
+public final class ActionCodec {
+    private static final boolean BATCHABLE = true;
+    private static final boolean ALONE = false;
+
+    /** The stored code of each action, its minimum feature level, and whether it may share an entry with other operations. */
+    public enum Opcode {
+        CREATE_QUEUE(1, FeatureLevel.FIRST, ALONE),
+        CREATE_MAP(2, FeatureLevel.FIRST, ALONE),
+        OFFER(3, FeatureLevel.FIRST, BATCHABLE),
+        POLL(4, FeatureLevel.FIRST, BATCHABLE),
+        CLEAR(5, FeatureLevel.FIRST, ALONE),
+        PUT(6, FeatureLevel.FIRST, BATCHABLE),
+        PUT_ALL(7, FeatureLevel.FIRST, ALONE),
+        REMOVE(8, FeatureLevel.FIRST, BATCHABLE),
+        CLEAR_MAP(9, FeatureLevel.FIRST, ALONE),
+        MOVE(10, Action.SECOND_LEVEL, ALONE),
+        DEFINE_QUEUE(11, Action.SECOND_LEVEL, ALONE),
+        DEFINE_MAP(12, Action.SECOND_LEVEL, ALONE),
+        DELETE_QUEUE(13, Action.SECOND_LEVEL, ALONE),
+        DELETE_MAP(14, Action.SECOND_LEVEL, ALONE),
+        CREATE_QUEUE_WITH_DELIVERIES(15, FeatureLevel.DELIVERIES, ALONE),
+        DEFINE_QUEUE_WITH_DELIVERIES(16, FeatureLevel.DELIVERIES, ALONE),
+        CREATE_MAP_WITH_TTL(17, FeatureLevel.DELIVERIES, ALONE),
+        DEFINE_MAP_WITH_TTL(18, FeatureLevel.DELIVERIES, ALONE),
+        RESTORE_ELEMENTS(19, FeatureLevel.FULL_RESTORE, ALONE),
+        RESTORE_ENTRIES(20, FeatureLevel.FULL_RESTORE, ALONE),
+        RESTORE_PRODUCERS(21, FeatureLevel.FULL_RESTORE, ALONE),
+        RECEIVE(32, FeatureLevel.DELIVERIES, BATCHABLE),
+        ACK(33, FeatureLevel.DELIVERIES, BATCHABLE),
+        NACK(34, FeatureLevel.DELIVERIES, BATCHABLE),
+        EXTEND(35, FeatureLevel.DELIVERIES, BATCHABLE),
+        REJECT(36, FeatureLevel.DELIVERIES, BATCHABLE),
+        OFFER_DELAYED(37, FeatureLevel.DELIVERIES, BATCHABLE),
+        REDRIVE(38, FeatureLevel.DELIVERIES, ALONE),
+        IDEMPOTENT(39, FeatureLevel.DELIVERIES, ALONE),
+        ATOMICALLY(40, FeatureLevel.DELIVERIES, ALONE),
+        ADD_DEAD_LETTERS(41, FeatureLevel.DELIVERIES, ALONE),
+        PUT_WITH_TTL(42, FeatureLevel.DELIVERIES, ALONE),
+        REDRIVE_PAGE(48, FeatureLevel.PAGED_REDRIVE, ALONE);
+
+        private static final @Nullable Opcode[] BY_CODE = new Opcode[256];
+
+        static {
+            for (Opcode opcode : values()) {
+                if (BY_CODE[opcode.code] != null) {
+                    throw new AssertionError("duplicate opcode " + opcode.code);
+                }
+                BY_CODE[opcode.code] = opcode;
+            }
+        }
+
+        final int code;
+        final int level;
+        final boolean batchable;
+
+        Opcode(int code, int level, boolean batchable) {
+            this.code = code;
+            this.level = level;
+            this.batchable = batchable;
+        }
+    }
+
+    private ActionCodec() {}
+
+    /**
+     * Reads an action.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static Action read(ByteReader in) {
+        return read(opcode(in), in);
+    }
+
+    private static Opcode opcode(ByteReader in) {
+        int code = in.u8();
+        Opcode opcode = Opcode.BY_CODE[code];
+        if (opcode == null) {
+            throw new IllegalArgumentException("unknown action code " + code);
+        }
+        return opcode;
+    }
+
+    private static Action read(Opcode opcode, ByteReader in) {
+        return switch (opcode) { // no default, so that a new opcode needs a case
+            case CREATE_QUEUE -> new CatalogAction.CreateQueue(SettingsCodec.readQueue(in));
+            case CREATE_MAP -> new CatalogAction.CreateMap(SettingsCodec.readMap(in));
+            case OFFER -> new QueueAction.Offer(in.string(), in.arrays());
+            case POLL -> new QueueAction.Poll(in.string(), in.integer());
+            case CLEAR -> new QueueAction.Clear(in.string());
+            case PUT -> new MapAction.Put(in.string(), in.bytes(), in.bytes(), condition(in.u8()), in.varint());
+            case PUT_ALL -> new MapAction.PutAll(in.string(), in.arrays(), in.arrays());
+            case REMOVE -> new MapAction.Remove(in.string(), in.bytes(), in.bool() ? in.varint() : null);
+            case CLEAR_MAP -> new MapAction.ClearMap(in.string());
+            case MOVE -> new QueueAction.Move(in.string(), in.varint(), in.string(), in.arrays());
+            case DEFINE_QUEUE -> new CatalogAction.DefineQueue(SettingsCodec.readQueue(in), in.bool());
+            case DEFINE_MAP -> new CatalogAction.DefineMap(SettingsCodec.readMap(in), in.bool());
+            case DELETE_QUEUE -> new CatalogAction.DeleteQueue(in.string(), in.string(), in.bool());
+            case DELETE_MAP -> new CatalogAction.DeleteMap(in.string(), in.bool());
+            case CREATE_QUEUE_WITH_DELIVERIES -> new CatalogAction.CreateQueue(SettingsCodec.readAllOfQueue(in));
+            case DEFINE_QUEUE_WITH_DELIVERIES ->
+                new CatalogAction.DefineQueue(SettingsCodec.readAllOfQueue(in), in.bool());
+            case CREATE_MAP_WITH_TTL -> new CatalogAction.CreateMap(SettingsCodec.readAllOfMap(in));
+            case DEFINE_MAP_WITH_TTL -> new CatalogAction.DefineMap(SettingsCodec.readAllOfMap(in), in.bool());
+            case RESTORE_ELEMENTS -> new RestoreAction.AddElements(in.string(), items(in, SavedElement::read));
+            case RESTORE_ENTRIES -> new RestoreAction.PutEntries(in.string(), items(in, SavedEntry::read));
+            case RESTORE_PRODUCERS -> new RestoreAction.MergeProducers(items(in, SavedProducer::read));
+            case RECEIVE -> new DeliveryAction.Receive(in.string(), in.integer(), in.varint());
+            case ACK -> new DeliveryAction.Ack(delivery(in));
+            case NACK -> new DeliveryAction.Nack(delivery(in), in.varint(), in.bool(), in.string());
+            case EXTEND -> new DeliveryAction.Extend(delivery(in), in.varint());
+            case REJECT -> new DeliveryAction.Reject(delivery(in), in.string());
+            case OFFER_DELAYED -> new QueueAction.OfferDelayed(in.string(), in.arrays(), in.varint());
+            case REDRIVE_PAGE -> new DeliveryAction.RedrivePage(in.string(), in.integer(), in.varint(), in.varint());
+            case REDRIVE -> new DeliveryAction.Redrive(in.string(), in.integer());
+            case ADD_DEAD_LETTERS -> new DeliveryAction.AddDeadLetters(in.string(), in.arrays(), in.string());
+            case PUT_WITH_TTL -> putWithTtl(in);
+            case IDEMPOTENT -> new CompositeAction.Idempotent(in.string(), in.varint(), part(in, true));
+            case ATOMICALLY -> new CompositeAction.Atomically(conditions(in), steps(in));
+        };
+    }
+
+    /** As {@link Action#mayShareAnEntry}, without decoding the action. False for an unknown code. */
+    static boolean mayShareAnEntry(int code) {
+        Opcode opcode = Opcode.BY_CODE[code];
+        return opcode != null && opcode.batchable;
+    }
+
+    static int conditionCode(MapAction.Condition condition) {
+        return switch (condition) {
+            case ALWAYS -> 1;
+            case ABSENT -> 2;
+            case PRESENT -> 3;
+            case VERSION -> 4;
+        };
+    }
+
+    private static MapAction.Condition condition(int code) {
+        return switch (code) {
+            case 1 -> MapAction.Condition.ALWAYS;
+            case 2 -> MapAction.Condition.ABSENT;
+            case 3 -> MapAction.Condition.PRESENT;
+            case 4 -> MapAction.Condition.VERSION;
+            default -> throw new IllegalArgumentException("no condition has code " + code);
+        };
+    }
+
+    private static Action putWithTtl(ByteReader in) {
+        long ttlNanos = in.varint();
+        Opcode opcode = opcode(in);
+        if (opcode != Opcode.PUT) {
+            throw new IllegalArgumentException("action " + opcode + " cannot have a TTL");
+        }
+        return new MapAction.PutWithTtl((MapAction.Put) read(opcode, in), ttlNanos);
+    }
+
+    private static DeliveryRef delivery(ByteReader in) {
+        return new DeliveryRef(in.string(), in.varint(), in.varint(), in.varint());
+    }
+
+    private static List<CompositeAction.Condition> conditions(ByteReader in) {
+        int count = count(in);
+        List<CompositeAction.Condition> conditions = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            conditions.add(new CompositeAction.Condition(in.string(), in.bytes(), in.varint()));
+        }
+        return conditions;
+    }
+
+    private static List<Action> steps(ByteReader in) {
+        int count = count(in);
+        List<Action> steps = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            steps.add(part(in, false));
+        }
+        return steps;
+    }
+
+    private static int count(ByteReader in) {
+        int count = in.integer();
+        if (count < 0 || count > DeliveryAction.MAX_STEPS) {
+            throw new IllegalArgumentException(
+                    count + " conditions or steps in one action, at most " + DeliveryAction.MAX_STEPS);
+        }
+        return count;
+    }
+
+    /** Reads a nested action. The opcode is checked first, which bounds the nesting depth. */
+    private static Action part(ByteReader in, boolean inIdempotent) {
+        Opcode opcode = opcode(in);
+        boolean allowed = switch (opcode) {
+            case OFFER, OFFER_DELAYED -> true;
+            case ATOMICALLY -> inIdempotent;
+            case ACK, PUT, REMOVE -> !inIdempotent;
+            default -> false;
+        };
+        if (!allowed) {
+            throw new IllegalArgumentException("action " + opcode + " cannot be nested here");
+        }
+        return read(opcode, in);
+    }
+
+    private static <T> List<T> items(ByteReader in, Function<ByteReader, T> item) {
+        int count = in.integer();
+        RestoreAction.checkRange("number of restored items", count, 1, RestoreAction.MAX_ITEMS);
+        List<T> items = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            items.add(item.apply(in));
+        }
+        return items;
+    }
+}

@@ -1,0 +1,61 @@
+package io.ngrid.node.command;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Bodies that lie back to back in one array, so that many of them cost no object each.
+ *
+ * @param data the array; more may be in it
+ * @param bounds where each body begins, and at the end where the last one ends
+ */
+public record PackedBodies(byte[] data, int[] bounds) {
+    /** Copies bodies into one array. */
+    public static PackedBodies of(List<byte[]> bodies) {
+        int[] bounds = new int[bodies.size() + 1];
+        for (int i = 0; i < bodies.size(); i++) {
+            bounds[i + 1] = Math.addExact(bounds[i], bodies.get(i).length);
+        }
+        byte[] data = new byte[bounds[bodies.size()]];
+        for (int i = 0; i < bodies.size(); i++) {
+            System.arraycopy(bodies.get(i), 0, data, bounds[i], bodies.get(i).length);
+        }
+        return new PackedBodies(data, bounds);
+    }
+
+    /** How many there are. */
+    public int count() {
+        return bounds.length - 1;
+    }
+
+    /** A copy of one body. */
+    public byte[] get(int position) {
+        return Arrays.copyOfRange(data, bounds[position], bounds[position + 1]);
+    }
+
+    long bytes() {
+        return (long) bounds[bounds.length - 1] - bounds[0];
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        if (!(other instanceof PackedBodies elements) || elements.count() != count()) {
+            return false;
+        }
+        for (int i = 0; i < count(); i++) {
+            if (!Arrays.equals(get(i), elements.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public int hashCode() {
+        int hash = count();
+        for (int i = 0; i < count(); i++) {
+            hash = 31 * hash + Arrays.hashCode(get(i));
+        }
+        return hash;
+    }
+}

@@ -1,0 +1,140 @@
+package io.ngrid.node.command;
+
+import io.ngrid.node.command.ActionCodec.Opcode;
+import java.util.List;
+
+/** Actions that load saved state into a running cluster [Q22]. */
+public sealed interface RestoreAction extends Action {
+    /** Maximum number of elements, entries or producers in one action. */
+    int MAX_ITEMS = 1_000;
+
+    /** In place of a time to live: the setting of the queue or map applies. */
+    long DEFAULT_TTL = 0;
+
+    /** In place of a time to live: it never expires, regardless of that setting. */
+    long NO_TTL = -1;
+
+    /** Maximum relative time, 100 years, so that log time cannot overflow. */
+    long MAX_NANOS = 100 * DeliveryAction.MAX_DELAY_NANOS;
+
+    /**
+     * Appends elements and dead letters, all or none. It never drops an element. {@link Result.Flag}: false if they do not fit.
+     *
+     * @param queue name of the queue
+     * @param elements in their original order
+     */
+    record AddElements(String queue, List<SavedElement> elements) implements RestoreAction {
+        @Override
+        public long bytes() {
+            return elements.stream().mapToLong(element -> element.body().length).sum();
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RESTORE_ELEMENTS;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.DISK.holding(
+                    elements.stream().filter(SavedElement::isHeld).count());
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(queue);
+            out.varint(elements.size());
+            elements.forEach(element -> element.encode(out));
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.queues().execute(this);
+        }
+    }
+
+    /**
+     * Puts entries, each with its own time to live. {@link Result.Done}.
+     *
+     * @param map name of the map
+     * @param entries the entries
+     */
+    record PutEntries(String map, List<SavedEntry> entries) implements RestoreAction {
+        /** The same entries with the time to live of the map. */
+        public Action withoutTtl() {
+            return new MapAction.PutAll(
+                    map,
+                    entries.stream().map(SavedEntry::key).toList(),
+                    entries.stream().map(SavedEntry::value).toList());
+        }
+
+        @Override
+        public long bytes() {
+            return withoutTtl().bytes();
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RESTORE_ENTRIES;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return withoutTtl().footprint(state);
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.string(map);
+            out.varint(entries.size());
+            entries.forEach(entry -> entry.encode(out));
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.maps().execute(this);
+        }
+    }
+
+    /**
+     * Advances producers to their saved sequences, all or none. A sequence never decreases. {@link Result.Done}.
+     *
+     * @param producers the producers
+     */
+    record MergeProducers(List<SavedProducer> producers) implements RestoreAction {
+        @Override
+        public long bytes() {
+            return producers.stream()
+                    .mapToLong(producer -> producer.name().length())
+                    .sum();
+        }
+
+        @Override
+        public Opcode opcode() {
+            return Opcode.RESTORE_PRODUCERS;
+        }
+
+        @Override
+        public Footprint footprint(StateView state) {
+            return Footprint.DISK;
+        }
+
+        @Override
+        public void encodeFields(ByteWriter out) {
+            out.varint(producers.size());
+            producers.forEach(producer -> producer.encode(out));
+        }
+
+        @Override
+        public Result execute(Executor executor) {
+            return executor.composites().execute(this);
+        }
+    }
+
+    /** Throws an {@link IllegalArgumentException} unless a value is within an inclusive range. */
+    static void checkRange(String name, long value, long min, long max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(name + " = " + value + "; allowed: " + min + " to " + max);
+        }
+    }
+}

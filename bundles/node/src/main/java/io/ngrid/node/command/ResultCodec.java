@@ -1,0 +1,113 @@
+package io.ngrid.node.command;
+
+/** Bytes of a {@link Result}. The codes are stored and sent; never reuse one. */
+public final class ResultCodec {
+    private static final int DONE = 1;
+    private static final int FLAG = 2;
+    private static final int POLLED = 3;
+    private static final int PREVIOUS = 4;
+    private static final int FAILED = 5;
+    private static final int MAP_CREATED = 6;
+    private static final int RECEIVED = 7;
+    private static final int COUNT = 8;
+    private static final int STEP = 9;
+    private static final int REDRIVEN = 10;
+
+    private ResultCodec() {}
+
+    /** Writes a result. */
+    public static void write(ByteWriter out, Result result) {
+        if (result instanceof Result.Flag flag) {
+            out.u8(FLAG);
+            out.bool(flag.value());
+        } else if (result instanceof Result.Polled polled) {
+            out.u8(POLLED);
+            out.varint(polled.queue());
+            out.longs(polled.sequences());
+        } else if (result instanceof Result.Previous previous) {
+            out.u8(PREVIOUS);
+            out.bool(previous.done());
+            out.optionalBytes(previous.value());
+            out.varint(previous.version());
+        } else if (result instanceof Result.Failed failed) {
+            out.u8(FAILED);
+            out.u8(failed.reason().code());
+            out.string(failed.message());
+        } else if (result instanceof Result.MapCreated created) {
+            out.u8(MAP_CREATED);
+            out.varint(created.keyLevel());
+        } else if (result instanceof Result.Received received) {
+            out.u8(RECEIVED);
+            out.varint(received.queue());
+            out.varint(received.receipt());
+            out.longs(received.sequences());
+            out.longs(received.attempts());
+        } else if (result instanceof Result.Redriven page) {
+            out.u8(REDRIVEN);
+            out.varint(page.count());
+            out.varint(page.next());
+            out.varint(page.cutoff());
+        } else if (result instanceof Result.Count count) {
+            out.u8(COUNT);
+            out.varint(count.value());
+        } else if (result instanceof Result.Step step) {
+            out.u8(STEP);
+            out.u8(step.verdict().code());
+            out.varint(step.position());
+        } else if (result instanceof Result.Done) {
+            out.u8(DONE);
+        } else {
+            throw new IllegalStateException("no layout for " + result.getClass());
+        }
+    }
+
+    /**
+     * Reads a result.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static Result read(ByteReader in) {
+        int code = in.u8();
+        return switch (code) {
+            case DONE -> new Result.Done();
+            case FLAG -> new Result.Flag(in.bool());
+            case POLLED -> new Result.Polled(in.varint(), in.longs());
+            case PREVIOUS -> new Result.Previous(in.bool(), in.optionalBytes(), in.varint());
+            case MAP_CREATED -> new Result.MapCreated(in.integer());
+            case RECEIVED -> received(in);
+            case REDRIVEN -> new Result.Redriven(in.integer(), in.varint(), in.varint());
+            case COUNT -> new Result.Count(in.varint());
+            case STEP -> new Result.Step(verdict(in.u8()), in.integer());
+            case FAILED -> new Result.Failed(reason(in), in.string());
+            default -> throw new IllegalArgumentException("no result has code " + code);
+        };
+    }
+
+    private static Result received(ByteReader in) {
+        Result.Received read = new Result.Received(in.varint(), in.varint(), in.longs(), in.longs());
+        if (read.sequences().size() != read.attempts().size()) {
+            throw new IllegalArgumentException(read.sequences().size() + " elements were received with "
+                    + read.attempts().size() + " numbers of attempts");
+        }
+        return read;
+    }
+
+    private static Result.Verdict verdict(int code) {
+        for (Result.Verdict verdict : Result.Verdict.values()) {
+            if (verdict.code() == code) {
+                return verdict;
+            }
+        }
+        throw new IllegalArgumentException("no verdict has code " + code);
+    }
+
+    static Result.Reason reason(ByteReader in) {
+        int code = in.u8();
+        for (Result.Reason reason : Result.Reason.values()) {
+            if (reason.code() == code) {
+                return reason;
+            }
+        }
+        throw new IllegalArgumentException("no reason has code " + code);
+    }
+}

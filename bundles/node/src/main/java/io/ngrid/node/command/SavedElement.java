@@ -1,0 +1,92 @@
+package io.ngrid.node.command;
+
+import io.ngrid.api.Names;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue element in a form that is independent of its cluster: it has no sequence or lease, and its times are relative.
+ *
+ * @param body the encoded element
+ * @param attempts the number of counted deliveries
+ * @param delayNanos the time until it is ready; 0 if it is ready
+ * @param retry whether the delay follows a delivery, so that it blocks a strict queue [Q6]
+ * @param ttlNanos the remaining time to live, {@link RestoreAction#DEFAULT_TTL} or {@link RestoreAction#NO_TTL}
+ * @param node the node that received it last, if any
+ * @param deadLetter set if it is a dead letter
+ */
+@SuppressWarnings("ArrayRecordComponent") // bodies are large and never modified
+public record SavedElement(
+        byte[] body,
+        int attempts,
+        long delayNanos,
+        boolean retry,
+        long ttlNanos,
+        @Nullable String node,
+        @Nullable DeadLetter deadLetter) {
+    public static final int MAX_ATTEMPTS = 1_000_000_000;
+
+    /**
+     * How an element became a dead letter.
+     *
+     * @param reason the consumer's reason
+     * @param attempts the number of deliveries before that
+     * @param ageNanos the time since then
+     */
+    public record DeadLetter(String reason, int attempts, long ageNanos) {
+        /** Checks the ranges. */
+        public DeadLetter {
+            RestoreAction.checkRange("length of the reason", reason.length(), 0, DeliveryAction.MAX_REASON);
+            RestoreAction.checkRange("attempts", attempts, 0, MAX_ATTEMPTS);
+            RestoreAction.checkRange("age", ageNanos, 0, RestoreAction.MAX_NANOS);
+        }
+    }
+
+    /** Checks the ranges. */
+    public SavedElement {
+        RestoreAction.checkRange("attempts", attempts, 0, MAX_ATTEMPTS);
+        RestoreAction.checkRange("delay", delayNanos, 0, DeliveryAction.MAX_DELAY_NANOS);
+        RestoreAction.checkRange("ttl", ttlNanos, RestoreAction.NO_TTL, RestoreAction.MAX_NANOS);
+        RestoreAction.checkRange("length of the node ID", node == null ? 0 : node.length(), 0, Names.MAX_NAME);
+    }
+
+    /** An element as an offer adds it. */
+    public static SavedElement plain(byte[] body) {
+        return new SavedElement(body, 0, 0, false, RestoreAction.DEFAULT_TTL, null, null);
+    }
+
+    /** Whether an offer would restore it completely. */
+    public boolean isPlain() {
+        return !isHeld() && attempts == 0 && ttlNanos == RestoreAction.DEFAULT_TTL;
+    }
+
+    /** Whether it counts for the limit of held elements [Q16]. */
+    boolean isHeld() {
+        return delayNanos > 0 || deadLetter != null;
+    }
+
+    void encode(ByteWriter out) {
+        out.bytes(body);
+        out.varint(attempts);
+        out.varint(delayNanos);
+        out.bool(retry);
+        out.varint(ttlNanos);
+        out.optionalString(node);
+        out.bool(deadLetter != null);
+        if (deadLetter != null) {
+            out.string(deadLetter.reason);
+            out.varint(deadLetter.attempts);
+            out.varint(deadLetter.ageNanos);
+        }
+    }
+
+    static SavedElement read(ByteReader in) {
+        return new SavedElement(
+                in.bytes(),
+                in.integer(),
+                in.varint(),
+                in.bool(),
+                in.varint(),
+                in.optionalString(),
+                in.bool() ? new DeadLetter(in.string(), in.integer(), in.varint()) : null);
+    }
+}

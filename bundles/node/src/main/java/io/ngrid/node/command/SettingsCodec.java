@@ -1,0 +1,181 @@
+package io.ngrid.node.command;
+
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.StorageId;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Bytes of settings and members. */
+public final class SettingsCodec {
+    private SettingsCodec() {}
+
+    /** Whether the settings need the extended format, which older releases cannot read [U1]. */
+    static boolean isExtended(QueueSettings settings) {
+        return !settings.deliveries().equals(DeliverySettings.UNSET);
+    }
+
+    static boolean isExtended(MapSettings settings) {
+        return settings.ttl() != null;
+    }
+
+    /** Writes the extended format only if {@link #isExtended(QueueSettings)}. */
+    static void writeCompact(ByteWriter out, QueueSettings settings) {
+        if (isExtended(settings)) {
+            writeAll(out, settings);
+        } else {
+            write(out, settings);
+        }
+    }
+
+    static void writeCompact(ByteWriter out, MapSettings settings) {
+        if (isExtended(settings)) {
+            writeAll(out, settings);
+        } else {
+            write(out, settings);
+        }
+    }
+
+    public static void write(ByteWriter out, QueueSettings settings) {
+        out.string(settings.name());
+        out.string(settings.codec());
+        out.strings(settings.classes());
+        out.varint(settings.capacity());
+        out.u8(policyCode(settings.fullPolicy()));
+    }
+
+    public static QueueSettings readQueue(ByteReader in) {
+        String name = in.string();
+        String codec = in.string();
+        List<String> classes = in.strings();
+        long capacity = in.varint();
+        FullPolicy policy = policy(in.u8());
+        try {
+            return new QueueSettings(name, codec, classes, capacity, policy);
+        } catch (ConfigurationException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** With what the first format lacks [U1]. */
+    public static void writeAll(ByteWriter out, QueueSettings settings) {
+        write(out, settings);
+        DeliverySettings deliveries = settings.deliveries();
+        optional(out, number(deliveries.maxDeliveries()));
+        optional(out, nanos(deliveries.elementTtl()));
+        optional(out, deliveries.capacityBytes());
+        optional(out, deliveries.strict() == null ? null : deliveries.strict() ? 1L : 0L);
+        out.optionalString(deliveries.deadLetters());
+    }
+
+    public static QueueSettings readAllOfQueue(ByteReader in) {
+        QueueSettings settings = readQueue(in);
+        Long most = optional(in);
+        Long ttl = optional(in);
+        Long bytes = optional(in);
+        Long strict = optional(in);
+        String letters = in.optionalString();
+        try {
+            return settings.with(new DeliverySettings(
+                    most == null ? null : (Integer) Math.toIntExact(most),
+                    ttl == null ? null : Duration.ofNanos(ttl),
+                    bytes,
+                    strict == null ? null : (Boolean) (strict != 0),
+                    letters));
+        } catch (ConfigurationException | ArithmeticException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static @Nullable Long number(@Nullable Integer value) {
+        return value == null ? null : (Long) value.longValue();
+    }
+
+    private static @Nullable Long nanos(@Nullable Duration value) {
+        return value == null ? null : (Long) value.toNanos();
+    }
+
+    private static void optional(ByteWriter out, @Nullable Long value) {
+        out.bool(value != null);
+        if (value != null) {
+            out.varint(value);
+        }
+    }
+
+    private static @Nullable Long optional(ByteReader in) {
+        return in.bool() ? (Long) in.varint() : null;
+    }
+
+    public static void write(ByteWriter out, MapSettings settings) {
+        out.string(settings.name());
+        out.string(settings.keyCodec());
+        out.strings(settings.keyClasses());
+        out.string(settings.valueCodec());
+        out.strings(settings.valueClasses());
+    }
+
+    public static MapSettings readMap(ByteReader in) {
+        String name = in.string();
+        String keyCodec = in.string();
+        List<String> keyClasses = in.strings();
+        String valueCodec = in.string();
+        List<String> valueClasses = in.strings();
+        try {
+            return new MapSettings(name, keyCodec, keyClasses, valueCodec, valueClasses);
+        } catch (ConfigurationException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** With what the first format lacks [U1]. */
+    public static void writeAll(ByteWriter out, MapSettings settings) {
+        write(out, settings);
+        optional(out, nanos(settings.ttl()));
+    }
+
+    public static MapSettings readAllOfMap(ByteReader in) {
+        MapSettings settings = readMap(in);
+        Long ttl = optional(in);
+        try {
+            return settings.withTtl(ttl == null ? null : Duration.ofNanos(ttl));
+        } catch (ConfigurationException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    public static void write(ByteWriter out, Member member) {
+        out.string(member.node().value());
+        out.uuid(member.storage().value());
+    }
+
+    public static Member readMember(ByteReader in) {
+        String node = in.string();
+        StorageId storage = new StorageId(in.uuid());
+        try {
+            return new Member(new NodeId(node), storage);
+        } catch (ConfigurationException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static int policyCode(FullPolicy policy) {
+        return switch (policy) {
+            case REJECT -> 1;
+            case DROP_OLDEST -> 2;
+        };
+    }
+
+    private static FullPolicy policy(int code) {
+        return switch (code) {
+            case 1 -> FullPolicy.REJECT;
+            case 2 -> FullPolicy.DROP_OLDEST;
+            default -> throw new IllegalArgumentException("no full policy has code " + code);
+        };
+    }
+}

@@ -1,0 +1,15 @@
+package io.ngrid.node.command;
+
+/** The facts about the replicated state that an action needs to compute its {@link Footprint}. */
+public interface StateView {
+    boolean isDeadLetterQueue(String queue);
+
+    /** Whether the producer has already used this sequence or a higher one [Q18]. */
+    boolean isDuplicate(String producer, long sequence);
+
+    /** Whether the map exists and the put would take effect. */
+    boolean conditionHolds(MapAction.Put put);
+
+    /** The change in a map's estimated memory if the entry were written; 0 if the map does not exist. */
+    long growth(String map, byte[] key, byte[] value);
+}

@@ -1,0 +1,91 @@
+package io.ngrid.node.loop.group;
+
+import io.ngrid.api.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures how long log writes take to become durable, timing one write at a time. The disk counts as slow only after
+ * several consecutive slow writes, since a single delay is not significant. Event loop only.
+ */
+final class FsyncMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(FsyncMonitor.class);
+    private static final int MIN_SLOW_WRITES = 3;
+    private static final int SLOW_WRITES = 8;
+    private static final long MILLI = 1_000_000L;
+
+    private final NodeId self;
+    private final long timeoutNanos;
+    private final long slowNanos;
+    private final long hungNanos;
+    private int slowWrites;
+    private long slowWritesNanos;
+    private boolean timing;
+    private long ticket;
+    private long startNanos;
+    private String problem = "";
+
+    /** A write is slow if it takes a fifth of the election timeout, and hung if it takes twice the timeout. */
+    FsyncMonitor(NodeId self, long electionTimeoutNanos) {
+        this.self = self;
+        timeoutNanos = electionTimeoutNanos;
+        slowNanos = electionTimeoutNanos / 5;
+        hungNanos = 2 * electionTimeoutNanos;
+    }
+
+    void staged(long writeTicket, long nowNanos) {
+        if (!timing) {
+            timing = true;
+            ticket = writeTicket;
+            startNanos = nowNanos;
+        }
+    }
+
+    /** The log is waiting for a resource shortage to end [D3]. That time is not attributed to the disk. */
+    void stalled(long nowNanos) {
+        startNanos = nowNanos;
+    }
+
+    void flushed(long upTo, long nowNanos) {
+        if (timing && upTo >= ticket) {
+            timing = false;
+            boolean isSlow = nowNanos - startNanos >= slowNanos;
+            slowWrites = isSlow ? slowWrites + 1 : 0;
+            slowWritesNanos = isSlow ? slowWritesNanos + nowNanos - startNanos : 0;
+        }
+    }
+
+    /** Whether a write has been in flight for so long that it may never complete. */
+    boolean isHung(long nowNanos) {
+        return timing && nowNanos - startNanos >= hungNanos;
+    }
+
+    /** True after eight consecutive slow writes, or at least three that together exceed eight times the threshold. */
+    boolean isSlow() {
+        return slowWrites >= MIN_SLOW_WRITES && slowWritesNanos >= SLOW_WRITES * slowNanos;
+    }
+
+    /** Logs when the disk becomes slow or hangs, and when it recovers. */
+    void report(boolean hangs) {
+        String next = "";
+        if (hangs) {
+            next = "disk hangs: a write has taken longer than " + timeoutNanos / MILLI + " ms and has not ended";
+        } else if (isSlow()) {
+            next = "disk slow: writes to the log take " + slowNanos / MILLI + " ms or longer";
+        }
+        if (next.equals(problem)) {
+            return;
+        }
+        problem = next;
+        if (next.isEmpty()) {
+            LOG.info("state=disk_ok node={}", self);
+        } else {
+            LOG.warn("state={} node={} {}", hangs ? "disk_hangs" : "disk_slow", self, next);
+        }
+    }
+
+    /** The problem last passed to the log by {@link #report}, if any. */
+    String problem() {
+        return problem;
+    }
+}

@@ -1,0 +1,252 @@
+package io.ngrid.node.loop.group;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.node.loop.leader.Leadership;
+import io.ngrid.spi.EpochStart;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.message.ClockReport;
+import io.ngrid.spi.message.ElectionResponse;
+import io.ngrid.spi.replication.ReplicationEvent;
+import io.ngrid.spi.storage.ChangeLog;
+import io.ngrid.spi.storage.SavedClock;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps log time running across elections and restarts: exchanges clock reports and saves the clock, [T1] to [T4]. Event loop only. */
+public final class Timekeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(Timekeeper.class);
+    private static final long INTERVAL_NANOS = 1_000_000_000L;
+    private static final ClockReport NO_REPORT = new ClockReport(0, 0, 0, 0, 0, false);
+
+    public record Options(InstantSource wallClock, Duration downtimeMax) {}
+
+    private record Received(ClockReport report, long atNanos) {}
+
+    private final ReplicatedGroup group;
+    private final ChangeLog log;
+    private final InstantSource wallClock;
+    private final NodeClock clock;
+    private final ClockWriter writer;
+    private final Duration downtimeMax;
+    private final boolean wasIdle;
+    private final Set<Member> peers = new LinkedHashSet<>();
+    private final Map<Member, Received> reports = new HashMap<>();
+
+    /** For each voter, the last epoch in which it voted for this node. */
+    private final Map<Member, Long> votes = new HashMap<>();
+
+    /** Valid while this node leads. */
+    private long timeline;
+
+    private long dueNanos;
+
+    Timekeeper(ReplicatedGroup group, Options options, long now) {
+        this.group = group;
+        this.log = group.log();
+        this.wallClock = options.wallClock();
+        SavedClock saved = group.store.savedClock();
+        clock = new NodeClock(saved, log.last(), now);
+        writer = new ClockWriter(group.store, group.lanes.checkpoint(), saved);
+        wasIdle = saved.idle();
+        dueNanos = now;
+        downtimeMax = options.downtimeMax();
+    }
+
+    /** The current log time, without downtime that no leader has bridged yet. */
+    long logTime(long now) {
+        return Math.max(group.replication.logTime(now), clock.measured(log.last(), now));
+    }
+
+    /** The limit that applies if this node is elected now. */
+    public Duration downtimeMax() {
+        return hasLevel(FeatureLevel.DOWNTIME) ? downtimeMax : Duration.ZERO;
+    }
+
+    void connected(Member peer, long now) {
+        peers.add(peer);
+        dueNanos = now;
+    }
+
+    void disconnected(Member peer) {
+        peers.remove(peer);
+    }
+
+    void received(Member from, ClockReport report, long now) {
+        if (from.node().equals(group.leader()) && report.syncedEpoch() == group.epoch()) {
+            clock.sync(report.syncedEpoch(), report.timeline(), report.measured(), now);
+            reports.clear();
+            dueNanos = now;
+        } else if (group.leadership() == null) {
+            reports.put(from, new Received(report, now));
+        }
+    }
+
+    void received(Member from, ElectionResponse response) {
+        if (response.granted() && !response.preVote()) {
+            votes.merge(from, response.requestEpoch(), Math::max);
+        }
+    }
+
+    void sendReport(NodeId to, long now) {
+        if (hasLevel(FeatureLevel.DOWNTIME)) {
+            group.host.send(to, report(now));
+        }
+    }
+
+    /** Needs no timer: heartbeats wake the event loop. */
+    void tick(long now) {
+        if (dueNanos - now > 0) {
+            return;
+        }
+        Leadership leadership = group.leadership();
+        if (leadership != null) {
+            if (!leadership.isReady()) {
+                return; // its decision about the downtime is not committed yet
+            }
+            clock.sync(group.epoch(), timeline, group.replication.logTime(now), now);
+            peers.forEach(peer -> sendReport(peer.node(), now));
+        }
+        if (isEpochDurable()) {
+            dueNanos = now + INTERVAL_NANOS;
+            if (hasLevel(FeatureLevel.DELIVERIES)) {
+                writer.update(toSave(!mayHaveDeadline(), now));
+            }
+        } else if (leadership != null) {
+            dueNanos = now + group.config.heartbeat().toNanos();
+        }
+    }
+
+    /** Called after the lanes have stopped. */
+    void close(long now) {
+        if (isEpochDurable() && hasLevel(FeatureLevel.DELIVERIES)) {
+            writer.close(toSave(false, now));
+        }
+    }
+
+    /** This node was elected: decides the log time of its first entry. */
+    ReplicationEvent.Lead lead(long epoch, long now) {
+        dueNanos = now;
+        if (!hasLevel(FeatureLevel.DOWNTIME)) {
+            timeline = epoch;
+            return new ReplicationEvent.Lead(epoch, logTime(now), null);
+        }
+        List<ClockReport> quorum = new ArrayList<>(List.of(report(now)));
+        List<ClockReport> all = new ArrayList<>(quorum);
+        for (Member voter : group.replicationView().configuration().allVoters()) {
+            Received received = reports.get(voter);
+            ClockReport report = received == null ? NO_REPORT : received.report.after(now - received.atNanos);
+            all.add(report);
+            if (votes.getOrDefault(voter, 0L) == epoch) {
+                quorum.add(report);
+            }
+        }
+        reports.clear();
+        votes.clear();
+        long previous = lastTimeline(all);
+        Downtime downtime = Downtime.decide(quorum, all, previous, downtimeMax.toNanos());
+        logDecision(downtime);
+        timeline = downtime.pauses() ? epoch : previous;
+        return new ReplicationEvent.Lead(
+                epoch, downtime.measured() + downtime.bridged(), new EpochStart(timeline, downtime.bridged()));
+    }
+
+    /** The timeline of the last entry. If it is unknown, it is taken to begin with that entry's epoch, which is safe. */
+    private long lastTimeline(List<ClockReport> known) {
+        long epoch = log.last().epoch();
+        for (ClockReport report : known) {
+            if (report.syncedEpoch() == epoch) {
+                return report.timeline();
+            }
+        }
+        EpochStart start = lastEpochStart();
+        return start == null ? epoch : start.timeline();
+    }
+
+    private @Nullable EpochStart lastEpochStart() {
+        long low = log.firstIndex();
+        long high = log.last().index();
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (log.epochAt(middle) < log.last().epoch()) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        List<LogEntry> first = low > high ? List.of() : log.entries(low, 1);
+        return first.isEmpty() ? null : EpochStart.of(first.get(0));
+    }
+
+    private void logDecision(Downtime downtime) {
+        NodeId node = group.self.node();
+        long seconds = Duration.ofNanos(downtime.gap()).toSeconds();
+        switch (downtime.verdict()) {
+            case MEASURED -> {}
+            case BRIDGED -> LOG.info("event=downtime_counted node={} seconds={}", node, seconds);
+            case CLOCKS_DISAGREE ->
+                LOG.warn(
+                        "event=clocks_disagree node={} seconds={}: only this much downtime is counted, so delays and TTLs"
+                                + " may end late; check the wall clocks of all nodes",
+                        node,
+                        seconds);
+            case TOO_LONG ->
+                LOG.warn(
+                        "event=downtime_not_counted node={} seconds={}: the gap exceeds downtime.max = {}s, so delays and"
+                                + " TTLs continue with the time they had left{}; check the wall clocks, or raise downtime.max",
+                        node,
+                        seconds,
+                        downtimeMax.toSeconds(),
+                        wasIdle ? " (the gap may include idle uptime during which none was pending)" : "");
+            case NO_ESTIMATE -> {
+                if (downtime.gap() > Downtime.TOLERANCE_NANOS) {
+                    LOG.warn(
+                            "event=downtime_not_counted node={} seconds={}: a voter has no valid saved clock, so delays and"
+                                    + " TTLs continue with the time they had left",
+                            node,
+                            seconds);
+                }
+            }
+        }
+    }
+
+    /** After a restart, entries are applied only once there is a leader; until then their deadlines are unknown. */
+    private boolean mayHaveDeadline() {
+        return group.state().nextDeadline() != Long.MAX_VALUE
+                || (group.leader() == null
+                        && group.state().appliedIndex() < log.last().index());
+    }
+
+    /** A saved time is valid only with an entry of its epoch, so it must not reach the disk first. */
+    private boolean isEpochDurable() {
+        return log.epochAt(Math.min(log.flushedIndex(), log.last().index()))
+                == log.last().epoch();
+    }
+
+    private boolean hasLevel(int level) {
+        return group.replicationView().configuration().level() >= level;
+    }
+
+    private ClockReport report(long now) {
+        return clock.report(log.last().epoch(), logTime(now), now, wallMillis(now));
+    }
+
+    private SavedClock toSave(boolean idle, long now) {
+        return clock.toSave(log.last().epoch(), logTime(now), idle, now, wallMillis(now));
+    }
+
+    /** The wall clock at a monotonic instant, which may lie before a slow step of the current turn. */
+    private long wallMillis(long now) {
+        return wallClock.millis() - (group.lanes.nanoTime() - now) / 1_000_000;
+    }
+}

@@ -1,0 +1,106 @@
+package io.ngrid.node.loop.membership;
+
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NodeId;
+import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.spi.view.Transferred;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks a leadership transfer until another node leads: on an operator's request, or before this node closes [E6].
+ * Event loop only.
+ */
+public final class LeadershipTransferTracker {
+    /** Number of election timeouts that an operator waits for any leader if the target was not elected. */
+    private static final int TRANSFER_TIMEOUTS = 10;
+
+    private record Transfer(@Nullable NodeId to, long epoch, long startNanos, CompletableFuture<Transferred> result) {}
+
+    private final NodeId self;
+    private final long timeoutNanos;
+    private @Nullable Transfer transfer;
+    private boolean closing;
+    private boolean awaitingSuccessor;
+
+    public LeadershipTransferTracker(NodeId self, long electionTimeoutNanos) {
+        this.self = self;
+        this.timeoutNanos = TRANSFER_TIMEOUTS * electionTimeoutNanos;
+    }
+
+    /** Starts a transfer that an operator requested. Only one can be in progress. */
+    public void transfer(
+            @Nullable NodeId to, @Nullable ReplicatedGroup group, long now, CompletableFuture<Transferred> result) {
+        if (closing) {
+            result.completeExceptionally(new NodeClosedException("node " + self + " is closing"));
+        } else if (group == null) {
+            reject(result, self + " belongs to no cluster yet, or its storage has failed");
+        } else if (transfer != null) {
+            reject(result, self + " is already transferring leadership");
+        } else if (to != null && to.equals(group.leader())) {
+            result.complete(new Transferred(to, 0));
+        } else {
+            transfer = new Transfer(to, group.epoch(), now, result);
+            group.transferLeadership(to, now);
+        }
+    }
+
+    private static void reject(CompletableFuture<Transferred> result, String reason) {
+        result.completeExceptionally(new IllegalStateException(reason));
+    }
+
+    /** Called when this node begins to shut down. */
+    public void beginShutdown(@Nullable ReplicatedGroup group, long now) {
+        closing = true;
+        if (group != null) {
+            awaitingSuccessor = group.leadership() != null;
+            group.closing(now);
+        }
+    }
+
+    /** Called when no voter took over. */
+    public void failed(String reason) {
+        awaitingSuccessor = false;
+        failPending(new IllegalStateException(reason));
+    }
+
+    /** Whether this node is shutting down and has no leadership left to transfer. */
+    public boolean isReadyToClose(@Nullable ReplicatedGroup group) {
+        boolean succeeded = group == null || group.leadership() == null && group.leader() != null;
+        return closing && (!awaitingSuccessor || succeeded);
+    }
+
+    /** Completes the operator's request once the outcome is known. */
+    public void tick(@Nullable ReplicatedGroup group, long now) {
+        Transfer pending = transfer;
+        if (pending == null || group == null) {
+            return;
+        }
+        NodeId leader = group.leader();
+        if (leader != null && group.epoch() > pending.epoch()) {
+            complete(pending, leader, now);
+        } else if (now - pending.startNanos() >= timeoutNanos) {
+            failPending(new IllegalStateException("no leader has been elected yet"));
+        }
+    }
+
+    private void complete(Transfer pending, NodeId leader, long now) {
+        if (leader.equals(self)) {
+            failPending(new IllegalStateException(self + " leads again: its successor was not elected"));
+        } else if (pending.to() != null && !pending.to().equals(leader)) {
+            failPending(new IllegalStateException(leader + " leads now, not " + pending.to()));
+        } else {
+            transfer = null;
+            pending.result().complete(new Transferred(leader, (now - pending.startNanos()) / 1_000_000));
+        }
+    }
+
+    /** Fails the pending operator request, if any. */
+    public void failPending(RuntimeException reason) {
+        Transfer pending = transfer;
+        transfer = null;
+        if (pending != null) {
+            pending.result().completeExceptionally(reason);
+        }
+    }
+}

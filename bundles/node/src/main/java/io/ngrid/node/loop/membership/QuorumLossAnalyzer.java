@@ -1,0 +1,155 @@
+package io.ngrid.node.loop.membership;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.loop.peer.PeerTracker;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.message.Heartbeat;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports which data a cluster without a quorum still has, and which may be lost if this node is force-recovered [M7].
+ * Uses the peers' heartbeats, which are tracked even while this node is degraded. Event loop only.
+ */
+public final class QuorumLossAnalyzer {
+    /** Number of election timeouts that nodes may take to connect after a start. */
+    private static final int STARTUP_TIMEOUTS = 10;
+
+    private final long graceNanos;
+    private final long startedNanos;
+    private final PeerTracker peers;
+
+    public QuorumLossAnalyzer(PeerTracker peers, long electionTimeoutNanos, long nowNanos) {
+        this.peers = peers;
+        graceNanos = STARTUP_TIMEOUTS * electionTimeoutNanos;
+        startedNanos = nowNanos;
+    }
+
+    /**
+     * The result of an analysis.
+     *
+     * @param report one line per voter, followed by a recommendation
+     * @param last the end of this node's log
+     * @param epoch the highest known epoch
+     * @param better a reachable node that is a better choice for recovery, or null
+     */
+    public record Analysis(
+            String report,
+            LogPosition last,
+            long epoch,
+            @Nullable NodeId better) {}
+
+    /**
+     * The state of this node.
+     *
+     * @param member its node and storage IDs
+     * @param configuration the latest configuration in its log
+     * @param last the end of its log
+     * @param epoch its epoch
+     * @param leader the leader that it knows of, or null
+     * @param isHealthy whether it can vote
+     */
+    public record LocalNode(
+            Member member,
+            Configuration configuration,
+            LogPosition last,
+            long epoch,
+            @Nullable NodeId leader,
+            boolean isHealthy) {
+        public static LocalNode of(Member member, ReplicatedGroup group, boolean isHealthy) {
+            return new LocalNode(
+                    member,
+                    group.replicationView().configuration(),
+                    group.log().last(),
+                    group.epoch(),
+                    isHealthy ? group.leader() : null,
+                    isHealthy);
+        }
+    }
+
+    /**
+     * Compares the logs of all voters.
+     *
+     * @throws IllegalStateException if the cluster has a leader, or could elect one
+     */
+    public Analysis analyze(LocalNode local, Connections connections, long now) {
+        requireNoLeader(local.leader());
+        if (now - startedNanos < graceNanos) {
+            throw new IllegalStateException("this node has just started, and its peers may still be connecting: wait "
+                    + ((graceNanos - (now - startedNanos)) / 1_000_000_000L + 1) + " s");
+        }
+        if (local.configuration()
+                .canElect(voter -> voter.equals(local.member()) ? local.isHealthy() : canVote(voter, connections))) {
+            throw new IllegalStateException(
+                    "enough voters are reachable to elect a leader: recovery is not needed, wait for the election");
+        }
+        return report(local, connections);
+    }
+
+    private void requireNoLeader(@Nullable NodeId local) {
+        NodeId leader = local;
+        for (Heartbeat beat : peers.lastHeartbeats()) {
+            leader = leader == null && !beat.lostLeader() ? beat.leader() : leader;
+        }
+        if (leader != null) {
+            throw new IllegalStateException("the cluster has a leader, " + leader + ": recovery is not needed");
+        }
+    }
+
+    /** A connected voter that has not sent a heartbeat yet is assumed to be healthy. */
+    private boolean canVote(Member voter, Connections connections) {
+        Heartbeat beat = peers.lastHeartbeat(voter.node());
+        return connections.isConnected(voter) && (beat == null || beat.healthy());
+    }
+
+    private Analysis report(LocalNode local, Connections connections) {
+        LogPosition longest = local.last();
+        long epoch = local.epoch();
+        NodeId better = null;
+        List<String> missing = new ArrayList<>();
+        StringBuilder lines = new StringBuilder(line(
+                local.member(),
+                "its log ends at entry " + longest + " (this node"
+                        + (local.isHealthy() ? ")" : ", which is damaged)")));
+        for (Member voter : local.configuration().allVoters()) {
+            Heartbeat beat = connections.isConnected(voter) ? peers.lastHeartbeat(voter.node()) : null;
+            if (voter.equals(local.member())) {
+                continue;
+            }
+            if (beat == null) {
+                missing.add(voter.node().value());
+                lines.append(line(voter, "not reachable"));
+                continue;
+            }
+            epoch = Math.max(epoch, beat.epoch());
+            lines.append(line(
+                    voter, "its log ends at entry " + beat.last() + (beat.healthy() ? "" : ", but it is damaged")));
+            if (!beat.healthy()) {
+                missing.add(voter.node().value());
+                continue;
+            }
+            int comparison = beat.last().compareTo(longest);
+            if (comparison > 0 || comparison == 0 && better == null && !local.isHealthy()) {
+                longest = beat.last();
+                better = voter.node();
+            }
+        }
+        lines.append(
+                better == null
+                        ? "No reachable node has a longer log: recover on this node.\n"
+                        : better + " has the longest undamaged log: recover on that node.\n");
+        lines.append("May be lost: writes acknowledged after entry ")
+                .append(longest)
+                .append(missing.isEmpty() ? "." : " and stored only on " + String.join(", ", missing) + ".");
+        return new Analysis(lines.toString(), local.last(), epoch, better);
+    }
+
+    private static String line(Member voter, String description) {
+        return voter.node() + ": " + description + "\n";
+    }
+}

@@ -1,0 +1,173 @@
+package io.ngrid.node.loop.membership;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.transport.Peer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks the feature levels that nodes support, and raises the cluster's level on the leader [U1] once all voters are
+ * connected and each has supported the new level for {@code upgrade.settle}. A disconnected voter blocks the upgrade,
+ * because it may come back with the older version. Event loop only.
+ */
+public final class UpgradeCoordinator {
+    private static final Logger LOG = LoggerFactory.getLogger(UpgradeCoordinator.class);
+    private static final long CHECK_INTERVAL_NANOS = 100_000_000L;
+
+    private record Advertised(Member member, int level, long sinceNanos) {}
+
+    private final NodeId self;
+    private final int knownLevel;
+    private final long settleNanos;
+    private final long startedNanos;
+    private final Map<NodeId, Advertised> advertised = new HashMap<>();
+    private long checkedNanos;
+    private volatile String olderNodes = "";
+
+    public UpgradeCoordinator(NodeId self, int knownLevel, long settleNanos, long nowNanos) {
+        this.self = self;
+        this.knownLevel = knownLevel;
+        this.settleNanos = settleNanos;
+        this.startedNanos = nowNanos;
+        this.checkedNanos = nowNanos;
+    }
+
+    /** A reconnect does not restart the settle period; only a different level or storage does. */
+    public void connected(Peer peer, long now) {
+        Advertised before = advertised.get(peer.info().id());
+        boolean same = before != null && before.level == peer.knownLevel() && before.member.equals(peer.member());
+        long since = before != null && same ? before.sinceNanos : now;
+        advertised.put(peer.info().id(), new Advertised(peer.member(), peer.knownLevel(), since));
+    }
+
+    /**
+     * Refreshes {@link #olderNodes}. On the leader, raises the level once all voters have settled on a newer version.
+     */
+    public void tick(ReplicatedGroup group, Connections connections, long now) {
+        Configuration configuration = group.replicationView().configuration();
+        if (!isDue(configuration.level(), now)) {
+            return;
+        }
+        olderNodes = blockers(configuration, connections);
+        if (!group.canReconfigure() || configuration.isJoint()) {
+            return;
+        }
+        int common = commonLevel(configuration);
+        if (common > configuration.level() && isSettled(configuration, connections, now)) {
+            LOG.info("state=raising_level node={} from={} to={}", self, configuration.level(), common);
+            group.proposeConfiguration(configuration.atLevel(common));
+        }
+    }
+
+    /** The most recent result of {@link #blockers}, as text. Any thread. */
+    public String olderNodes() {
+        return olderNodes;
+    }
+
+    /** Rate-limits the check, and skips it if the cluster is at the highest level that this node supports. */
+    boolean isDue(int level, long now) {
+        if (level >= knownLevel || now - checkedNanos < CHECK_INTERVAL_NANOS) {
+            return false;
+        }
+        checkedNanos = now;
+        return true;
+    }
+
+    /**
+     * Raises the cluster's level without waiting for {@code upgrade.settle}. Leader only.
+     *
+     * @param withoutAbsent whether to ignore disconnected voters too, since a lost disk never comes back
+     * @return a message for the operator
+     * @throws IllegalStateException if the level cannot be raised now
+     */
+    public String raise(ReplicatedGroup group, Connections connections, boolean withoutAbsent) {
+        Configuration configuration = group.replicationView().configuration();
+        if (configuration.level() >= knownLevel) {
+            return "the cluster is at feature level " + configuration.level()
+                    + ", the highest that this version supports";
+        }
+        Configuration considered = withoutAbsent ? connectedOnly(configuration, connections) : configuration;
+        String obstacle = blockers(considered, connections);
+        if (!obstacle.isEmpty() || !group.canReconfigure()) {
+            throw new IllegalStateException("the cluster stays at feature level " + configuration.level() + ": "
+                    + (obstacle.isEmpty() ? "the leader is not accepting writes, try again" : obstacle));
+        }
+        int common = commonLevel(considered);
+        group.proposeConfiguration(configuration.atLevel(common));
+        return "the cluster goes from feature level " + configuration.level() + " to " + common;
+    }
+
+    /** The configuration, restricted to this node and the connected voters. */
+    private Configuration connectedOnly(Configuration configuration, Connections connections) {
+        List<Member> connected = configuration.voters().stream()
+                .filter(voter -> voter.node().equals(self) || connections.isConnected(voter))
+                .toList();
+        return new Configuration(configuration.cluster(), connected, 0, configuration.level());
+    }
+
+    /** Whether any connected node does not support the level. */
+    public boolean hasPeerBelow(int level, Connections connections) {
+        return advertised.values().stream()
+                .anyMatch(other -> other.level < level && connections.isConnected(other.member));
+    }
+
+    /** The highest level that all voters support. */
+    int commonLevel(Configuration configuration) {
+        int common = knownLevel;
+        for (Member voter : configuration.voters()) {
+            common = Math.min(common, supportedLevel(voter));
+        }
+        return common;
+    }
+
+    /** Whether all voters are connected and have supported {@link #commonLevel} for the settle period. */
+    boolean isSettled(Configuration configuration, Connections connections, long now) {
+        for (Member voter : configuration.voters()) {
+            long since = startedNanos;
+            if (!voter.node().equals(self)) {
+                Advertised other = advertised.get(voter.node());
+                if (other == null || !connections.isConnected(voter)) {
+                    return false;
+                }
+                since = other.sinceNanos;
+            }
+            if (now - since < settleNanos) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Describes the voters that keep the cluster below the highest level that this node supports; empty if there are
+     * none.
+     */
+    String blockers(Configuration configuration, Connections connections) {
+        Map<NodeId, String> byNode = new TreeMap<>();
+        for (Member voter : configuration.voters()) {
+            if (!voter.node().equals(self) && !connections.isConnected(voter)) {
+                byNode.put(voter.node(), voter.node() + " is unreachable");
+            } else if (supportedLevel(voter) < knownLevel) {
+                byNode.put(voter.node(), voter.node() + " supports level " + supportedLevel(voter) + ": upgrade it");
+            }
+        }
+        return String.join("; ", byNode.values());
+    }
+
+    private int supportedLevel(Member voter) {
+        if (voter.node().equals(self)) {
+            return knownLevel;
+        }
+        Advertised other = advertised.get(voter.node());
+        return other == null || !other.member.equals(voter) ? FeatureLevel.FIRST : other.level;
+    }
+}

@@ -1,0 +1,119 @@
+package io.ngrid.node.loop.status;
+
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.Quorums;
+import io.ngrid.spi.VoterSet;
+import io.ngrid.spi.view.DiskHealth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * How many voters can vote and acknowledge, as one node sees them [M9].
+ *
+ * @param disks the disk of each node that is reachable, including this node; {@link DiskHealth#DAMAGED} if it is degraded
+ */
+record QuorumHealth(Configuration configuration, Map<Member, DiskHealth> disks) {
+    private enum Condition {
+        UNREACHABLE(" is unreachable", " are unreachable"),
+        NEW_DISK(" is a learner with a new disk", " are learners with new disks"),
+        DEGRADED(" is degraded", " are degraded"),
+        WEAK_DISK(" has a full or slow disk", " have full or slow disks"),
+        HEALTHY("", "");
+
+        final String singular;
+        final String plural;
+
+        Condition(String singular, String plural) {
+            this.singular = singular;
+            this.plural = plural;
+        }
+    }
+
+    /** Voters that are reachable and not degraded. */
+    int available() {
+        return available(configuration.current());
+    }
+
+    /** Whether those voters can elect a leader and acknowledge writes, in both sets of a joint configuration. */
+    boolean hasQuorum() {
+        return configuration.voterSets().stream().allMatch(voters -> available(voters) >= needed(voters));
+    }
+
+    /** A voter with a full or slow disk may be unable to acknowledge, so it adds no fault tolerance. */
+    int faultTolerance() {
+        int margin = Integer.MAX_VALUE;
+        for (VoterSet voters : configuration.voterSets()) {
+            margin = Math.min(margin, count(voters, Set.of(Condition.HEALTHY)) - needed(voters));
+        }
+        return Math.max(0, margin);
+    }
+
+    /** Names the voters that are not healthy, and the consequence; empty if there are none. */
+    String describe() {
+        List<String> problems = new ArrayList<>();
+        for (Condition condition :
+                List.of(Condition.UNREACHABLE, Condition.NEW_DISK, Condition.DEGRADED, Condition.WEAK_DISK)) {
+            List<Member> voters = configuration.allVoters().stream()
+                    .filter(voter -> condition(voter) == condition)
+                    .toList();
+            if (!voters.isEmpty()) {
+                problems.add(voters.stream().map(voter -> voter.node().value()).collect(Collectors.joining(", "))
+                        + (voters.size() == 1 ? condition.singular : condition.plural));
+            }
+        }
+        return problems.isEmpty() ? "" : String.join("; ", problems) + ": " + consequence() + remedy();
+    }
+
+    private String remedy() {
+        String commands = configuration.voters().stream()
+                .filter(voter -> condition(voter) == Condition.NEW_DISK)
+                .map(voter -> "ngrid:node-promote " + voter.node())
+                .collect(Collectors.joining("; "));
+        return commands.isEmpty() || !hasQuorum() ? "" : ". If the old disk is lost, run at the leader: " + commands;
+    }
+
+    private String consequence() {
+        for (VoterSet voters : configuration.voterSets()) {
+            Quorums quorums = voters.quorums();
+            int heard = available(voters);
+            if (heard < quorums.replication()) {
+                return "writes need " + quorums.replication() + " of " + quorums.voters() + " voters, " + heard
+                        + (heard == 1 ? " is" : " are") + " available";
+            }
+        }
+        return faultTolerance() > 0 ? faultTolerance() + " more may fail" : "no other voter may fail";
+    }
+
+    private int available(VoterSet voters) {
+        return count(voters, Set.of(Condition.HEALTHY, Condition.WEAK_DISK));
+    }
+
+    private static int needed(VoterSet voters) {
+        return Math.max(voters.quorums().replication(), voters.quorums().election());
+    }
+
+    private int count(VoterSet voters, Set<Condition> conditions) {
+        return (int) voters.members().stream()
+                .filter(voter -> conditions.contains(condition(voter)))
+                .count();
+    }
+
+    private Condition condition(Member voter) {
+        DiskHealth disk = disks.get(voter);
+        if (disk == null) {
+            return disks.keySet().stream()
+                            .anyMatch(other -> other.node().equals(voter.node()) && !configuration.isVoter(other))
+                    ? Condition.NEW_DISK
+                    : Condition.UNREACHABLE;
+        }
+        return switch (disk) {
+            case DAMAGED -> Condition.DEGRADED;
+            case FULL, SLOW, FULL_OR_SLOW -> Condition.WEAK_DISK;
+            case FINE, UNKNOWN -> Condition.HEALTHY;
+        };
+    }
+}

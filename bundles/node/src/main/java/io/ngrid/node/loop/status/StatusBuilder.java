@@ -1,0 +1,346 @@
+package io.ngrid.node.loop.status;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.NodeState;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.ClientProxy;
+import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.leader.Leadership;
+import io.ngrid.node.loop.peer.PeerTracker;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.OldestHolder;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.LogPosition;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.Quorums;
+import io.ngrid.spi.StateHash;
+import io.ngrid.spi.election.ElectionView;
+import io.ngrid.spi.message.Heartbeat;
+import io.ngrid.spi.replication.ReplicationView;
+import io.ngrid.spi.storage.ChangeLog;
+import io.ngrid.spi.transport.LocalIdentity;
+import io.ngrid.spi.transport.PeerStatus;
+import io.ngrid.spi.view.DiskHealth;
+import io.ngrid.spi.view.MemberRole;
+import io.ngrid.spi.view.NodeStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the node's status and decides when a new one is due: immediately after a change of state or leader, frequently
+ * under load, and rarely while idle (H41). Event loop only.
+ */
+public final class StatusBuilder {
+    private static final long BUSY_INTERVAL_NANOS = 150_000_000L;
+    private static final long IDLE_INTERVAL_NANOS =
+            800_000_000L; // below the maximum, so that a heartbeat tick triggers it
+    private static final long MAX_INTERVAL_NANOS = 1_000_000_000L;
+
+    /**
+     * A status lists every queue and map, so the interval grows with their number; otherwise it would monopolize the
+     * event loop.
+     */
+    private static final long INTERVAL_PER_STRUCTURE_NANOS = 100_000L;
+
+    private final NGridConfig config;
+    public final PeerTracker peers = new PeerTracker();
+    private final QueueRates rates = new QueueRates();
+    private final QuorumMonitor quorumMonitor;
+    private final MembershipWarning warning;
+    private final long startedNanos;
+    private long builtNanos;
+    private long minIntervalNanos;
+    private int port;
+    private LongSupplier failedHandshakes = () -> 0;
+    private @Nullable NodeState lastState;
+    private @Nullable NodeId lastLeader;
+    private @Nullable GridState lastApplied;
+    private LogPosition lastLogEnd = LogPosition.ZERO;
+
+    public StatusBuilder(NGridConfig config, MembershipWarning warning, long nowNanos) {
+        this.config = config;
+        this.warning = warning;
+        this.quorumMonitor =
+                new QuorumMonitor(config.nodeId(), config.electionTimeout().toNanos(), nowNanos);
+        this.startedNanos = nowNanos;
+        this.builtNanos = nowNanos;
+        this.port = config.port();
+    }
+
+    public void listening(int boundPort, LongSupplier failures) {
+        port = boundPort;
+        failedHandshakes = failures;
+    }
+
+    /** Called when this node closes its connections deliberately. */
+    public void reconnecting(long now) {
+        quorumMonitor.reconnecting(now);
+    }
+
+    /** The latest time at which the next status is due. */
+    public long deadlineNanos() {
+        return builtNanos + Math.max(MAX_INTERVAL_NANOS, minIntervalNanos);
+    }
+
+    public boolean isDue(
+            long now, NodeState state, @Nullable ReplicatedGroup group, @Nullable GridState applied, int pending) {
+        long age = now - builtNanos;
+        return age >= Math.max(IDLE_INTERVAL_NANOS, minIntervalNanos)
+                || state != lastState
+                || !Objects.equals(lastLeader, group == null ? null : group.leader())
+                || age >= Math.max(BUSY_INTERVAL_NANOS, minIntervalNanos)
+                        && (pending > 0
+                                || applied != lastApplied
+                                || !logEnd(group).equals(lastLogEnd));
+    }
+
+    private static LogPosition logEnd(@Nullable ReplicatedGroup group) {
+        return group == null ? LogPosition.ZERO : group.log().last();
+    }
+
+    /** Whether the difference between two statuses must be reported to listeners. */
+    public static boolean isSignificantChange(NodeStatus before, NodeStatus after) {
+        return before.state() != after.state()
+                || before.epoch() != after.epoch()
+                || !Objects.equals(before.leader(), after.leader())
+                || !before.reason().equals(after.reason())
+                || !before.voters().equals(after.voters())
+                || !queueSettings(before).equals(queueSettings(after))
+                || !mapSettings(before).equals(mapSettings(after));
+    }
+
+    private static List<Object> queueSettings(NodeStatus status) {
+        return status.queues().stream()
+                .<Object>map(queue -> List.of(
+                        queue.name(),
+                        queue.codec(),
+                        queue.classes(),
+                        queue.capacity(),
+                        queue.fullPolicy(),
+                        queue.settings()))
+                .toList();
+    }
+
+    private static List<Object> mapSettings(NodeStatus status) {
+        return status.maps().stream()
+                .<Object>map(map ->
+                        List.of(map.name(), map.keyCodec(), map.keyClasses(), map.valueCodec(), map.valueClasses()))
+                .toList();
+    }
+
+    public NodeStatus build(
+            long now,
+            NodeState nodeState,
+            String reason,
+            LocalIdentity identity,
+            @Nullable ReplicatedGroup group,
+            List<PeerStatus> links,
+            @Nullable ClientProxy proxy,
+            @Nullable GridState state) {
+        builtNanos = now;
+        minIntervalNanos = state == null
+                ? 0
+                : INTERVAL_PER_STRUCTURE_NANOS
+                        * (state.queues().size() + state.maps().size());
+        lastState = nodeState;
+        lastApplied = state;
+        lastLogEnd = logEnd(group);
+        lastLeader = group == null ? null : group.leader();
+        ElectionView election = group == null ? null : group.electionView();
+        ReplicationView replication = group == null ? null : group.replicationView();
+        Configuration configuration = replication == null ? null : replication.configuration();
+        ChangeLog log = group == null ? null : group.log();
+        Leadership leadership = group == null ? null : group.leadership();
+        ChangeLog.FlushStats figures = log == null ? new ChangeLog.FlushStats(0, 0, 0, 0, 0) : log.flushStats();
+        Heartbeat leaderHeartbeat = peers.lastHeartbeat(lastLeader);
+        long leaderLastIndex =
+                leaderHeartbeat == null ? 0 : leaderHeartbeat.last().index();
+        Member self = new Member(config.nodeId(), identity.storage());
+        QuorumHealth health = group == null ? null : health(self, nodeState, group, now);
+        boolean inService = nodeState != NodeState.DEGRADED && nodeState != NodeState.REFUSED;
+        if (health != null && inService) {
+            quorumMonitor.update(health, now);
+        }
+        boolean writesAllowed = nodeState == NodeState.LEADER
+                ? leadership != null && leadership.areWritesAllowed()
+                : nodeState == NodeState.FOLLOWER && leaderHeartbeat != null && !leaderHeartbeat.refusesWrites();
+        return new NodeStatus(
+                config.nodeId(),
+                PeerTracker.address(config.host(), port),
+                config.cluster(),
+                identity.cluster() == null ? "" : identity.cluster().toString(),
+                identity.storage().toString(),
+                nodeState,
+                reason.isEmpty() && health != null ? health.describe() : reason,
+                inService ? lastLeader : null,
+                group == null ? 0 : group.epoch(),
+                configuration == null
+                        ? List.of()
+                        : configuration.voters().stream().map(Member::node).toList(),
+                role(self, nodeState, configuration),
+                health == null
+                        ? new NodeStatus.QuorumView(config.replicationQuorum(), 0, 0, 0, false)
+                        : quorums(
+                                health,
+                                writesAllowed,
+                                inService ? warning.text(self, health.configuration(), now) : ""),
+                log == null || replication == null
+                        ? new NodeStatus.LogView(0, 0, 0, 0, 0, 0)
+                        : new NodeStatus.LogView(
+                                log.firstIndex(),
+                                log.last().index(),
+                                log.flushedIndex(),
+                                replication.commitIndex(),
+                                replication.releaseIndex(),
+                                Math.max(0, leaderLastIndex - log.flushedIndex())),
+                new NodeStatus.AppliedView(
+                        state == null ? 0 : state.appliedIndex(),
+                        group == null ? 0 : group.store().checkpoints().index(),
+                        group == null ? 0 : group.agreement().agreedIndex(),
+                        state == null ? "" : new StateHash(state.appliedIndex(), state.hash()).text(),
+                        state == null ? 0 : state.mapsMemory(),
+                        config.mapsMemoryMax()),
+                new NodeStatus.DiskView(
+                        group == null ? 0 : group.store().diskBytes(),
+                        disk(nodeState, group),
+                        note(group, leaderLastIndex, now),
+                        figures.forces(),
+                        figures.lastForceNanos() / 1_000,
+                        figures.maxForceNanos() / 1_000),
+                new NodeStatus.ActivityView(
+                        election == null ? 0 : election.elections(),
+                        election == null ? 0 : election.leaderChanges(),
+                        proxy == null ? 0 : proxy.pendingCount(),
+                        leadership == null ? 0 : leadership.pending(),
+                        (now - startedNanos) / 1_000_000,
+                        failedHandshakes.getAsLong()),
+                state == null ? FeatureLevel.FIRST : state.level(),
+                peers.views(now, links, group == null ? List.of() : group.progress(), configuration, log),
+                group == null || state == null ? List.of() : queues(state.at(group.logTime()), proxy, now),
+                state == null ? List.of() : maps(state),
+                group == null ? Duration.ZERO : group.time.downtimeMax(),
+                identity.version());
+    }
+
+    private QuorumHealth health(Member self, NodeState state, ReplicatedGroup group, long now) {
+        Map<Member, DiskHealth> disks =
+                peers.disks(now, config.electionTimeout().toNanos());
+        if (state != NodeState.REFUSED) {
+            disks.put(self, disk(state, group));
+        }
+        if (!group.agreement().division().isEmpty()) { // every voter is degraded, which heartbeats do not show [R6]
+            disks.replaceAll((member, disk) -> DiskHealth.DAMAGED);
+        }
+        return new QuorumHealth(group.replicationView().configuration(), disks);
+    }
+
+    private static NodeStatus.QuorumView quorums(QuorumHealth health, boolean writesAllowed, String warning) {
+        Quorums quorums = health.configuration().quorums();
+        return new NodeStatus.QuorumView(
+                quorums.replication(),
+                quorums.election(),
+                quorums.commit(),
+                health.available(),
+                writesAllowed,
+                health.hasQuorum(),
+                health.faultTolerance(),
+                warning);
+    }
+
+    /** A member is refused only after its removal, which it may learn of from a handshake instead of its log [M5]. */
+    private static MemberRole role(Member self, NodeState state, @Nullable Configuration configuration) {
+        return state == NodeState.REFUSED && configuration != null
+                ? MemberRole.REMOVED
+                : PeerTracker.role(self.node(), self, configuration);
+    }
+
+    private static DiskHealth disk(NodeState state, @Nullable ReplicatedGroup group) {
+        if (state == NodeState.DEGRADED) {
+            return DiskHealth.DAMAGED;
+        }
+        return group == null ? DiskHealth.UNKNOWN : group.disk();
+    }
+
+    /** The storage's current problem or activity, or else this node's catch-up progress. */
+    private static String note(@Nullable ReplicatedGroup group, long leaderLastIndex, long now) {
+        if (group == null) {
+            return "";
+        }
+        String catchUp = group.catchingUp.describe(
+                leaderLastIndex == 0 ? null : group.leader(), group.log().last().index(), leaderLastIndex, now);
+        String note = group.storageNote();
+        return note.isEmpty() ? catchUp : note;
+    }
+
+    private List<NodeStatus.QueueView> queues(GridState state, @Nullable ClientProxy proxy, long now) {
+        Map<String, Integer> waiters = proxy == null ? Map.of() : proxy.waiters();
+        List<NodeStatus.QueueView> views = new ArrayList<>();
+        for (QueueState queue : state.queues().values()) {
+            QueueSettings settings = queue.settings();
+            NodeStatus.DeliveryView deliveries = deliveries(state, queue);
+            QueueRates.Rate rate =
+                    rates.update(settings.name(), queue.offered(), queue.polled() + deliveries.acked(), now);
+            views.add(new NodeStatus.QueueView(
+                    settings.name(),
+                    settings.codec(),
+                    settings.classes(),
+                    queue.size(),
+                    settings.capacity(),
+                    settings.fullPolicy(),
+                    queue.offered(),
+                    queue.polled(),
+                    waiters.getOrDefault(settings.name(), 0),
+                    settings.deliveries(),
+                    deliveries,
+                    rate.offered(),
+                    rate.taken()));
+        }
+        rates.retain(state.queues().keySet().toJavaSet());
+        return views;
+    }
+
+    private static NodeStatus.DeliveryView deliveries(GridState state, QueueState queue) {
+        QueueCounts counts = state.counts(queue);
+        String deadLetters = queue.deadLetters();
+        return new NodeStatus.DeliveryView(
+                deadLetters == null ? "" : deadLetters,
+                counts.inFlight(),
+                counts.waiting(),
+                counts.dead(),
+                counts.acked(),
+                counts.expired(),
+                counts.dropped(),
+                counts.redelivered(),
+                state.oldestNanos(queue) / 1_000_000,
+                OldestHolder.of(queue));
+    }
+
+    private static List<NodeStatus.MapView> maps(GridState state) {
+        List<NodeStatus.MapView> views = new ArrayList<>();
+        for (MapState map : state.maps().values()) {
+            MapSettings settings = map.settings();
+            views.add(new NodeStatus.MapView(
+                    settings.name(),
+                    settings.keyCodec(),
+                    settings.keyClasses(),
+                    settings.valueCodec(),
+                    settings.valueClasses(),
+                    map.size(),
+                    map.bytes(),
+                    map.puts(),
+                    map.removes()));
+        }
+        return views;
+    }
+}

@@ -1,0 +1,227 @@
+package io.ngrid.node.state.checkpoint;
+
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.collect.SequenceSet;
+import io.ngrid.node.collect.SequenceTree;
+import io.ngrid.node.collect.SequenceTree.Node;
+import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.command.ByteWriter;
+import io.ngrid.node.command.SettingsCodec;
+import io.ngrid.node.state.queue.DeliveryRecord;
+import io.ngrid.node.state.queue.DeliveryRecord.DeadLetter;
+import io.ngrid.node.state.queue.DeliveryRecord.Status;
+import io.ngrid.node.state.queue.DeliveryState;
+import io.ngrid.node.state.queue.ElementSizes;
+import io.ngrid.node.state.queue.OfferTimes;
+import io.ngrid.node.state.queue.QueueState;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The bytes of a queue with its deliveries, in blocks as {@link StateCodec} has them: one for the queue, one for each run of ready
+ * elements but the last, one for each record, one for each block of sizes.
+ */
+final class QueueCodec {
+    private static final int IN_FLIGHT = 1;
+    private static final int DELAYED = 2;
+    private static final int RETURNED = 3;
+    private static final int READY = 4;
+
+    /** Names of nodes, each once in memory. */
+    private final Map<String, String> nodes = new HashMap<>();
+
+    static void write(DataOutput out, QueueState queue) throws IOException {
+        DeliveryState deliveries = queue.deliveries();
+        StateCodec.block(out, ByteWriter.encode(block -> {
+            block.varint(queue.created());
+            SettingsCodec.writeAll(block, queue.settings());
+            block.varint(queue.head());
+            block.varint(queue.tail());
+            block.varint(queue.offered());
+            block.varint(queue.polled());
+            block.optionalString(queue.deadLetters());
+            block.optionalString(queue.origin());
+            block.varint(deliveries.totals().receipts());
+            block.varint(deliveries.totals().acked());
+            block.varint(deliveries.totals().expired());
+            block.varint(deliveries.totals().redelivered());
+            block.varint(deliveries.expiredBelow());
+            block.varint(deliveries.stamps().grain());
+            block.longs(boxed(deliveries.stamps().sequences()));
+            block.longs(boxed(deliveries.stamps().times()));
+            block.varint(deliveries.early().lengths().size());
+            block.varint(deliveries.records().size());
+            block.varint(deliveries.sizes().blocks().size());
+        }));
+        for (Node<Long> run : deliveries.early().lengths()) {
+            StateCodec.block(out, ByteWriter.encode(block -> {
+                block.varint(run.key);
+                block.varint(run.value);
+            }));
+        }
+        for (Node<DeliveryRecord> record : deliveries.records()) {
+            StateCodec.block(out, ByteWriter.encode(block -> write(block, record.key, record.value)));
+        }
+        for (Node<ElementSizes.Block> sizes : deliveries.sizes().blocks()) {
+            StateCodec.block(out, ByteWriter.encode(block -> {
+                block.varint(sizes.key);
+                block.longs(
+                        Arrays.stream(sizes.value.sizes).asLongStream().boxed().toList());
+            }));
+        }
+    }
+
+    private static void write(ByteWriter out, long sequence, DeliveryRecord record) {
+        out.varint(sequence);
+        out.u8(code(record.place()));
+        out.varint(record.attempts());
+        out.varint(record.receipt());
+        out.varint(record.end());
+        out.optionalString(record.node());
+        out.bool(record.lasting());
+        DeadLetter letter = record.letter();
+        out.bool(letter != null);
+        if (letter != null) {
+            out.string(letter.reason());
+            out.varint(letter.time());
+            out.varint(letter.attempts());
+            out.varint(letter.size());
+        }
+    }
+
+    /** What a queue begins with. */
+    private record Header(QueueState queue, long runs, long records, long sizes) {}
+
+    QueueState read(DataInput in) throws IOException {
+        Header header = header(StateCodec.block(in));
+        DeliveryState deliveries = header.queue().deliveries();
+        SequenceSet early = SequenceSet.NONE;
+        for (long left = header.runs(); left > 0; left--) {
+            ByteReader block = StateCodec.block(in);
+            early = early.with(block.varint(), block.varint());
+            block.end();
+        }
+        deliveries = deliveries.withEarly(early);
+        for (long left = header.records(); left > 0; left--) {
+            ByteReader block = StateCodec.block(in);
+            deliveries = deliveries.with(block.varint(), record(block));
+            block.end();
+        }
+        SequenceTree<ElementSizes.Block> sizes = ElementSizes.NONE.blocks();
+        for (long left = header.sizes(); left > 0; left--) {
+            ByteReader block = StateCodec.block(in);
+            sizes = sizes.with(block.varint(), new ElementSizes.Block(lengths(block.longs())));
+            block.end();
+        }
+        try {
+            return header.queue().with(deliveries.with(new ElementSizes(sizes)));
+        } catch (IllegalStateException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static int[] lengths(List<Long> sizes) {
+        if (sizes.size() != ElementSizes.LENGTH) {
+            throw new IllegalArgumentException("a block of " + sizes.size() + " sizes");
+        }
+        return sizes.stream().mapToInt(Math::toIntExact).toArray();
+    }
+
+    /** How many elements a queue has, without keeping it in memory. */
+    static StateSummary.Part contents(DataInput in) throws IOException {
+        Header header = header(StateCodec.block(in));
+        long size = header.queue().size();
+        for (long left = header.runs(); left > 0; left--) {
+            ByteReader run = StateCodec.block(in);
+            run.varint();
+            size += run.varint();
+        }
+        for (long left = header.records(); left > 0; left--) {
+            ByteReader record = StateCodec.block(in);
+            record.varint();
+            size += place(record.u8()) == Status.READY ? 0 : 1;
+        }
+        for (long left = header.sizes(); left > 0; left--) {
+            StateCodec.block(in);
+        }
+        return new StateSummary.Part(header.queue().settings().name(), size);
+    }
+
+    private static Header header(ByteReader block) {
+        long created = block.varint();
+        QueueSettings settings = SettingsCodec.readAllOfQueue(block);
+        long head = block.varint();
+        long tail = block.varint();
+        long offered = block.varint();
+        long polled = block.varint();
+        String deadLetters = block.optionalString();
+        String origin = block.optionalString();
+        DeliveryState.Totals totals =
+                new DeliveryState.Totals(block.varint(), block.varint(), block.varint(), block.varint());
+        long expiredBelow = block.varint();
+        long grain = block.varint();
+        OfferTimes stamps = OfferTimes.of(unboxed(block.longs()), unboxed(block.longs()), grain);
+        DeliveryState deliveries = new DeliveryState(
+                SequenceSet.NONE,
+                DeliveryState.NONE.records(),
+                DeliveryState.Held.NONE,
+                totals,
+                expiredBelow,
+                stamps,
+                ElementSizes.NONE);
+        try {
+            QueueState queue =
+                    new QueueState(created, settings, head, tail, offered, polled, deliveries, deadLetters, origin);
+            Header header = new Header(queue, block.varint(), block.varint(), block.varint());
+            block.end();
+            return header;
+        } catch (IllegalStateException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private DeliveryRecord record(ByteReader block) {
+        Status place = place(block.u8());
+        int attempts = block.integer();
+        long receipt = block.varint();
+        long end = block.varint();
+        String node = block.optionalString();
+        boolean lasting = block.bool();
+        DeadLetter letter =
+                block.bool() ? new DeadLetter(block.string(), block.varint(), block.integer(), block.integer()) : null;
+        String known = node == null ? null : nodes.computeIfAbsent(node, name -> name);
+        return new DeliveryRecord(place, attempts, receipt, end, known, lasting, letter);
+    }
+
+    private static int code(Status place) {
+        return switch (place) {
+            case IN_FLIGHT -> IN_FLIGHT;
+            case DELAYED -> DELAYED;
+            case RETURNED -> RETURNED;
+            case READY -> READY;
+        };
+    }
+
+    private static Status place(int code) {
+        return switch (code) {
+            case IN_FLIGHT -> Status.IN_FLIGHT;
+            case DELAYED -> Status.DELAYED;
+            case RETURNED -> Status.RETURNED;
+            case READY -> Status.READY;
+            default -> throw new IllegalArgumentException("no place of an element has code " + code);
+        };
+    }
+
+    private static List<Long> boxed(long[] values) {
+        return Arrays.stream(values).boxed().toList();
+    }
+
+    private static long[] unboxed(List<Long> values) {
+        return values.stream().mapToLong(Long::longValue).toArray();
+    }
+}

@@ -1,0 +1,41 @@
+package io.ngrid.node.state.queue;
+
+import io.ngrid.api.Names;
+import java.util.function.Predicate;
+
+/** Names of dead-letter queues [Q13]. */
+public final class DeadLetterNames {
+    private static final String SUFFIX = ".dlq";
+
+    private DeadLetterNames() {}
+
+    /**
+     * Whether a name is kept for dead-letter queues: nobody creates a queue of such a name.
+     *
+     * @param name the name
+     * @return true if it is
+     */
+    public static boolean isReserved(String name) {
+        return name.endsWith(SUFFIX);
+    }
+
+    /** The name of the queue that a reserved name belongs to. Any other name is returned unchanged. */
+    public static String origin(String name) {
+        return isReserved(name) ? origin(name.substring(0, name.length() - SUFFIX.length())) : name;
+    }
+
+    /** The name of a queue's dead-letter queue: the first that is free. One that would be too long is cut. */
+    public static String nameFor(String queue, Predicate<String> isTaken) {
+        String suffix = SUFFIX;
+        for (int number = 2; ; number++) {
+            String end = queue.length() + suffix.length() <= Names.MAX_NAME
+                    ? suffix
+                    : "-" + Integer.toHexString(queue.hashCode()) + suffix;
+            String name = queue.substring(0, Math.min(queue.length(), Names.MAX_NAME - end.length())) + end;
+            if (!isTaken.test(name)) {
+                return name;
+            }
+            suffix = SUFFIX + number;
+        }
+    }
+}

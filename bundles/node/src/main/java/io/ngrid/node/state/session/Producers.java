@@ -1,0 +1,87 @@
+package io.ngrid.node.state.session;
+
+import io.ngrid.node.collect.SequenceTree;
+import io.ngrid.node.command.Result;
+import io.vavr.collection.HashMap;
+import io.vavr.collection.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last sequence of each producer and what it came to [Q18]. Immutable.
+ *
+ * @param last by the producers' names
+ * @param byUse their names by {@link Producer#index}
+ */
+public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) {
+    /** Most producers; beyond, new ones are refused. */
+    public static final int MOST = 100_000;
+
+    /** A producer is forgotten so long after its last use: 7 days of log time. */
+    public static final long RETENTION_NANOS = 7L * 24 * 3_600 * 1_000_000_000;
+
+    private static final int FORGOTTEN_AT_ONCE = 100;
+
+    public static final Producers NONE =
+            new Producers(HashMap.empty(), SequenceTree.empty(new SequenceTree.Measure<String>() {
+                @Override
+                public long of(String name) {
+                    return 0;
+                }
+
+                @Override
+                public long join(long a, long b) {
+                    return 0;
+                }
+
+                @Override
+                public long none() {
+                    return 0;
+                }
+            }));
+
+    /**
+     * What a producer did last.
+     *
+     * @param sequence its sequence
+     * @param target the queue that it offered to; empty for a step of several parts
+     * @param result what that came to
+     * @param index its position in the order of use, from {@link #nextIndex}
+     * @param time log time of its last use
+     */
+    public record Producer(long sequence, String target, Result result, long index, long time) {}
+
+    public @Nullable Producer get(String name) {
+        return last.get(name).getOrNull();
+    }
+
+    /** A producer that is there. */
+    public Producer known(String name) {
+        return last.get(name).get();
+    }
+
+    /** The index of the current entry, or a higher number after one entry has restored several producers. */
+    public long nextIndex(long entryIndex) {
+        SequenceTree.Node<String> newest = byUse.floor(Long.MAX_VALUE);
+        return newest == null ? entryIndex : Math.max(entryIndex, newest.key + 1);
+    }
+
+    public Producers with(String name, Producer now) {
+        Producer before = get(name);
+        SequenceTree<String> used = before == null ? byUse : byUse.without(before.index());
+        return new Producers(last.put(name, now), used.with(now.index(), name));
+    }
+
+    /** Without some that were not used for too long. */
+    public Producers forget(long now) {
+        Producers rest = this;
+        for (int i = 0; i < FORGOTTEN_AT_ONCE; i++) {
+            SequenceTree.Node<String> oldest = rest.byUse.ceiling(0);
+            Producer producer = oldest == null ? null : rest.get(oldest.value);
+            if (oldest == null || producer == null || now - producer.time() < RETENTION_NANOS) {
+                return rest;
+            }
+            rest = new Producers(rest.last.remove(oldest.value), rest.byUse.without(oldest.key));
+        }
+        return rest;
+    }
+}

@@ -1,0 +1,167 @@
+package io.ngrid.node.state.session;
+
+import io.ngrid.node.command.Result;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored results of a session by sequence [S1]. Sequences in a row with the same short result are one run, so that a thousand
+ * offers cost one object. Immutable; equal results have equal runs.
+ */
+public final class StoredResults {
+    /**
+     * Consecutive sequences with one result.
+     *
+     * @param first the first sequence
+     * @param count how many
+     * @param result the result of each
+     */
+    public record Run(long first, int count, Result result) {
+        /** The sequence behind the last one. */
+        public long end() {
+            return first + count;
+        }
+
+        private boolean isContinuedBy(Run next) {
+            return end() == next.first && result.isShort() && result.equals(next.result);
+        }
+
+        private Run upTo(long end) {
+            return new Run(first, (int) (end - first), result);
+        }
+
+        private Run from(long begin) {
+            return new Run(begin, (int) (end() - begin), result);
+        }
+    }
+
+    /** No result. */
+    public static final StoredResults NONE = new StoredResults();
+
+    private final Run[] runs;
+
+    private StoredResults(Run... runs) {
+        this.runs = runs;
+    }
+
+    public List<Run> runs() {
+        return List.of(runs);
+    }
+
+    /** Whether there is none. */
+    public boolean isEmpty() {
+        return runs.length == 0;
+    }
+
+    public long size() {
+        long size = 0;
+        for (Run run : runs) {
+            size += run.count;
+        }
+        return size;
+    }
+
+    /** The result of a sequence, or null. */
+    public @Nullable Result get(long sequence) {
+        int at = before(sequence + 1) - 1;
+        return at >= 0 && sequence < runs[at].end() ? runs[at].result : null;
+    }
+
+    /** How many runs begin before a sequence. */
+    private int before(long sequence) {
+        int low = 0;
+        int high = runs.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (runs[middle].first < sequence) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** The first sequence from a given one on that has no result. */
+    long firstWithout(long from) {
+        long next = from;
+        for (int at = Math.max(0, before(from + 1) - 1); at < runs.length && runs[at].first <= next; at++) {
+            next = Math.max(next, runs[at].end());
+        }
+        return next;
+    }
+
+    /** Whether a sequence and all higher ones have none. */
+    boolean endBefore(long sequence) {
+        return runs.length == 0 || runs[runs.length - 1].end() <= sequence;
+    }
+
+    /** With a result for sequences that have none. */
+    public StoredResults with(long first, int count, Result result) {
+        Run added = new Run(first, count, result);
+        int at = before(first);
+        int right = at;
+        if (at > 0 && runs[at - 1].isContinuedBy(added)) {
+            at--;
+            added = new Run(runs[at].first, runs[at].count + count, result);
+        }
+        if (right < runs.length && added.isContinuedBy(runs[right])) {
+            added = new Run(added.first, added.count + runs[right].count, result);
+            right++;
+        }
+        return replace(at, right, added);
+    }
+
+    /** Without the result of a sequence that has one. */
+    StoredResults without(long sequence) {
+        int at = before(sequence + 1) - 1;
+        Run run = runs[at];
+        if (run.count == 1) {
+            return replace(at, at + 1);
+        } else if (sequence == run.first) {
+            return replace(at, at + 1, run.from(sequence + 1));
+        } else if (sequence == run.end() - 1) {
+            return replace(at, at + 1, run.upTo(sequence));
+        }
+        return replace(at, at + 1, run.upTo(sequence), run.from(sequence + 1));
+    }
+
+    /** Without those of the sequences below a bound; each goes to {@code dropped}, of equal short ones only one. */
+    StoredResults withoutBelow(long bound, Consumer<Result> dropped) {
+        int at = 0;
+        while (at < runs.length && runs[at].first < bound) {
+            dropped.accept(runs[at].result);
+            at++;
+        }
+        if (at == 0) {
+            return this;
+        }
+        Run last = runs[at - 1];
+        return last.end() > bound ? replace(0, at, last.from(bound)) : replace(0, at);
+    }
+
+    private StoredResults replace(int from, int to, Run... by) {
+        Run[] changed = new Run[runs.length - (to - from) + by.length];
+        System.arraycopy(runs, 0, changed, 0, from);
+        System.arraycopy(by, 0, changed, from, by.length);
+        System.arraycopy(runs, to, changed, from + by.length, runs.length - to);
+        return changed.length == 0 ? NONE : new StoredResults(changed);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof StoredResults results && Arrays.equals(runs, results.runs);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(runs);
+    }
+
+    @Override
+    public String toString() {
+        return Arrays.toString(runs);
+    }
+}

@@ -1,0 +1,120 @@
+package io.ngrid.node.loop.status;
+
+import static io.ngrid.node.loop.leader.LeaderScript.NODE;
+import static io.ngrid.node.loop.leader.LeaderScript.SESSION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.NodeInfo;
+import io.ngrid.api.NodeState;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.loop.apply.Applier;
+import io.ngrid.node.loop.leader.MemoryBodies;
+import io.ngrid.node.loop.peer.ConfiguredPeers;
+import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.transport.LocalIdentity;
+import io.ngrid.spi.transport.PeerStatus;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class StatusBuilderTest {
+    private static NodeStatus status(String host, GridState state) {
+        return build(builder(host), host, state);
+    }
+
+    private static StatusBuilder builder(String host) {
+        NGridConfig config = NGridConfig.builder().nodeId("node-1").host(host).build();
+        StatusBuilder builder = new StatusBuilder(
+                config, new MembershipWarning(config, new ConfiguredPeers(config), new Connections()), 0);
+        builder.listening(7400, () -> 0);
+        return builder;
+    }
+
+    private static NodeStatus build(StatusBuilder builder, String host, GridState state) {
+        PeerStatus peer = new PeerStatus(new NodeInfo(new NodeId("node-2"), host, 7400), true, 0, 0, 0, 0, 0, 0, 0);
+        return builder.build(
+                1,
+                NodeState.FOLLOWER,
+                "",
+                new LocalIdentity(NODE.storage(), null, List.of(), false),
+                null,
+                List.of(peer),
+                null,
+                state);
+    }
+
+    /** The state after creating the same map once with each class list, in order. */
+    private static GridState withClasses(List<List<String>> lists) {
+        return withMaps(lists.stream()
+                .map(classes -> new MapSettings("m", "string", List.of(), "kryo", classes))
+                .toList());
+    }
+
+    private static GridState withMaps(List<MapSettings> maps) {
+        GridState[] last = {GridState.EMPTY};
+        Applier applier =
+                new Applier(GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, bytes) -> last[0] = state);
+        List<LogEntry> log = new ArrayList<>();
+        append(log, new Command.OpenSession(SESSION, NODE, 1));
+        for (MapSettings settings : maps) {
+            append(
+                    log,
+                    new Command.Execute(
+                            SESSION, log.size(), 1, List.of(), List.of(), new CatalogAction.CreateMap(settings)));
+        }
+        applier.apply(log);
+        return last[0];
+    }
+
+    private static void append(List<LogEntry> log, Command command) {
+        log.add(new LogEntry(log.size() + 1, 1, log.size(), EntryKind.COMMAND, CommandCodec.encode(command)));
+    }
+
+    /**
+     * Otherwise consumers on other nodes would keep the shorter list, and could not read values written with the longer
+     * one.
+     */
+    @Test
+    void notifiesListenersWhenMapClassListGrows() {
+        NodeStatus before = status("h", withClasses(List.of(List.of("a"))));
+        NodeStatus after = status("h", withClasses(List.of(List.of("a"), List.of("a", "b"))));
+        assertThat(StatusBuilder.isSignificantChange(before, after)).isTrue();
+        assertThat(StatusBuilder.isSignificantChange(after, after)).isFalse();
+    }
+
+    @Test
+    void intervalGrowsWithStructuresButStateChangesAreImmediate() {
+        GridState many = withMaps(IntStream.range(0, 3_000)
+                .mapToObj(i -> new MapSettings("m" + i, "string", List.of(), "string", List.of()))
+                .toList());
+        StatusBuilder builder = builder("h");
+        build(builder, "h", GridState.EMPTY);
+        assertThat(builder.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1))
+                .isTrue();
+        assertThat(build(builder, "h", many).maps()).hasSize(3_000);
+        assertThat(builder.isDue(200_000_000L, NodeState.FOLLOWER, null, many, 1))
+                .isFalse();
+        assertThat(builder.isDue(400_000_000L, NodeState.FOLLOWER, null, many, 1))
+                .isTrue();
+        assertThat(builder.isDue(2, NodeState.DEGRADED, null, many, 1)).isTrue();
+    }
+
+    @Test
+    void formatsParsableAddressesIncludingIpv6() {
+        assertThat(status("::1", GridState.EMPTY).address()).isEqualTo("[::1]:7400");
+        assertThat(status("::1", GridState.EMPTY).peers())
+                .extracting(NodeStatus.PeerView::address)
+                .containsExactly("[::1]:7400");
+        assertThat(status("host", GridState.EMPTY).address()).isEqualTo("host:7400");
+    }
+}
