@@ -74,7 +74,7 @@ public final class AtomicSteps {
                 List<byte[]> bodies = List.of(offer.element());
                 return offer.delay().isZero()
                         ? new QueueAction.Offer(offer.queue(), bodies)
-                        : new QueueAction.OfferDelayed(offer.queue(), bodies, DeliveryLimits.delay(offer.delay()));
+                        : new QueueAction.OfferDelayed(offer.queue(), bodies, DurationLimits.delay(offer.delay()));
             } else if (part instanceof AtomicPart.Put put) {
                 return new MapAction.Put(put.map(), put.key(), put.value(), MapAction.Condition.ALWAYS, 0);
             } else if (part instanceof AtomicPart.Remove remove) {

@@ -25,7 +25,7 @@ final class Budget {
      * @param interruptible if false, an interrupt does not end the wait, and the interrupt flag is preserved
      * @return false on timeout
      */
-    boolean take(long size, long waitNanos, boolean interruptible) throws InterruptedException {
+    boolean acquire(long size, long waitNanos, boolean interruptible) throws InterruptedException {
         boolean interrupted = false;
         lock.lock();
         try {
@@ -69,7 +69,7 @@ final class Budget {
         }
     }
 
-    void giveBack(long size) {
+    void release(long size) {
         lock.lock();
         try {
             calls--;

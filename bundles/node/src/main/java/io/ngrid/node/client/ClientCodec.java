@@ -282,8 +282,8 @@ public final class ClientCodec {
         }
     }
 
-    private static Response.Refused rejectReason(int code) {
-        for (Response.Refused reason : Response.Refused.values()) {
+    private static Response.RejectReason rejectReason(int code) {
+        for (Response.RejectReason reason : Response.RejectReason.values()) {
             if (reason.code() == code) {
                 return reason;
             }

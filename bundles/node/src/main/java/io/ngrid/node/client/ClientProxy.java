@@ -118,18 +118,18 @@ public final class ClientProxy {
         now = nowNanos;
         call.id = ++ids;
         if (retired) {
-            call.over = true;
+            call.finished = true;
             complete(call, new NodeClosedException("not executed: the node is closed"));
             return;
         }
         if (!outOfService.isEmpty()) {
-            call.over = true;
+            call.finished = true;
             complete(call, notExecutedOutOfService());
             return;
         }
         call.arrival = ++arrivals;
         agenda.add(call, call.definiteDeadline());
-        gathering.asked(call, writes.lined() + reads.lined() == 0, now);
+        gathering.onSubmitted(call, writes.queuedCount() + reads.queuedCount() == 0, now);
         if (call instanceof PendingWrite write) {
             writes.add(write);
         } else if (call instanceof PendingRead read) {
@@ -147,10 +147,10 @@ public final class ClientProxy {
      */
     public void cancel(Pending<?> call, long nowNanos) {
         now = nowNanos;
-        if (call.over) {
+        if (call.finished) {
             return;
         }
-        if (call instanceof PendingWrite write && write.place == PendingWrite.Place.IN_FLIGHT) {
+        if (call instanceof PendingWrite write && write.phase == PendingWrite.Phase.IN_FLIGHT) {
             write.withdrawn = true;
             if (write.knownNotExecuted()) {
                 withdraw(write);
@@ -176,24 +176,24 @@ public final class ClientProxy {
         outOfService = "";
         whyNone = why;
         connection++; // wakes of the one before are void
-        writes.resetBackoff();
+        writes.resetTimer();
         openPauseNanos = FIRST_OPEN_PAUSE_NANOS;
-        waiting.forgetTold();
+        waiting.resetReported();
         if (newLeader == null || closed) {
             return;
         }
         for (PendingWrite write : writes.window().from(0)) {
             if (write.orphaned) {
-                agenda.move(write, now + ORPHAN_NANOS);
+                agenda.reschedule(write, now + ORPHAN_NANOS);
             }
         }
         sendOpen();
         if (opened) {
             // Until the cluster has answered Opened once, nothing is in flight: sent behind an Open that is lost, it
             // would be answered "session unknown".
-            writes.sendAll(connection);
+            writes.resendAll(connection);
         }
-        reads.sendAll(writes.window());
+        reads.resendAll(writes.window());
         settleDown();
     }
 
@@ -220,7 +220,7 @@ public final class ClientProxy {
 
     private static boolean mayHaveBeenExecuted(Pending<?> call) {
         return call instanceof PendingWrite write
-                && write.place == PendingWrite.Place.IN_FLIGHT
+                && write.phase == PendingWrite.Phase.IN_FLIGHT
                 && !write.knownNotExecuted();
     }
 
@@ -238,7 +238,7 @@ public final class ClientProxy {
         if (response instanceof Response.Opened done) {
             opened |= done.session().equals(writes.session());
         } else if (response instanceof Response.Executed done) {
-            givenUp.answered(done.session(), done.sequence(), done.result(), now)
+            givenUp.releasesFor(done.session(), done.sequence(), done.result(), now)
                     .forEach(giveBack -> submit(giveBack, now));
             executed(writes.inFlight(done.session(), done.sequence()), done.result(), done.bodies());
         } else if (response instanceof Response.Results many) {
@@ -268,7 +268,7 @@ public final class ClientProxy {
         } else if (response instanceof Response.Answered answered) {
             PendingRead read = reads.inFlight(answered.read());
             if (read != null) {
-                reads.answered();
+                reads.resetBackoff();
                 finish(read);
                 GridClient.Read value = new GridClient.Read(answered.answer(), answered.bodies(), answered.index());
                 succeed(read, value, value.answer() instanceof Answer.Failed);
@@ -276,7 +276,7 @@ public final class ClientProxy {
         } else if (response instanceof Response.NotAnswered not) {
             PendingRead read = reads.inFlight(not.read());
             if (read != null) {
-                reads.refused(read, new LastRefusal(not.reason(), not.message()), now);
+                reads.onRejected(read, new LastRefusal(not.reason(), not.message()), now);
             }
         } else if (response instanceof Response.Wake wake) {
             wake(wake);
@@ -342,9 +342,9 @@ public final class ClientProxy {
      * @return monotonic time
      */
     public long nextTickNanos() {
-        long next = agenda.earlier(now + IDLE_NANOS);
+        long next = agenda.nextDueNanos(now + IDLE_NANOS);
         if (leader != null && !closed) {
-            next = gathering.earlier(reads.earlier(writes.earlier(next)));
+            next = gathering.nextDueNanos(reads.nextDueNanos(writes.nextDueNanos(next)));
             if (!opened && openRetryAt - next < 0) {
                 next = openRetryAt;
             }
@@ -362,7 +362,7 @@ public final class ClientProxy {
         now = nowNanos;
         retired = true;
         for (Pending<?> call : agenda.all()) {
-            if (!(call instanceof PendingWrite write && write.place == PendingWrite.Place.IN_FLIGHT)) {
+            if (!(call instanceof PendingWrite write && write.phase == PendingWrite.Phase.IN_FLIGHT)) {
                 fail(call, notExecutedBecauseClosed());
             }
         }
@@ -425,12 +425,12 @@ public final class ClientProxy {
         if (write == null) {
             return;
         }
-        List<byte[]> bodies = write.parts.with(lastBodies);
+        List<byte[]> bodies = write.parts.finish(lastBodies);
         if (result.elements().size() != bodies.size()) {
-            writes.later(write, now); // parts were lost with a connection; the state has the result [S3]
+            writes.resendLater(write, now); // parts were lost with a connection; the state has the result [S3]
             return;
         }
-        writes.settled(write);
+        writes.settle(write);
         ended(write, new GridClient.Done(result, bodies));
     }
 
@@ -440,17 +440,17 @@ public final class ClientProxy {
             return;
         }
         if (write.attempts > 1) {
-            writes.later(write, now); // [L1] another attempt may have taken an element
+            writes.resendLater(write, now); // [L1] another attempt may have taken an element
             return;
         }
-        writes.settled(write);
-        reads.closed(write.sequence, writes.window());
-        ended(write, WaitingCalls.vain(write));
+        writes.settle(write);
+        reads.onSequenceClosed(write.sequence, writes.window());
+        ended(write, WaitingCalls.expiredResult(write));
     }
 
     /** A proposal has its result; its sequence is settled. */
     private void ended(PendingWrite write, GridClient.Done done) {
-        writes.succeeded();
+        writes.onSuccess();
         if (write.orphaned) {
             end(write);
             out.complete(() -> write.unclaimed(done));
@@ -462,9 +462,9 @@ public final class ClientProxy {
             end(write);
             complete(write, notExecutedBecauseClosed());
         } else if (waitsOn) {
-            write.place = PendingWrite.Place.WAITING;
-            waiting.join(write);
-            agenda.move(write, write.waitEnd());
+            write.phase = PendingWrite.Phase.WAITING;
+            waiting.add(write);
+            agenda.reschedule(write, write.waitEnd());
         } else {
             end(write);
             if (vain && write.withdrawn) {
@@ -497,7 +497,7 @@ public final class ClientProxy {
         if (write == null || write.knownNotExecuted()) {
             return;
         }
-        writes.refused(write, refusal);
+        writes.onRejected(write, refusal);
         if (write.orphaned && write.knownNotExecuted()) {
             finish(write);
         } else if (write.withdrawn && write.knownNotExecuted()) {
@@ -505,7 +505,7 @@ public final class ClientProxy {
         } else if (refusal.isFinal() && write.knownNotExecuted()) {
             fail(write, refusal.exception());
         } else {
-            writes.later(write, now);
+            writes.resendLater(write, now);
         }
     }
 
@@ -516,12 +516,12 @@ public final class ClientProxy {
                     new SessionExpiredException("outcome unknown: the cluster has ended this node's session, because it"
                             + " had not heard the node for too long"));
         }
-        writes.begin(out.newSession());
+        writes.startSession(out.newSession());
         opened = false;
         openRefusal = LastRefusal.NONE;
         if (leader != null) {
             sendOpen();
-            reads.sendAll(writes.window());
+            reads.resendAll(writes.window());
         }
     }
 
@@ -538,12 +538,12 @@ public final class ClientProxy {
             out.send(new Request.Decline(wake.queue(), wake.room(), wake.wake()));
             return;
         }
-        waiting.leave(call);
+        waiting.remove(call);
         call.arrival = ++arrivals;
-        call.propose(now, wake.wake(), connection);
+        call.prepareRetry(now, wake.wake(), connection);
         writes.add(call);
-        gathering.hurry();
-        agenda.move(call, call.definiteDeadline());
+        gathering.release();
+        agenda.reschedule(call, call.definiteDeadline());
     }
 
     // ---- time
@@ -552,11 +552,11 @@ public final class ClientProxy {
         if (call instanceof PendingRead read) {
             fail(read, timeUp().unanswered(read));
         } else if (call instanceof PendingWrite write) {
-            switch (write.place) {
-                case LINE -> fail(write, timeUp().neverSent());
+            switch (write.phase) {
+                case QUEUED -> fail(write, timeUp().neverSent());
                 case WAITING -> {
                     finish(write);
-                    GridClient.Done vain = WaitingCalls.vain(write);
+                    GridClient.Done vain = WaitingCalls.expiredResult(write);
                     out.complete(() -> write.succeed(vain));
                 }
                 case IN_FLIGHT -> dueInFlight(write);
@@ -566,13 +566,13 @@ public final class ClientProxy {
 
     private void dueInFlight(PendingWrite write) {
         if (write.orphaned && leader == null) {
-            agenda.move(write, now + ORPHAN_NANOS);
+            agenda.reschedule(write, now + ORPHAN_NANOS);
         } else if (write.orphaned) {
             finish(write);
         } else if (write.knownNotExecuted()) { // [S4]
             fail(write, timeUp().refused(write));
         } else if (write.deadline - now > 0) {
-            agenda.move(write, write.deadline);
+            agenda.reschedule(write, write.deadline);
         } else if (write.action instanceof QueueAction.Poll) {
             orphan(write);
         } else {
@@ -582,11 +582,11 @@ public final class ClientProxy {
 
     private void orphan(PendingWrite poll) {
         poll.orphaned = true;
-        poll.over = true;
+        poll.finished = true;
         orphans++;
-        gathering.ended(poll, now);
-        agenda.move(poll, now + ORPHAN_NANOS);
-        reads.closed(poll.sequence, writes.window());
+        gathering.onCompleted(poll, now);
+        agenda.reschedule(poll, now + ORPHAN_NANOS);
+        reads.onSequenceClosed(poll.sequence, writes.window());
         complete(poll, timeUp().unanswered(poll));
     }
 
@@ -602,7 +602,7 @@ public final class ClientProxy {
     }
 
     private void fail(Pending<?> call, RuntimeException error) {
-        boolean completed = call.over; // an orphaned poll
+        boolean completed = call.finished; // an orphaned poll
         finish(call);
         if (!completed) {
             complete(call, error);
@@ -619,16 +619,16 @@ public final class ClientProxy {
             reads.remove(read);
         } else if (call instanceof PendingWrite write) {
             giveWakeBack(write);
-            switch (write.place) {
-                case LINE -> writes.leaveLine(write);
-                case WAITING -> waiting.leave(write);
+            switch (write.phase) {
+                case QUEUED -> writes.dequeue(write);
+                case WAITING -> waiting.remove(write);
                 case IN_FLIGHT -> {
                     if (write.action instanceof DeliveryAction.Receive receive && !write.knownNotExecuted()) {
                         givenUp.add(writes.session(), write.sequence, receive);
                     }
-                    writes.settled(write);
+                    writes.settle(write);
                     if (!closed) {
-                        reads.closed(write.sequence, writes.window());
+                        reads.onSequenceClosed(write.sequence, writes.window());
                     }
                 }
             }
@@ -637,19 +637,19 @@ public final class ClientProxy {
     }
 
     private void end(Pending<?> call) {
-        if (call.over) {
+        if (call.finished) {
             orphans--;
         } else {
-            gathering.ended(call, now);
+            gathering.onCompleted(call, now);
         }
         agenda.remove(call);
-        call.over = true;
+        call.finished = true;
     }
 
     private void giveWakeBack(PendingWrite write) {
         boolean held = write.wake != 0
                 && write.wakeConnection == connection
-                && write.place != PendingWrite.Place.WAITING
+                && write.phase != PendingWrite.Phase.WAITING
                 && write.knownNotExecuted();
         if (held && leader != null && !closed) {
             out.send(new Request.Decline(WaitingCalls.queue(write), WaitingCalls.waitsForRoom(write), write.wake));
@@ -665,13 +665,13 @@ public final class ClientProxy {
         }
         writes.tick(now, connection);
         sendLine();
-        waiting.tell(out::send);
+        waiting.reportChanges(out::send);
     }
 
     private void sendLine() {
-        int underWay = writes.window().size() + reads.underWay();
-        long bytes = writes.linedBytes() + reads.linedBytes();
-        if (gathering.shouldHold(writes.lined() + reads.lined(), bytes, underWay, now)) {
+        int underWay = writes.window().size() + reads.inFlightCount();
+        long bytes = writes.queuedBytes() + reads.queuedBytes();
+        if (gathering.shouldHold(writes.queuedCount() + reads.queuedCount(), bytes, underWay, now)) {
             return;
         }
         while (true) {

@@ -32,13 +32,13 @@ final class ClusterCalls {
 
     private final GridClient client;
     private final @Nullable CallbackExecutor callbacks;
-    private final Creation creation;
+    private final LazyCreation creation;
     private final long timeoutNanos;
 
     ClusterCalls(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
         this.callbacks = client.callbacks();
-        this.creation = new Creation(client, create, timeoutNanos, codecs);
+        this.creation = new LazyCreation(client, create, timeoutNanos, codecs);
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -58,7 +58,7 @@ final class ClusterCalls {
         if (client.level() == GridClient.UNKNOWN) {
             read(probe);
         }
-        return levelNow();
+        return currentLevel();
     }
 
     /** Like {@link #level}, but interruptible. */
@@ -67,11 +67,11 @@ final class ClusterCalls {
             awaitInterruptibly(
                     blocking(client, probe.bytes(), timeoutNanos, remaining -> client.read(probe, remaining)), 0);
         }
-        return levelNow();
+        return currentLevel();
     }
 
     /** Like {@link #level}, but never blocks, for asynchronous calls. */
-    int levelNow() {
+    int currentLevel() {
         return Math.max(FeatureLevel.FIRST, client.level());
     }
 
@@ -80,7 +80,7 @@ final class ClusterCalls {
         return timeoutNanos;
     }
 
-    <T extends @Nullable Object> Operation<GridClient.Done, T> writing(
+    <T extends @Nullable Object> Operation<GridClient.Done, T> writeAsync(
             Action action, Function<GridClient.Done, T> mapping) {
         return start(new Operation<>(
                 client,
@@ -91,14 +91,14 @@ final class ClusterCalls {
                 callbacks));
     }
 
-    <T extends @Nullable Object> Operation<GridClient.Read, T> reading(
+    <T extends @Nullable Object> Operation<GridClient.Read, T> readAsync(
             Query query, Function<GridClient.Read, T> mapping) {
         return start(new Operation<>(
                 client, query.bytes(), timeoutNanos, remaining -> client.read(query, remaining), mapping, callbacks));
     }
 
     /** A write that contains a key. It is sent once the feature level of the keys is known. */
-    <T extends @Nullable Object> Operation<GridClient.Done, T> writing(
+    <T extends @Nullable Object> Operation<GridClient.Done, T> writeAsync(
             ByKeyLevel<Action> action, Function<GridClient.Done, T> mapping) {
         return start(new Operation<>(
                 client,
@@ -110,7 +110,7 @@ final class ClusterCalls {
     }
 
     /** A read that contains a key. It is sent once the feature level of the keys is known. */
-    <T extends @Nullable Object> Operation<GridClient.Read, T> reading(
+    <T extends @Nullable Object> Operation<GridClient.Read, T> readAsync(
             ByKeyLevel<Query> query, Function<GridClient.Read, T> mapping) {
         return start(new Operation<>(
                 client,
@@ -140,7 +140,7 @@ final class ClusterCalls {
     }
 
     /** An asynchronous write that does not create its queue or map first. */
-    static <T extends @Nullable Object> CompletableFuture<T> writing(
+    static <T extends @Nullable Object> CompletableFuture<T> writeAsync(
             GridClient client, Action action, long nanos, Function<GridClient.Done, T> mapping) {
         Operation<GridClient.Done, T> operation = new Operation<>(
                 client,
@@ -159,14 +159,14 @@ final class ClusterCalls {
      * A follow-up write of NGrid itself, which blocked completions must not delay. It completes on the completion lane,
      * so neither the mapping nor a dependent stage may run application code: see {@link #callbackExecutor}.
      */
-    <T extends @Nullable Object> CompletableFuture<T> writingInternally(
+    <T extends @Nullable Object> CompletableFuture<T> writeInternal(
             Action action, Function<GridClient.Done, T> mapping) {
         return start(new Operation<>(
                 client, action.bytes(), timeoutNanos, remaining -> client.write(action, remaining), mapping, null));
     }
 
     /** An internal write that does not create its queue or map first. */
-    static <T extends @Nullable Object> CompletableFuture<T> writingInternally(
+    static <T extends @Nullable Object> CompletableFuture<T> writeInternal(
             GridClient client, Action action, long nanos, Function<GridClient.Done, T> mapping) {
         Operation<GridClient.Done, T> operation = new Operation<>(
                 client, action.bytes(), nanos, remaining -> client.write(action, remaining), mapping, null);
@@ -196,7 +196,7 @@ final class ClusterCalls {
 
     /** Creates the queue or map if necessary, for an atomic step, which does not. {@code probe} is any read of it. */
     void ensureCreated(Query probe) {
-        if (!creation.isKnownHere()) {
+        if (!creation.isRecordedLocally()) {
             read(probe);
         }
     }

@@ -60,7 +60,7 @@ final class ClusterDelivery<E> implements Delivery<E> {
     @Override
     public void nack(Duration delay, String reason) {
         String shortReason = DeliveryAction.shortened(reason);
-        if (write(new DeliveryAction.Nack(id, DeliveryLimits.delay(delay), true, shortReason))) {
+        if (write(new DeliveryAction.Nack(id, DurationLimits.delay(delay), true, shortReason))) {
             String deadLetterQueue = client.deadLettersAfter(id.queue(), attempt);
             if (deadLetterQueue != null) {
                 LOG.warn(
@@ -76,7 +76,7 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public void release(Duration delay) {
-        write(new DeliveryAction.Nack(id, DeliveryLimits.delay(delay), false, ""));
+        write(new DeliveryAction.Nack(id, DurationLimits.delay(delay), false, ""));
     }
 
     @Override
@@ -90,7 +90,7 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public void extend(Duration lease) {
-        requireValid(write(new DeliveryAction.Extend(id, DeliveryLimits.lease(lease))));
+        requireValid(write(new DeliveryAction.Extend(id, DurationLimits.lease(lease))));
     }
 
     @Override
@@ -105,7 +105,7 @@ final class ClusterDelivery<E> implements Delivery<E> {
 
     @Override
     public CompletableFuture<Void> extendAsync(Duration lease) {
-        return settleAsync(new DeliveryAction.Extend(id, DeliveryLimits.lease(lease)), true);
+        return settleAsync(new DeliveryAction.Extend(id, DurationLimits.lease(lease)), true);
     }
 
     @Override
@@ -124,7 +124,7 @@ final class ClusterDelivery<E> implements Delivery<E> {
     }
 
     private CompletableFuture<Void> settleAsync(DeliveryAction.Settling action, boolean mustBeValid) {
-        return ClusterCalls.writing(client, action, timeoutNanos, done -> {
+        return ClusterCalls.writeAsync(client, action, timeoutNanos, done -> {
             boolean valid = wasValid(done);
             if (mustBeValid) {
                 requireValid(valid);

@@ -137,7 +137,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     @Override
     public @Nullable V put(K key, V value, Duration ttl) {
         MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
-        long nanos = DeliveryLimits.ttl(ttl);
+        long nanos = DurationLimits.ttl(ttl);
         Failures.requireLevel(client, calls.level(new Query.MapSize(name)), "values with a time to live");
         return previousValue(calls.write(new MapAction.PutWithTtl(put, nanos)));
     }
@@ -146,7 +146,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     public MapSubscription addListener(MapListener<? super K, ? super V> listener) {
         // A node that has not applied the map yet would otherwise report its whole history as new.
         long after = local.watch().latest().maps().containsKey(name) ? 0 : commitIndex();
-        return follow(listener, sink -> local.watch().followFromNow(name, after, sink));
+        return follow(listener, sink -> local.watch().subscribeFromNow(name, after, sink));
     }
 
     @Override
@@ -217,25 +217,25 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public CompletableFuture<@Nullable V> getAsync(K key) {
-        return calls.reading(
+        return calls.readAsync(
                 calls.byKeyLevel(level -> new Query.Get(name, payloads.encodeKey(key, level))), this::value);
     }
 
     @Override
     public CompletableFuture<@Nullable V> putAsync(K key, V value) {
-        return calls.writing(
+        return calls.writeAsync(
                 calls.byKeyLevel(level -> putting(key, value, MapAction.Condition.ALWAYS, level)), this::previousValue);
     }
 
     @Override
     public CompletableFuture<@Nullable V> putIfAbsentAsync(K key, V value) {
-        return calls.writing(
+        return calls.writeAsync(
                 calls.byKeyLevel(level -> putting(key, value, MapAction.Condition.ABSENT, level)), this::previousValue);
     }
 
     @Override
     public CompletableFuture<@Nullable V> removeAsync(K key) {
-        return calls.writing(
+        return calls.writeAsync(
                 calls.byKeyLevel(level -> new MapAction.Remove(name, payloads.encodeKey(key, level), null)),
                 this::previousValue);
     }
@@ -248,11 +248,11 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         if (value == null) {
             return false;
         }
-        MapPayloads<K, V>.Sought matcher = payloads.sought(value);
+        MapPayloads<K, V>.ValueMatcher matcher = payloads.matcher(value);
         MapRounds update = newUpdate(payloads.encodeKey(key));
         while (true) {
-            MapRounds.Present current = update.read();
-            if (!matcher.is(current.value())) {
+            MapRounds.Current current = update.read();
+            if (!matcher.matches(current.value())) {
                 return false;
             }
             if (update.remove(current)) {
@@ -263,13 +263,13 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public boolean replace(K key, V oldValue, V newValue) {
-        MapPayloads<K, V>.Sought matcher = payloads.sought(oldValue);
+        MapPayloads<K, V>.ValueMatcher matcher = payloads.matcher(oldValue);
         byte[] encoded = payloads.encodeKey(key);
         byte[] next = payloads.encodeValue(newValue, encoded);
         MapRounds update = newUpdate(encoded);
         while (true) {
-            MapRounds.Present current = update.read();
-            if (!matcher.is(current.value())) {
+            MapRounds.Current current = update.read();
+            if (!matcher.matches(current.value())) {
                 return false;
             }
             if (update.put(current, next)) {
@@ -304,7 +304,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         byte[] encoded = payloads.encodeKey(key);
         MapRounds update = newUpdate(encoded);
         while (true) {
-            MapRounds.Present current = update.read();
+            MapRounds.Current current = update.read();
             if (current.value() != null) {
                 return payloads.decodeValue(current.value());
             }
@@ -320,11 +320,11 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
         Objects.requireNonNull(function, "function");
         MapPages pages = pages();
         while (pages.hasNext()) {
-            MapPages.Stored entry = pages.next();
+            MapPages.StoredEntry entry = pages.next();
             K key = payloads.decodeKey(entry.key);
             update(
                     entry.key,
-                    new MapRounds.Present(entry.value, entry.version),
+                    new MapRounds.Current(entry.value, entry.version),
                     current -> current == null
                             ? null // removed concurrently
                             : Objects.requireNonNull(function.apply(key, current), "the function's value"));
@@ -336,9 +336,9 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
      * read.
      */
     private @Nullable V update(
-            byte[] key, MapRounds.@Nullable Present known, Function<@Nullable V, @Nullable V> function) {
+            byte[] key, MapRounds.@Nullable Current known, Function<@Nullable V, @Nullable V> function) {
         MapRounds update = newUpdate(key);
-        MapRounds.Present current = known == null ? update.read() : known;
+        MapRounds.Current current = known == null ? update.read() : known;
         while (true) {
             byte[] value = current.value();
             V next = function.apply(value == null ? null : payloads.decodeValue(value));
@@ -406,10 +406,10 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
 
     @Override
     public boolean containsValue(Object value) {
-        MapPayloads<K, V>.Sought matcher = payloads.sought(value);
+        MapPayloads<K, V>.ValueMatcher matcher = payloads.matcher(value);
         MapPages pages = pages();
         while (pages.hasNext()) {
-            if (matcher.is(pages.next().value)) {
+            if (matcher.matches(pages.next().value)) {
                 return true;
             }
         }
@@ -474,12 +474,12 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     boolean contains(Object key, Object value) {
-        return payloads.sought(value)
-                .is(Failures.expect(Answer.Value.class, calls.read(getQuery(key)))
+        return payloads.matcher(value)
+                .matches(Failures.expect(Answer.Value.class, calls.read(getQuery(key)))
                         .value());
     }
 
-    void set(MapPages.Stored entry, V value) {
+    void set(MapPages.StoredEntry entry, V value) {
         byte[] bytes = payloads.encodeValue(value, entry.key);
         MapAction.Put put = new MapAction.Put(name, entry.key, bytes, MapAction.Condition.ALWAYS, 0);
         Failures.expect(Result.Previous.class, calls.write(put));
@@ -494,10 +494,10 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     /** Removes an entry unless its value has changed since it was read. */
-    boolean removeUnchanged(MapPages.Stored entry) {
+    boolean removeUnchanged(MapPages.StoredEntry entry) {
         MapRounds update = newUpdate(entry.key);
-        MapRounds.Present current =
-                entry.version == 0 ? update.read() : new MapRounds.Present(entry.value, entry.version);
+        MapRounds.Current current =
+                entry.version == 0 ? update.read() : new MapRounds.Current(entry.value, entry.version);
         while (Arrays.equals(current.value(), entry.value)) {
             if (update.remove(current)) {
                 return true;
@@ -515,7 +515,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     }
 
     private @Nullable V previousValue(GridClient.Done done) {
-        return payloads.decodeFormer(Failures.expect(Result.Previous.class, done));
+        return payloads.decodePrevious(Failures.expect(Result.Previous.class, done));
     }
 
     private Query.Get getQuery(Object key) {
@@ -530,7 +530,7 @@ public final class ClusterMap<K, V> implements DistributedMap<K, V> {
     /** Encodes for a given feature level of the keys. The cluster's level is at least that. */
     private MapAction.Put putting(K key, V value, MapAction.Condition condition, int keyLevel) {
         byte[] encoded = payloads.encodeKey(key, keyLevel);
-        byte[] bytes = payloads.encodeValue(value, encoded, Math.max(keyLevel, calls.levelNow()));
+        byte[] bytes = payloads.encodeValue(value, encoded, Math.max(keyLevel, calls.currentLevel()));
         return new MapAction.Put(name, encoded, bytes, condition, 0);
     }
 

@@ -100,7 +100,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public boolean offer(E element, Duration timeout) throws InterruptedException {
-        return offerWithin(offerAction(element), DeliveryLimits.saturatedNanos(timeout));
+        return offerWithin(offerAction(element), DurationLimits.saturatedNanos(timeout));
     }
 
     @Override
@@ -141,15 +141,15 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public CompletableFuture<Boolean> offerAsync(E element) {
-        return calls.writing(offerAction(element, calls.levelNow()), ClusterQueue::isAccepted);
+        return calls.writeAsync(offerAction(element, calls.currentLevel()), ClusterQueue::isAccepted);
     }
 
     @Override
     public CompletableFuture<Boolean> offerAllAsync(Collection<? extends E> elements) {
-        List<byte[]> bodies = encodeAll(elements, calls.levelNow());
+        List<byte[]> bodies = encodeAll(elements, calls.currentLevel());
         return bodies.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : calls.writing(new QueueAction.Offer(name, bodies), ClusterQueue::isAccepted);
+                : calls.writeAsync(new QueueAction.Offer(name, bodies), ClusterQueue::isAccepted);
     }
 
     @Override
@@ -167,7 +167,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public boolean offerDelayed(E element, Duration delay) {
-        long nanos = DeliveryLimits.delay(delay);
+        long nanos = DurationLimits.delay(delay);
         int level = level();
         QueueAction.Offer offer = offerAction(element, level);
         if (nanos == 0) {
@@ -179,7 +179,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public AtomicPart offering(E element, Duration delay) {
-        DeliveryLimits.delay(delay);
+        DurationLimits.delay(delay);
         calls.ensureCreated(new Query.QueueSize(name));
         return new AtomicPart.Offer(name, offerAction(element).bodies().get(0), delay);
     }
@@ -233,7 +233,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public @Nullable E poll(Duration timeout) throws InterruptedException {
-        return first(pollWithin(1, DeliveryLimits.saturatedNanos(timeout)));
+        return first(pollWithin(1, DurationLimits.saturatedNanos(timeout)));
     }
 
     @Override
@@ -253,7 +253,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
 
     @Override
     public List<E> pollBatch(int max, Duration timeout) throws InterruptedException {
-        return decoded(pollWithin(checkedBatch(max), DeliveryLimits.saturatedNanos(timeout)));
+        return decoded(pollWithin(checkedBatch(max), DurationLimits.saturatedNanos(timeout)));
     }
 
     @Override
@@ -267,7 +267,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> startPoll(int max, Function<List<E>, T> result) {
-        Operation<GridClient.Done, Batch<E>> poll = calls.writing(new QueueAction.Poll(name, max), this::batch);
+        Operation<GridClient.Done, Batch<E>> poll = calls.writeAsync(new QueueAction.Poll(name, max), this::batch);
         PollFuture<T> future = new PollFuture<>(poll);
         Executor callbacks = calls.callbackExecutor();
         var unused = poll.whenComplete((batch, error) -> {
@@ -278,7 +278,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
                     future.deliver(result.apply(batch.elements()));
                 } else {
                     var unusedStage = deadLetters
-                            .keep(batch.undecodable(), batch.elements())
+                            .store(batch.undecodable(), batch.elements())
                             .thenAcceptAsync(future::deliverPartly, callbacks);
                 }
             }
@@ -335,7 +335,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
                 batch.elements(),
                 batch.undecodable().isEmpty()
                         ? null
-                        : deadLetters.keep(batch.undecodable(), List.of()).join());
+                        : deadLetters.store(batch.undecodable(), List.of()).join());
     }
 
     /** Also detects another handle to the same queue. */
@@ -373,7 +373,7 @@ public final class ClusterQueue<E> extends AbstractQueue<E> implements Distribut
     private List<E> decoded(GridClient.Done done) {
         Batch<E> batch = batch(done);
         if (!batch.undecodable().isEmpty()) {
-            throw deadLetters.keep(batch.undecodable(), batch.elements()).join();
+            throw deadLetters.store(batch.undecodable(), batch.elements()).join();
         }
         return batch.elements();
     }

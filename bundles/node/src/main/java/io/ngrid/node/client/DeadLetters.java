@@ -47,13 +47,13 @@ final class DeadLetters {
      * @param decoded the elements of the same poll that were decoded
      * @return the exception to throw to the caller, once the outcome is known; never completes exceptionally
      */
-    CompletableFuture<CodecException> keep(List<Letter> letters, List<?> decoded) {
+    CompletableFuture<CodecException> store(List<Letter> letters, List<?> decoded) {
         CompletableFuture<CodecException> result = new CompletableFuture<>();
         List<byte[]> bodies = letters.stream().map(Letter::body).toList();
         boolean builtIn = client.level() >= FeatureLevel.DELIVERIES;
         String where = builtIn ? "among the dead letters of " + queue : "in queue " + legacy.name();
         CompletableFuture<Boolean> stored = builtIn
-                ? calls.writingInternally(
+                ? calls.writeInternal(
                         new DeliveryAction.AddDeadLetters(queue, bodies, DeliveryAction.shortened(reason(letters))),
                         done -> Failures.expect(Result.Flag.class, done).value())
                 : legacy.offer(bodies);

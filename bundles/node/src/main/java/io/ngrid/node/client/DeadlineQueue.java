@@ -36,7 +36,7 @@ final class DeadlineQueue {
     }
 
     /** Always uses the tree: a distant due time at the tail of the list would keep all later calls out of it. */
-    void move(Pending<?> call, long due) {
+    void reschedule(Pending<?> call, long due) {
         remove(call);
         call.due = due;
         outOfOrder.add(call);
@@ -83,7 +83,7 @@ final class DeadlineQueue {
         return first != null && first.due - now <= 0 ? first : null;
     }
 
-    long earlier(long limit) {
+    long nextDueNanos(long limit) {
         Pending<?> first = first();
         return first != null && first.due - limit < 0 ? first.due : limit;
     }

@@ -51,8 +51,8 @@ final class Deliveries<E> {
             throw new IllegalArgumentException(
                     "max = " + max + " is not allowed: 1 to " + DistributedQueue.MAX_RECEIVE);
         }
-        long leaseNanos = DeliveryLimits.lease(lease);
-        long waitNanos = DeliveryLimits.saturatedNanos(wait);
+        long leaseNanos = DurationLimits.lease(lease);
+        long waitNanos = DurationLimits.saturatedNanos(wait);
         Failures.requireLevel(client, calls.levelInterruptibly(new Query.QueueSize(queue)), "deliveries");
         long deadline = System.nanoTime() + Math.max(0, waitNanos);
         long remaining = waitNanos;
@@ -60,7 +60,7 @@ final class Deliveries<E> {
             if (!awaitPermission(deadline)) {
                 return List.of();
             }
-            DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, guard.allowed(max), leaseNanos);
+            DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, guard.batchSize(max), leaseNanos);
             // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
             GridClient.Done done = calls.receiveWaiting(receive, Math.min(remaining, calls.timeoutNanos()));
             List<Delivery<E>> received = received(done);
@@ -73,11 +73,11 @@ final class Deliveries<E> {
 
     /** Waits until the guard allows a receive. Returns false if the deadline passes first. */
     private boolean awaitPermission(long deadline) throws InterruptedException {
-        Unreadable.Turn decision = guard.awaitTurn(deadline);
-        while (decision == Unreadable.Turn.LOOK && !probe()) {
-            decision = guard.awaitTurn(deadline);
+        Unreadable.Decision decision = guard.awaitDecision(deadline);
+        while (decision == Unreadable.Decision.PROBE && !probe()) {
+            decision = guard.awaitDecision(deadline);
         }
-        return decision != Unreadable.Turn.GIVE_UP;
+        return decision != Unreadable.Decision.TIMED_OUT;
     }
 
     /**
@@ -89,15 +89,15 @@ final class Deliveries<E> {
         long size = Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(queue)))
                 .value();
         if (size == 0) {
-            guard.noneIsThere();
+            guard.onQueueEmpty();
             return true;
         }
-        if (canDecodeAny(0, Unreadable.AHEAD)
-                || size > Unreadable.AHEAD && canDecodeAny(size - NEWEST_SAMPLE, NEWEST_SAMPLE)) {
-            guard.othersAreReadable();
+        if (canDecodeAny(0, Unreadable.PROBE_SIZE)
+                || size > Unreadable.PROBE_SIZE && canDecodeAny(size - NEWEST_SAMPLE, NEWEST_SAMPLE)) {
+            guard.onProbeSucceeded();
             return true;
         }
-        guard.noneIsReadable();
+        guard.onProbeFailed();
         return false;
     }
 
@@ -127,7 +127,7 @@ final class Deliveries<E> {
             try {
                 E element = decoder.decode(done.bodies().get(i), sequence, "received");
                 readable.add(new ClusterDelivery<>(client, calls.timeoutNanos(), id, attempt, element));
-                guard.readable();
+                guard.onDecoded();
             } catch (CodecException e) {
                 if (wasInterrupted(e)) {
                     nackBatch(received, sequence, e);
@@ -173,7 +173,7 @@ final class Deliveries<E> {
 
     /** Fire and forget: if the write fails, the element is redelivered when its lease expires. */
     private void settle(DeliveryAction.Settling action) {
-        var unused = ClusterCalls.writingInternally(client, action, calls.timeoutNanos(), done -> done);
+        var unused = ClusterCalls.writeInternal(client, action, calls.timeoutNanos(), done -> done);
     }
 
     /** Workers ask after every batch, so the local state answers if it shows that batch in flight; a read would wait for pending writes. */

@@ -8,10 +8,10 @@ package io.ngrid.node.client;
  */
 final class Gathering {
     /** With this many calls, every message is well filled without waiting. */
-    static final int FEW = 64;
+    static final int FULL_BATCH_CALLS = 64;
 
     /** With this many bytes, the payload costs more than the message. */
-    static final long FEW_BYTES = 256 << 10;
+    static final long FULL_BATCH_BYTES = 256 << 10;
 
     /** Maximum gap between the calls of two returning threads. */
     static final long GAP_NANOS = 200_000;
@@ -75,7 +75,7 @@ final class Gathering {
      *
      * @param first whether no other call is queued
      */
-    void asked(Pending<?> call, boolean first, long now) {
+    void onSubmitted(Pending<?> call, boolean first, long now) {
         Caller caller = caller(call);
         long longPause = 2 * latencyNanos;
         boolean returns = caller.calls++ == 0 && caller.called;
@@ -92,11 +92,11 @@ final class Gathering {
     }
 
     /** Releases the queued calls immediately. */
-    void hurry() {
+    void release() {
         released = true;
     }
 
-    void ended(Pending<?> call, long now) {
+    void onCompleted(Pending<?> call, long now) {
         Caller caller = caller(call);
         caller.calls--;
         caller.completedNanos = now;
@@ -119,7 +119,7 @@ final class Gathering {
      * @param inFlight number of calls that were sent and have no response
      */
     boolean shouldHold(int queued, long bytes, int inFlight, long now) {
-        released |= queued + inFlight >= FEW || bytes >= FEW_BYTES;
+        released |= queued + inFlight >= FULL_BATCH_CALLS || bytes >= FULL_BATCH_BYTES;
         if (queued == 0 || released) {
             holding = false;
             return false;
@@ -146,7 +146,7 @@ final class Gathering {
     }
 
     /** The earlier of {@code limit} and the end of the current hold. */
-    long earlier(long limit) {
+    long nextDueNanos(long limit) {
         return holding && holdEndNanos - limit < 0 ? holdEndNanos : limit;
     }
 }

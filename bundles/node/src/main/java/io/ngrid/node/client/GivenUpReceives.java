@@ -19,7 +19,7 @@ final class GivenUpReceives {
 
     private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
-    private static final Pending.Owner NO_OWNER = Pending.Owner.unconcerned(0);
+    private static final Pending.Owner NO_OWNER = Pending.Owner.noOp(0);
 
     private record Key(UUID session, long sequence) {}
 
@@ -34,7 +34,7 @@ final class GivenUpReceives {
     }
 
     /** Returns the writes that release the elements of a late response; empty for any other response. */
-    List<PendingWrite> answered(UUID session, long sequence, Result result, long now) {
+    List<PendingWrite> releasesFor(UUID session, long sequence, Result result, long now) {
         String queue = queues.remove(new Key(session, sequence));
         if (queue == null || !(result instanceof Result.Received received)) {
             return List.of();

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param reason the leader's word, or null if there was none
  * @param message one sentence for people
  */
-record LastRefusal(Response.@Nullable Refused reason, String message) {
+record LastRefusal(Response.@Nullable RejectReason reason, String message) {
     static final LastRefusal NONE = new LastRefusal(null, "");
 
     /** Whether it would be the same if the write were sent again soon, so that its caller is told at once. */
     boolean isFinal() {
-        return reason == Response.Refused.STORAGE_FULL;
+        return reason == Response.RejectReason.STORAGE_FULL;
     }
 
     boolean isSome() {
@@ -26,13 +26,13 @@ record LastRefusal(Response.@Nullable Refused reason, String message) {
     }
 
     NotExecutedException exception() {
-        if (reason == Response.Refused.OVERLOADED) {
+        if (reason == Response.RejectReason.OVERLOADED) {
             return new OverloadedException("not executed: " + message);
         }
-        if (reason == Response.Refused.CLOSED) {
+        if (reason == Response.RejectReason.CLOSED) {
             return new NodeClosedException("not executed: " + message);
         }
-        if (reason == Response.Refused.STORAGE_FULL) {
+        if (reason == Response.RejectReason.STORAGE_FULL) {
             return new StorageFullException("not executed: " + message);
         }
         return new NoQuorumException("not executed: " + message);

@@ -40,7 +40,7 @@ final class LetterQueue {
 
     /** Appends elements. The result is false if the queue is full. */
     CompletableFuture<Boolean> offer(List<byte[]> bodies) {
-        return calls.writingInternally(
+        return calls.writeInternal(
                 new QueueAction.Offer(name, bodies),
                 done -> Failures.expect(Result.Flag.class, done).value());
     }

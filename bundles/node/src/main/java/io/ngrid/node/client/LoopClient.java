@@ -62,18 +62,18 @@ public final class LoopClient implements GridClient {
     private final @Nullable CallbackExecutor callbacks;
     private final Pending.Owner owner = new Pending.Owner() {
         @Override
-        public void ended(Pending<?> call) {
-            limiter.giveBack(call.bytes());
+        public void onCompleted(Pending<?> call) {
+            limiter.release(call.bytes());
         }
 
         @Override
-        public void cancelled(Pending<?> call) {
+        public void onCancelled(Pending<?> call) {
             inbox.cancel(call);
         }
 
         @Override
-        public void unclaimed(QueueAction.Poll poll, Done done) {
-            UnclaimedElements.keep(LoopClient.this, inbox.state(), poll, done);
+        public void onUnclaimed(QueueAction.Poll poll, Done done) {
+            UnclaimedElements.store(LoopClient.this, inbox.state(), poll, done);
         }
 
         @Override
@@ -250,7 +250,7 @@ public final class LoopClient implements GridClient {
             long maxWaitNanos = onCallbackThread() || CallbackExecutor.isCallbackThread()
                     ? 0
                     : call.definiteDeadline() - nanoTime.getAsLong();
-            if (!limiter.take(call.bytes(), maxWaitNanos, interruptible)) {
+            if (!limiter.acquire(call.bytes(), maxWaitNanos, interruptible)) {
                 return CompletableFuture.failedFuture(
                         new OverloadedException("not executed: too many operations are pending on this node"));
             }
@@ -259,7 +259,7 @@ public final class LoopClient implements GridClient {
             return CompletableFuture.failedFuture(new CancellationException("interrupted before it was sent"));
         }
         if (!inbox.submit(call)) {
-            limiter.giveBack(call.bytes());
+            limiter.release(call.bytes());
             return CompletableFuture.failedFuture(new NodeClosedException("not executed: the node is closed"));
         }
         return call;

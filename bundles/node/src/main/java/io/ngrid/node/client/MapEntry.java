@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /** A copy of an entry as it was read. {@link #setValue} writes through to the map. */
 final class MapEntry<K, V> implements Map.Entry<K, V> {
     private final ClusterMap<K, V> map;
-    private final MapPages.Stored stored;
+    private final MapPages.StoredEntry stored;
     private final K key;
     private V value;
 
-    MapEntry(ClusterMap<K, V> map, MapPages.Stored stored) {
+    MapEntry(ClusterMap<K, V> map, MapPages.StoredEntry stored) {
         this.map = map;
         this.stored = stored;
         this.key = map.payloads().decodeKey(stored.key);

@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
  * <p>The leader's pages cannot provide that for a map of several pages, because a version does not distinguish a new key from an updated
  * one. Such a map is read from this node's immutable state. Only a lagging node pages through the leader's current entries.
  */
-final class MapPages implements Iterator<MapPages.Stored> {
+final class MapPages implements Iterator<MapPages.StoredEntry> {
     private static final int PAGE = 1_000;
 
     /** No version of the leader cuts a page short before it reaches this size. */
     private static final long PAGE_BYTES = 1 << 20;
 
     /** An entry in its stored form. The stored key bytes are reused, because a decoded key may encode differently. */
-    static final class Stored {
+    static final class StoredEntry {
         final byte[] key;
         byte[] value;
         /** 0 if unknown, for example after {@code setValue}. */
         long version;
 
-        private Stored(byte[] key, byte[] value, long version) {
+        private StoredEntry(byte[] key, byte[] value, long version) {
             this.key = key;
             this.value = value;
             this.version = version;
@@ -70,12 +70,12 @@ final class MapPages implements Iterator<MapPages.Stored> {
     }
 
     @Override
-    public Stored next() {
+    public StoredEntry next() {
         if (!hasNext()) {
             throw new NoSuchElementException("the end of map " + map);
         }
         int index = position++;
-        return new Stored(
+        return new StoredEntry(
                 page.keys().get(index),
                 page.values().get(index),
                 page.versions().get(index));

@@ -61,7 +61,7 @@ final class MapPayloads<K, V> {
 
     /** Decodes the value that a write replaced. If that fails, the exception states whether the write took effect. */
     @Nullable
-    V decodeFormer(Result.Previous previous) {
+    V decodePrevious(Result.Previous previous) {
         byte[] bytes = previous.value();
         if (bytes == null) {
             return null;
@@ -85,24 +85,24 @@ final class MapPayloads<K, V> {
         }
     }
 
-    Sought sought(Object value) {
-        return new Sought(Objects.requireNonNull(value, "value"));
+    ValueMatcher matcher(Object value) {
+        return new ValueMatcher(Objects.requireNonNull(value, "value"));
     }
 
     /**
      * Matches stored values against a value by {@code equals} or by their bytes. Callers always get copies, so a value
      * without {@code equals}, such as an array, would otherwise never match.
      */
-    final class Sought {
+    final class ValueMatcher {
         private final Object value;
         private final byte @Nullable [] bytes;
 
-        private Sought(Object value) {
+        private ValueMatcher(Object value) {
             this.value = value;
             this.bytes = encoded(value);
         }
 
-        boolean is(byte @Nullable [] stored) {
+        boolean matches(byte @Nullable [] stored) {
             if (stored == null) {
                 return false;
             }

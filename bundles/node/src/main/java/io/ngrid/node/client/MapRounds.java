@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MapRounds {
     /** The value of a key and its version; null and 0 if the key is absent. */
-    record Present(byte @Nullable [] value, long version) {}
+    record Current(byte @Nullable [] value, long version) {}
 
     private final String map;
     private final ClusterCalls calls;
@@ -28,21 +28,21 @@ final class MapRounds {
         this.deadline = System.nanoTime() + calls.timeoutNanos();
     }
 
-    Present read() {
+    Current read() {
         Answer.Value answer =
                 Failures.expect(Answer.Value.class, calls.read(new Query.Get(map, key), remainingNanos()));
-        return new Present(answer.value(), answer.version());
+        return new Current(answer.value(), answer.version());
     }
 
     /** Puts a value. Returns false if the key was changed concurrently. */
-    boolean put(Present current, byte[] value) {
+    boolean put(Current current, byte[] value) {
         MapAction.Condition condition =
                 current.value() == null ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
         return tryWrite(new MapAction.Put(map, key, value, condition, current.version()));
     }
 
     /** Removes the value, if there is one. Returns false if the key was changed concurrently. */
-    boolean remove(Present current) {
+    boolean remove(Current current) {
         return current.value() == null || tryWrite(new MapAction.Remove(map, key, current.version()));
     }
 

@@ -105,11 +105,11 @@ final class MapViews {
             if (value == null) {
                 return false;
             }
-            MapPayloads<K, V>.Sought matcher = map.payloads().sought(value);
+            MapPayloads<K, V>.ValueMatcher matcher = map.payloads().matcher(value);
             MapPages pages = map.pages();
             while (pages.hasNext()) {
-                MapPages.Stored entry = pages.next();
-                if (matcher.is(entry.value) && map.removeUnchanged(entry)) {
+                MapPages.StoredEntry entry = pages.next();
+                if (matcher.matches(entry.value) && map.removeUnchanged(entry)) {
                     return true;
                 }
             }
@@ -139,7 +139,7 @@ final class MapViews {
             map.clear();
         }
 
-        private V value(MapPages.Stored entry) {
+        private V value(MapPages.StoredEntry entry) {
             return map.payloads().decodeValue(entry.value);
         }
     }
@@ -204,11 +204,11 @@ final class MapViews {
         }
     }
 
-    private static boolean removeMatching(ClusterMap<?, ?> map, Predicate<MapPages.Stored> filter) {
+    private static boolean removeMatching(ClusterMap<?, ?> map, Predicate<MapPages.StoredEntry> filter) {
         boolean removed = false;
         MapPages pages = map.pages();
         while (pages.hasNext()) {
-            MapPages.Stored entry = pages.next();
+            MapPages.StoredEntry entry = pages.next();
             removed |= filter.test(entry) && map.removeUnchanged(entry);
         }
         return removed;
@@ -243,11 +243,12 @@ final class MapViews {
     /** If an element cannot be decoded, {@link #next} throws and moves past it. It can still be removed. */
     private static final class ViewIterator<T> implements Iterator<T> {
         private final MapPages pages;
-        private final Function<MapPages.Stored, T> element;
-        private final Consumer<MapPages.Stored> removal;
-        private MapPages.@Nullable Stored last;
+        private final Function<MapPages.StoredEntry, T> element;
+        private final Consumer<MapPages.StoredEntry> removal;
+        private MapPages.@Nullable StoredEntry last;
 
-        ViewIterator(MapPages pages, Function<MapPages.Stored, T> element, Consumer<MapPages.Stored> removal) {
+        ViewIterator(
+                MapPages pages, Function<MapPages.StoredEntry, T> element, Consumer<MapPages.StoredEntry> removal) {
             this.pages = pages;
             this.element = element;
             this.removal = removal;
@@ -260,7 +261,7 @@ final class MapViews {
 
         @Override
         public T next() {
-            MapPages.Stored entry = pages.next();
+            MapPages.StoredEntry entry = pages.next();
             last = entry;
             return element.apply(entry);
         }

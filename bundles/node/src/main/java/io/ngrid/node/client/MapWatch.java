@@ -169,7 +169,7 @@ public final class MapWatch {
     }
 
     /** Subscribes to the changes that this node applies from now on, except those up to an index. */
-    synchronized Subscription followFromNow(String map, long atLeastAfter, Sink sink) {
+    synchronized Subscription subscribeFromNow(String map, long atLeastAfter, Sink sink) {
         return follow(map, Math.max(atLeastAfter, latest.appliedIndex()), sink);
     }
 

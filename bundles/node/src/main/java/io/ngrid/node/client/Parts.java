@@ -19,7 +19,7 @@ final class Parts {
     }
 
     /** Returns all bodies, followed by the final ones, and resets the assembler. */
-    List<byte[]> with(List<byte[]> last) {
+    List<byte[]> finish(List<byte[]> last) {
         List<byte[]> all = bodies.isEmpty() ? last : new ArrayList<>(bodies);
         if (!bodies.isEmpty()) {
             all.addAll(last);

@@ -15,10 +15,10 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
     /** Is notified of the progress of calls. */
     interface Owner {
         /** Called just before the future completes, on the callback thread or the calling thread. */
-        void ended(Pending<?> call);
+        void onCompleted(Pending<?> call);
 
         /** Called on the caller's thread after it has cancelled the future. */
-        void cancelled(Pending<?> call);
+        void onCancelled(Pending<?> call);
 
         /** The ID of the calling thread. */
         long thread();
@@ -27,16 +27,16 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
          * Called when a poll has removed elements that its caller no longer waits for. Any thread except the event
          * loop.
          */
-        default void unclaimed(QueueAction.Poll poll, GridClient.Done done) {}
+        default void onUnclaimed(QueueAction.Poll poll, GridClient.Done done) {}
 
         /** An owner that ignores all notifications. */
-        static Owner unconcerned(long thread) {
+        static Owner noOp(long thread) {
             return new Owner() {
                 @Override
-                public void ended(Pending<?> call) {}
+                public void onCompleted(Pending<?> call) {}
 
                 @Override
-                public void cancelled(Pending<?> call) {}
+                public void onCancelled(Pending<?> call) {}
 
                 @Override
                 public long thread() {
@@ -77,7 +77,7 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
     Pending<?> dueAfter;
 
     long deadline;
-    boolean over;
+    boolean finished;
 
     Pending(long startNanos, long timeoutNanos, Owner owner) {
         this.thread = owner.thread();
@@ -99,12 +99,12 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
     }
 
     final void succeed(T value) {
-        owner.ended(this);
+        owner.onCompleted(this);
         complete(value);
     }
 
     final void fail(RuntimeException error) {
-        owner.ended(this);
+        owner.onCompleted(this);
         completeExceptionally(error);
     }
 
@@ -118,7 +118,7 @@ public abstract sealed class Pending<T> extends CompletableFuture<T> permits Pen
         boolean wasDone = isDone();
         boolean cancelled = super.cancel(mayInterruptIfRunning);
         if (cancelled && !wasDone) {
-            owner.cancelled(this);
+            owner.onCancelled(this);
         }
         return cancelled;
     }

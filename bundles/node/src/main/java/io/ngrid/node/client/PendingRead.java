@@ -8,11 +8,11 @@ public final class PendingRead extends Pending<GridClient.Read> {
 
     boolean sent;
     /** Whether the leader has rejected it, so that it must be resent. */
-    boolean again;
+    boolean needsResend;
     /** The value of {@code after} in the last request. */
     long sentAfter;
 
-    LastRefusal refusal = LastRefusal.NONE;
+    LastRefusal rejection = LastRefusal.NONE;
 
     PendingRead(Query query, long startNanos, long timeoutNanos, Owner owner) {
         super(startNanos, timeoutNanos, owner);

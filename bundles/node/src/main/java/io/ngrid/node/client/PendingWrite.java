@@ -5,9 +5,9 @@ import io.ngrid.node.command.QueueAction;
 
 /** A write that has not completed, including a poll, receive or offer that waits [S5]. */
 public final class PendingWrite extends Pending<GridClient.Done> {
-    enum Place {
+    enum Phase {
         /** Not sent yet; has no sequence. */
-        LINE,
+        QUEUED,
         /** Sent with its sequence, and not settled. */
         IN_FLIGHT,
         /** Waiting for an element or for free capacity; has no sequence. */
@@ -18,15 +18,15 @@ public final class PendingWrite extends Pending<GridClient.Done> {
     final long waitNanos;
     private final long bytes;
 
-    Place place = Place.LINE;
+    Phase phase = Phase.QUEUED;
     long sequence;
     /** Attempts sent with the current sequence. */
     int attempts;
     /** How many of those attempts the leader has rejected. */
-    int refused;
+    int rejectedAttempts;
 
-    LastRefusal refusal = LastRefusal.NONE;
-    boolean again;
+    LastRefusal rejection = LastRefusal.NONE;
+    boolean needsResend;
     /** Whether the caller has withdrawn it. It then completes as soon as it is known to have no effect. */
     boolean withdrawn;
     /** A poll that has timed out, and stays in flight only to recover the elements that it may have removed [S3]. */
@@ -50,12 +50,12 @@ public final class PendingWrite extends Pending<GridClient.Done> {
     }
 
     /** Prepares a woken call for another proposal, with a new sequence. */
-    void propose(long now, long wakeNumber, long connection) {
+    void prepareRetry(long now, long wakeNumber, long connection) {
         sequence = 0;
         attempts = 0;
-        refused = 0;
-        refusal = LastRefusal.NONE;
-        again = false;
+        rejectedAttempts = 0;
+        rejection = LastRefusal.NONE;
+        needsResend = false;
         wake = wakeNumber;
         wakeConnection = connection;
         deadline = now + timeoutNanos;
@@ -79,7 +79,7 @@ public final class PendingWrite extends Pending<GridClient.Done> {
 
     /** Whether every attempt with its sequence is known not to have been executed [S4]. */
     boolean knownNotExecuted() {
-        return attempts == refused;
+        return attempts == rejectedAttempts;
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class PendingWrite extends Pending<GridClient.Done> {
     /** Passes polled elements that have no caller to the owner. */
     void unclaimed(GridClient.Done done) {
         if (action instanceof QueueAction.Poll poll && !done.bodies().isEmpty()) {
-            owner.unclaimed(poll, done);
+            owner.onUnclaimed(poll, done);
         }
     }
 }

@@ -45,15 +45,15 @@ final class Reads {
         return inFlight.size() < MAX_IN_FLIGHT && (inFlight.isEmpty() || bytes + read.bytes() <= MAX_BYTES);
     }
 
-    int lined() {
+    int queuedCount() {
         return queue.size();
     }
 
-    long linedBytes() {
+    long queuedBytes() {
         return queuedBytes;
     }
 
-    int underWay() {
+    int inFlightCount() {
         return inFlight.size();
     }
 
@@ -83,26 +83,26 @@ final class Reads {
         }
     }
 
-    void refused(PendingRead read, LastRefusal refusal, long now) {
-        read.refusal = refusal;
-        read.again = true;
-        resendTimer.later(now);
+    void onRejected(PendingRead read, LastRefusal refusal, long now) {
+        read.rejection = refusal;
+        read.needsResend = true;
+        resendTimer.scheduleAfterBackoff(now);
     }
 
-    void answered() {
-        resendTimer.succeeded();
+    void resetBackoff() {
+        resendTimer.resetBackoff();
     }
 
     /** Resends all reads in flight, after a change of leader, connection or session. */
-    void sendAll(Window window) {
+    void resendAll(Window window) {
         resendTimer.reset();
         new ArrayList<>(inFlight.values()).forEach(read -> send(read, window));
     }
 
     void tick(Window window, long now) {
-        if (resendTimer.fires(now)) {
+        if (resendTimer.fireIfDue(now)) {
             for (PendingRead read : new ArrayList<>(inFlight.values())) {
-                if (read.again) {
+                if (read.needsResend) {
                     send(read, window);
                 }
             }
@@ -113,7 +113,7 @@ final class Reads {
      * Resends the reads that wait for a sequence which was settled locally. The state machine does not know that yet,
      * so they could wait forever.
      */
-    void closed(long sequence, Window window) {
+    void onSequenceClosed(long sequence, Window window) {
         for (PendingRead read : new ArrayList<>(inFlight.values())) {
             if (read.sentAfter == sequence) {
                 send(read, window);
@@ -121,12 +121,12 @@ final class Reads {
         }
     }
 
-    long earlier(long limit) {
-        return resendTimer.earlier(limit);
+    long nextDueNanos(long limit) {
+        return resendTimer.nextDueNanos(limit);
     }
 
     private void send(PendingRead read, Window window) {
-        read.again = false;
+        read.needsResend = false;
         read.sentAfter = window.highestBefore(read.arrival);
         sender.send(read, read.sentAfter);
     }

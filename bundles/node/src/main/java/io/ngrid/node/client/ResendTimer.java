@@ -12,7 +12,7 @@ final class ResendTimer {
     private long lastFiredNanos;
 
     /** Schedules a resend after the backoff, unless one is already scheduled. */
-    void later(long now) {
+    void scheduleAfterBackoff(long now) {
         if (!scheduled) {
             scheduled = true;
             dueNanos = now + step;
@@ -21,7 +21,7 @@ final class ResendTimer {
     }
 
     /** Schedules an immediate resend, unless the last one is so recent that older responses may still arrive. */
-    void soon(long now) {
+    void scheduleSoon(long now) {
         if (!scheduled) {
             scheduled = true;
             dueNanos = fired && now - lastFiredNanos < FIRST_NANOS ? lastFiredNanos + FIRST_NANOS : now;
@@ -29,7 +29,7 @@ final class ResendTimer {
     }
 
     /** Returns whether the resend is due, and if so stops the timer. */
-    boolean fires(long now) {
+    boolean fireIfDue(long now) {
         if (!scheduled || dueNanos - now > 0) {
             return false;
         }
@@ -39,11 +39,11 @@ final class ResendTimer {
         return true;
     }
 
-    long earlier(long limit) {
+    long nextDueNanos(long limit) {
         return scheduled && dueNanos - limit < 0 ? dueNanos : limit;
     }
 
-    void succeeded() {
+    void resetBackoff() {
         step = FIRST_NANOS;
     }
 

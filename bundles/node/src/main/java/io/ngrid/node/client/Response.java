@@ -55,7 +55,7 @@ public sealed interface Response {
      *
      * @param message a human-readable sentence
      */
-    record NotExecuted(UUID session, long sequence, Refused reason, String message) implements Response {}
+    record NotExecuted(UUID session, long sequence, RejectReason reason, String message) implements Response {}
 
     /**
      * The answer to a read.
@@ -78,7 +78,7 @@ public sealed interface Response {
      * @param read the ID that the proxy has assigned to the read
      * @param message a human-readable sentence
      */
-    record NotAnswered(long read, Refused reason, String message) implements Response {}
+    record NotAnswered(long read, RejectReason reason, String message) implements Response {}
 
     /**
      * Allows one waiting caller to propose its operation again [S5].
@@ -89,7 +89,7 @@ public sealed interface Response {
     record Wake(String queue, boolean room, long wake) implements Response {}
 
     /** The reason for rejecting an attempt. The codes are part of the wire format; never reuse one. */
-    enum Refused {
+    enum RejectReason {
         /** The node is not the leader, or is not ready yet. */
         NOT_LEADER(1),
         /** Fewer than W voters are reachable from the leader [E5]. */
@@ -103,7 +103,7 @@ public sealed interface Response {
 
         private final int code;
 
-        Refused(int code) {
+        RejectReason(int code) {
             this.code = code;
         }
 

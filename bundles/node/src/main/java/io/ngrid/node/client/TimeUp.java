@@ -30,15 +30,15 @@ record TimeUp(@Nullable NodeId leader, String whyNone, boolean opened, LastRefus
                     : new NoQuorumException("not executed: " + leader + " has not opened this node's session");
         }
         PendingWrite ahead = window.get(window.floor());
-        return ahead != null && ahead.refusal.isSome()
-                ? ahead.refusal.exception()
+        return ahead != null && ahead.rejection.isSome()
+                ? ahead.rejection.exception()
                 : new OverloadedException("not executed: " + window.size()
                         + " operations of this node are waiting for the leader's response");
     }
 
     /** A write of which every attempt was refused. */
     NGridException refused(PendingWrite write) {
-        return leader == null ? noLeader() : write.refusal.exception();
+        return leader == null ? noLeader() : write.rejection.exception();
     }
 
     /** A write of which at least one attempt may have been executed. */
@@ -55,8 +55,8 @@ record TimeUp(@Nullable NodeId leader, String whyNone, boolean opened, LastRefus
         if (leader == null) {
             return noLeader();
         }
-        return read.refusal.isSome()
-                ? read.refusal.exception()
+        return read.rejection.isSome()
+                ? read.rejection.exception()
                 : new OperationTimeoutException(
                         "the read was not answered by " + leader + " within " + read.timeoutNanos / MILLI + " ms");
     }

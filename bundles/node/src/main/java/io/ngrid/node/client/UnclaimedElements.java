@@ -28,7 +28,7 @@ final class UnclaimedElements {
     private UnclaimedElements() {}
 
     /** Starts the writes and logs their outcome; {@code state} is the one that this node applied last. */
-    static void keep(GridClient client, @Nullable GridState state, QueueAction.Poll poll, GridClient.Done done) {
+    static void store(GridClient client, @Nullable GridState state, QueueAction.Poll poll, GridClient.Done done) {
         QueueState polled =
                 state == null ? null : state.queues().get(poll.queue()).getOrNull();
         if (polled != null

@@ -8,26 +8,26 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Prevents a consumer that cannot decode anything, perhaps for lack of a class, from turning a whole queue into dead
- * letters [Q15]. After {@value #IN_A_ROW} consecutive failures it probes other elements without receiving them. If one
+ * letters [Q15]. After {@value #FAILURE_THRESHOLD} consecutive failures it probes other elements without receiving them. If one
  * decodes, the elements are at fault and the consumer resumes. Otherwise the consumer is limited to one element a
  * minute, and probes again with backoff. Thread-safe.
  */
 final class Unreadable {
     /** Number of consecutive failures that are blamed on the elements. */
-    static final int IN_A_ROW = 10;
+    static final int FAILURE_THRESHOLD = 10;
 
     /** Additional failures allowed after a successful probe; also the number of elements probed at the head. */
-    static final int AHEAD = 100;
+    static final int PROBE_SIZE = 100;
 
     static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
     static final long MIN_PROBE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     static final long MAX_PROBE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The next step of a caller that wants to receive. */
-    enum Turn {
+    enum Decision {
         RECEIVE,
-        LOOK,
-        GIVE_UP
+        PROBE,
+        TIMED_OUT
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(Unreadable.class);
@@ -35,7 +35,7 @@ final class Unreadable {
     private final String queue;
     private final LongSupplier nanoTime;
     private int failures;
-    private int maxFailures = IN_A_ROW;
+    private int maxFailures = FAILURE_THRESHOLD;
     private String lastError = "";
     private boolean pauseLogged;
     private long nextReceiveNanos;
@@ -51,14 +51,14 @@ final class Unreadable {
         return failures >= maxFailures;
     }
 
-    synchronized void readable() {
+    synchronized void onDecoded() {
         failures = 0;
-        resume(IN_A_ROW);
+        resume(FAILURE_THRESHOLD);
     }
 
     /** A probe has decoded an element, although the last ones received could not be decoded. */
-    synchronized void othersAreReadable() {
-        resume(failures + AHEAD);
+    synchronized void onProbeSucceeded() {
+        resume(failures + PROBE_SIZE);
     }
 
     private void resume(int limit) {
@@ -71,7 +71,7 @@ final class Unreadable {
     }
 
     /** A probe could not decode any element. */
-    synchronized void noneIsReadable() {
+    synchronized void onProbeFailed() {
         if (!pauseLogged && isPaused()) {
             pauseLogged = true;
             LOG.error(
@@ -84,7 +84,7 @@ final class Unreadable {
     }
 
     /** A probe has found the queue empty, so the next element should be probed without delay. */
-    synchronized void noneIsThere() {
+    synchronized void onQueueEmpty() {
         probeSoon(nanoTime.getAsLong());
     }
 
@@ -116,28 +116,28 @@ final class Unreadable {
     }
 
     /** The batch size. After a failure it is limited to the number of elements that may still become dead letters. */
-    synchronized int allowed(int max) {
+    synchronized int batchSize(int max) {
         return failures == 0 ? max : Math.max(1, Math.min(max, maxFailures - failures));
     }
 
     /** Waits until a receive is allowed, a probe is due, or the deadline passes. */
-    synchronized Turn awaitTurn(long deadline) throws InterruptedException {
+    synchronized Decision awaitDecision(long deadline) throws InterruptedException {
         while (isPaused()) {
             long now = nanoTime.getAsLong();
             if (nextProbeNanos - now <= 0) {
                 nextProbeNanos = now + probePauseNanos;
                 probePauseNanos = Math.min(2 * probePauseNanos, MAX_PROBE_PAUSE_NANOS);
-                return Turn.LOOK;
+                return Decision.PROBE;
             }
             if (nextReceiveNanos - now <= 0) {
-                return Turn.RECEIVE;
+                return Decision.RECEIVE;
             }
             if (deadline - now <= 0) {
-                return Turn.GIVE_UP;
+                return Decision.TIMED_OUT;
             }
             long remaining = Math.min(deadline - now, Math.min(nextReceiveNanos, nextProbeNanos) - now);
             TimeUnit.NANOSECONDS.timedWait(this, Math.max(1_000_000, remaining));
         }
-        return Turn.RECEIVE;
+        return Decision.RECEIVE;
     }
 }

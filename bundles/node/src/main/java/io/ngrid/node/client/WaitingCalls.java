@@ -32,7 +32,7 @@ final class WaitingCalls {
      * Appends a call. One that has waited for an element before goes to the front, so that a failed proposal does not
      * cost it its turn. One that waits for capacity goes to the back again, because the next may need less.
      */
-    void join(PendingWrite call) {
+    void add(PendingWrite call) {
         Key key = key(call);
         call.position = call.waitedBefore && !key.room ? --first : ++last;
         call.waitedBefore = true;
@@ -40,7 +40,7 @@ final class WaitingCalls {
         changed.add(key);
     }
 
-    void leave(PendingWrite call) {
+    void remove(PendingWrite call) {
         Key key = key(call);
         TreeMap<Long, PendingWrite> list = lists.get(key);
         if (list == null || list.remove(call.position) != call) {
@@ -59,14 +59,14 @@ final class WaitingCalls {
     }
 
     /** Called for a new connection, on which the leader knows of no waiting calls. */
-    void forgetTold() {
+    void resetReported() {
         reported.clear();
         changed.clear();
         changed.addAll(lists.keySet());
     }
 
     /** Sends the counts that have changed since the last report. */
-    void tell(Consumer<Request> leader) {
+    void reportChanges(Consumer<Request> leader) {
         for (Key key : changed) {
             TreeMap<Long, PendingWrite> list = lists.get(key);
             int waiters = list == null ? 0 : list.size();
@@ -90,7 +90,7 @@ final class WaitingCalls {
     }
 
     /** The result of a call whose wait has expired. */
-    static GridClient.Done vain(PendingWrite call) {
+    static GridClient.Done expiredResult(PendingWrite call) {
         if (waitsForRoom(call)) {
             return FULL;
         }

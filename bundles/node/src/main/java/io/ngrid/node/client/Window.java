@@ -30,7 +30,7 @@ final class Window {
         return next - floor < MAX_OPERATIONS && (size == 0 || bytes + write.bytes() <= MAX_BYTES);
     }
 
-    void enter(PendingWrite write) {
+    void add(PendingWrite write) {
         if (!admits(write)) {
             throw new IllegalStateException(
                     "sequence " + next + " does not fit into the window that starts at " + floor);

@@ -34,7 +34,7 @@ final class Writes {
     }
 
     /** Switches to a new session. Nothing may be in flight; queued writes carry over. */
-    void begin(UUID newSession) {
+    void startSession(UUID newSession) {
         if (window.size() > 0) {
             throw new IllegalStateException(
                     "session " + session + " ends with " + window.size() + " operations in flight");
@@ -47,16 +47,16 @@ final class Writes {
     // ---- queued writes
 
     void add(PendingWrite write) {
-        write.place = PendingWrite.Place.LINE;
+        write.phase = PendingWrite.Phase.QUEUED;
         queue.put(write.arrival, write);
         queuedBytes += write.bytes();
     }
 
-    int lined() {
+    int queuedCount() {
         return queue.size();
     }
 
-    long linedBytes() {
+    long queuedBytes() {
         return queuedBytes;
     }
 
@@ -76,12 +76,12 @@ final class Writes {
     void sendFirst(long connection) {
         PendingWrite write = queue.pollFirstEntry().getValue();
         queuedBytes -= write.bytes();
-        window.enter(write);
-        write.place = PendingWrite.Place.IN_FLIGHT;
+        window.add(write);
+        write.phase = PendingWrite.Phase.IN_FLIGHT;
         send(write, connection);
     }
 
-    void leaveLine(PendingWrite write) {
+    void dequeue(PendingWrite write) {
         if (queue.remove(write.arrival) != write) {
             throw new IllegalStateException("write " + write.id + " is not queued");
         }
@@ -96,66 +96,66 @@ final class Writes {
     }
 
     /** Resends all writes in flight, in order, after a change of leader or connection. */
-    void sendAll(long connection) {
+    void resendAll(long connection) {
         window.from(0).forEach(write -> send(write, connection));
     }
 
     /** Records that an attempt was not executed [S4]. */
-    void refused(PendingWrite write, LastRefusal refusal) {
+    void onRejected(PendingWrite write, LastRefusal refusal) {
         if (write.knownNotExecuted()) {
             throw new IllegalStateException(
                     "sequence " + write.sequence + " was sent " + write.attempts + " times but rejected more often");
         }
-        write.refused++;
-        write.refusal = refusal;
+        write.rejectedAttempts++;
+        write.rejection = refusal;
     }
 
-    void later(PendingWrite write, long now) {
+    void resendLater(PendingWrite write, long now) {
         markForResend(write);
-        resendTimer.later(now);
+        resendTimer.scheduleAfterBackoff(now);
     }
 
     void fillGap(long from, long now) {
         window.from(from).forEach(this::markForResend);
-        resendTimer.soon(now);
+        resendTimer.scheduleSoon(now);
     }
 
     private void markForResend(PendingWrite write) {
-        resendCount += write.again ? 0 : 1;
-        write.again = true;
+        resendCount += write.needsResend ? 0 : 1;
+        write.needsResend = true;
     }
 
     private void clearResendMark(PendingWrite write) {
-        resendCount -= write.again ? 1 : 0;
-        write.again = false;
+        resendCount -= write.needsResend ? 1 : 0;
+        write.needsResend = false;
     }
 
-    void settled(PendingWrite write) {
+    void settle(PendingWrite write) {
         clearResendMark(write);
         window.settle(write);
     }
 
-    void succeeded() {
-        resendTimer.succeeded();
+    void onSuccess() {
+        resendTimer.resetBackoff();
     }
 
     /** Resends the marked writes if the timer is due. */
     void tick(long now, long connection) {
-        if (resendTimer.fires(now)) {
+        if (resendTimer.fireIfDue(now)) {
             for (PendingWrite write : window.from(0)) {
-                if (write.again) {
+                if (write.needsResend) {
                     send(write, connection);
                 }
             }
         }
     }
 
-    void resetBackoff() {
+    void resetTimer() {
         resendTimer.reset();
     }
 
-    long earlier(long limit) {
-        return resendTimer.earlier(limit);
+    long nextDueNanos(long limit) {
+        return resendTimer.nextDueNanos(limit);
     }
 
     private void send(PendingWrite write, long connection) {

@@ -27,7 +27,7 @@ class AbandonedPollsTest {
     }
 
     private void fill(int level) {
-        grid.raise(level);
+        grid.raiseLevel(level);
         queue.offerAll(List.of("a", "b", "c"));
     }
 
@@ -82,7 +82,7 @@ class AbandonedPollsTest {
         fill(FeatureLevel.LATEST);
         grid.loseLeader();
         queue.pollAsync().completeExceptionally(new TimeoutException());
-        grid.findLeader();
+        grid.restoreLeader();
         assertThat(queue).containsExactly("a", "b", "c");
     }
 
@@ -105,7 +105,7 @@ class AbandonedPollsTest {
         timeOutBlockingPoll();
         grid.executeWithoutResponding();
         grid.loseLeader();
-        grid.findLeader();
+        grid.restoreLeader();
         assertQueueAfterRedrive("b", "c", "a");
     }
 
@@ -113,7 +113,7 @@ class AbandonedPollsTest {
     void nextLeaderDoesNotExecuteTimedOutPoll() {
         timeOutBlockingPoll();
         grid.loseLeader();
-        grid.findLeader();
+        grid.restoreLeader();
         grid.silence(false);
         assertThat(queue).containsExactly("a", "b", "c");
     }

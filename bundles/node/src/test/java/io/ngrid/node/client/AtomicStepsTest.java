@@ -29,7 +29,7 @@ class AtomicStepsTest {
 
     @BeforeEach
     void raise() {
-        grid.raise(FeatureLevel.DELIVERIES);
+        grid.raiseLevel(FeatureLevel.DELIVERIES);
     }
 
     @AfterEach
@@ -59,7 +59,7 @@ class AtomicStepsTest {
         assertThat(grid.map("new")).containsEntry("k", "v");
         assertThat(totals).isEmpty();
         assertThat(grid.queue("later")).isEmpty();
-        grid.pass(Duration.ofSeconds(61));
+        grid.advanceLogTime(Duration.ofSeconds(61));
         assertThat(grid.queue("later")).containsExactly("c");
         assertThatThrownBy(order::ack).isInstanceOf(StaleDeliveryException.class);
     }

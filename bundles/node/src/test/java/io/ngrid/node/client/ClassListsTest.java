@@ -103,7 +103,7 @@ class ClassListsTest {
     private List<String> warnings() {
         return log.toString(UTF_8)
                 .lines()
-                .filter(line -> line.contains(ClassLists.class.getSimpleName() + " - "))
+                .filter(line -> line.contains(ClassListResolver.class.getSimpleName() + " - "))
                 .toList();
     }
 
@@ -118,7 +118,7 @@ class ClassListsTest {
     @ParameterizedTest
     @MethodSource("levels")
     void rejectsAnotherClassOrderAtEveryLevel(int level) {
-        grid.raise(level);
+        grid.raiseLevel(level);
         ClusterQueue<Object> openedEarlier = queue(SWAPPED);
         queue(RIGHT).offer(DEBIT);
         map(RIGHT, RIGHT).put(DEBIT, DEBIT);
@@ -162,7 +162,7 @@ class ClassListsTest {
 
     @Test
     void objectDefinedWithoutListAdoptsListOfFirstCodec() {
-        grid.raise();
+        grid.raiseLevel();
         QueueSettings bounded = new QueueSettings("q", "kryo", List.of(), 10, FullPolicy.REJECT);
         definitions.define(new CatalogAction.DefineQueue(bounded, false));
         definitions.define(new CatalogAction.DefineMap(MAP, false));
@@ -179,7 +179,7 @@ class ClassListsTest {
 
     @Test
     void anOpenHandleRecordsItsListInARecreatedQueue() {
-        grid.raise();
+        grid.raiseLevel();
         ClusterQueue<Object> queue = queue(RIGHT);
         queue.offer(DEBIT);
         definitions.deleteQueue("q", true);
@@ -237,7 +237,7 @@ class ClassListsTest {
 
     @Test
     void aNestedClassMayBeSpelledWithADot() {
-        grid.raise();
+        grid.raiseLevel();
         QueueSettings dotted = QUEUE.withClasses(List.of(Debit.class.getCanonicalName()));
         queue(kryo(Debit.class, Credit[].class)).offer(DEBIT);
 
@@ -249,7 +249,7 @@ class ClassListsTest {
 
     @Test
     void aQueueWithDataAndNoListWarnsUntilOneIsSet() {
-        grid.raise();
+        grid.raiseLevel();
         queue(Codecs.bytes()).offer(RIGHT.encode(DEBIT));
         assertThat(queue(RIGHT).peek()).isEqualTo(DEBIT);
         assertThat(queue(RIGHT).peek()).isEqualTo(DEBIT);
@@ -272,7 +272,7 @@ class ClassListsTest {
 
     @Test
     void aMapWithDataAndNoListWarnsUntilOneIsSet() {
-        grid.raise();
+        grid.raiseLevel();
         map(Codecs.bytes(), Codecs.bytes()).put(RIGHT.forKeys().encode(DEBIT), RIGHT.encode(DEBIT));
         ClusterMap<Object, Object> wrong = map(RIGHT, SWAPPED);
         wrong.get(DEBIT);
@@ -298,7 +298,7 @@ class ClassListsTest {
 
     @Test
     void changeWithoutClassesKeepsTheList() {
-        grid.raise();
+        grid.raiseLevel();
         queue(RIGHT).offer(DEBIT);
         map(RIGHT, RIGHT).put(DEBIT, DEBIT);
         QueueSettings bounded = new QueueSettings("q", "kryo", List.of(), 10, FullPolicy.REJECT);
@@ -313,14 +313,14 @@ class ClassListsTest {
     @Test
     void aLaggingNodeWaitsForTheListUntilTheTimeout() {
         queue(RIGHT).offer(DEBIT);
-        grid.believe(QueueSettings.of("other", "string"));
+        grid.fakeLocalQueue(QueueSettings.of("other", "string"));
         assertThatThrownBy(new ClusterQueue<>(QUEUE, SWAPPED, grid.client, 50_000_000)::poll)
                 .isInstanceOf(NotExecutedException.class);
         long reads = grid.count(Request.Read.class);
         CompletableFuture<Boolean> offer = queue(SWAPPED).offerAsync(DEBIT);
         await().until(() -> grid.count(Request.Read.class) > reads + 1);
 
-        grid.pass(Duration.ofMillis(1));
+        grid.advanceLogTime(Duration.ofMillis(1));
 
         assertThatThrownBy(offer::join).hasCauseInstanceOf(ConfigurationException.class);
     }

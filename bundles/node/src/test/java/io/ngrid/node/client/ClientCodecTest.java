@@ -132,7 +132,7 @@ class ClientCodecTest {
     }
 
     private static Response response(Samples samples) {
-        Response.Refused reason = samples.pick(Response.Refused.values());
+        Response.RejectReason reason = samples.pick(Response.RejectReason.values());
         return switch (samples.below(12)) {
             case 0 -> new Response.Opened(samples.uuid());
             case 1 ->

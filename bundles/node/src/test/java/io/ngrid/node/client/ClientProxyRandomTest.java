@@ -58,7 +58,7 @@ class ClientProxyRandomTest {
         private final List<String> issued = new ArrayList<>();
         private final List<UUID> sessions = new ArrayList<>();
         private final int threads;
-        private final Set<String> unclaimed = new HashSet<>();
+        private final Set<String> onUnclaimed = new HashSet<>();
         private boolean expired;
         private boolean recoversAll;
         private boolean connected;
@@ -83,7 +83,7 @@ class ClientProxyRandomTest {
             boolean heal = random.nextBoolean();
             for (int i = 0; i < 3_000; i++) {
                 if (heal && i == 1_500) { // all deadlines have passed; timed-out polls still need a response
-                    cluster.refusePercent = 0;
+                    cluster.rejectPercent = 0;
                 }
                 if (heal && !connected) {
                     connect(true);
@@ -111,7 +111,7 @@ class ClientProxyRandomTest {
             } else if (kind < 89) {
                 disconnect(random.nextBoolean());
             } else if (kind < 93) {
-                cluster.refusePercent = random.nextInt(4) == 0 ? 60 : 0;
+                cluster.rejectPercent = random.nextInt(4) == 0 ? 60 : 0;
             } else if (kind < 95 && !calls.isEmpty()) {
                 Pending<?> call = calls.get(random.nextInt(calls.size()));
                 if (random.nextBoolean()) {
@@ -120,7 +120,7 @@ class ClientProxyRandomTest {
                     proxy.cancel(call, now);
                 }
             } else if (kind < 96) {
-                cluster.wakesExpire();
+                cluster.expireWakes();
             } else if (kind == 96 && random.nextInt(10) == 0) {
                 expired = true;
                 cluster.expire(sessions.get(sessions.size() - 1));
@@ -278,9 +278,9 @@ class ClientProxyRandomTest {
             } else if (isDefinite(write, error)) {
                 assertThat(consumed).as("[S4] not executed: " + error).isEmpty();
             } else if (error instanceof OperationTimeoutException && recoversAll) {
-                assertThat(unclaimed).as("[S3] recovered after a timeout").containsAll(consumed);
+                assertThat(onUnclaimed).as("[S3] recovered after a timeout").containsAll(consumed);
             }
-            assertThat(returned).as("delivered and unclaimed").noneMatch(unclaimed::contains);
+            assertThat(returned).as("delivered and unclaimed").noneMatch(onUnclaimed::contains);
             for (String element : returned) {
                 assertThat(taken.add(element)).as("taken once").isTrue();
             }
@@ -346,18 +346,18 @@ class ClientProxyRandomTest {
         }
 
         @Override
-        public void ended(Pending<?> call) {
+        public void onCompleted(Pending<?> call) {
             completions.merge(call, 1, Integer::sum);
             completionTimes.put(call, now);
         }
 
         @Override
-        public void cancelled(Pending<?> call) {}
+        public void onCancelled(Pending<?> call) {}
 
         @Override
-        public void unclaimed(QueueAction.Poll poll, GridClient.Done done) {
+        public void onUnclaimed(QueueAction.Poll poll, GridClient.Done done) {
             done.bodies()
-                    .forEach(body -> assertThat(unclaimed.add(FakeCluster.text(body)))
+                    .forEach(body -> assertThat(onUnclaimed.add(FakeCluster.text(body)))
                             .as("unclaimed once")
                             .isTrue());
         }

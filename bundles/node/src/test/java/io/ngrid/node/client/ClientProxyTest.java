@@ -12,7 +12,7 @@ import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.api.OverloadedException;
 import io.ngrid.api.SessionExpiredException;
 import io.ngrid.api.StorageFullException;
-import io.ngrid.node.client.Response.Refused;
+import io.ngrid.node.client.Response.RejectReason;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Result;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ class ClientProxyTest {
         script.leader("n3");
         CompletableFuture<?> b = script.offer("b");
         assertThat(script.sent()).containsExactly("open 1 start 5");
-        script.answer(new Response.Opened(session(1)));
+        script.respond(new Response.Opened(session(1)));
         assertThat(script.sent()).containsExactly("write 1 floor 1 offer a", "write 2 floor 1 offer b");
         script.executed(1);
         script.executed(2);
@@ -45,7 +45,7 @@ class ClientProxyTest {
 
     @Test
     void completesLocallyAppliedWriteWithoutResponse() {
-        script.led();
+        script.connected();
         PendingWrite offer = script.offer("a");
         PendingWrite poll = script.poll();
         script.applied(2, 1, new Result.Flag(true));
@@ -59,7 +59,7 @@ class ClientProxyTest {
 
     @Test
     void failsUnexecutedCallsImmediatelyWhenOutOfService() {
-        script.led();
+        script.connected();
         PendingWrite sent = script.offer("a");
         script.noLeader("lost");
         PendingWrite waits = script.offer("b");
@@ -79,19 +79,19 @@ class ClientProxyTest {
     @Test
     void resendsRejectedOrLostOpen() {
         script.leader("n3");
-        script.refused(0, Refused.NO_QUORUM);
+        script.reject(0, RejectReason.NO_QUORUM);
         script.sent();
-        script.pass(100);
+        script.advanceMillis(100);
         assertThat(script.sent()).containsExactly("open 1 start 5");
-        script.pass(999);
+        script.advanceMillis(999);
         assertThat(script.sent()).isEmpty();
-        script.pass(1);
+        script.advanceMillis(1);
         assertThat(script.sent()).containsExactly("open 1 start 5");
     }
 
     @Test
     void requestCarriesFloorAndSettledSequences() {
-        script.led();
+        script.connected();
         script.offer("a");
         script.offer("b");
         script.offer("c");
@@ -107,7 +107,7 @@ class ClientProxyTest {
 
     @Test
     void windowHolds1024WritesAndQueuesTheRest() {
-        script.led();
+        script.connected();
         for (int i = 1; i <= 1_026; i++) {
             script.offer("" + i);
         }
@@ -120,7 +120,7 @@ class ClientProxyTest {
 
     @Test
     void windowHoldsEightMebibytesOrOneLargerWrite() {
-        script.led();
+        script.connected();
         script.offerOfBytes(5 << 20);
         script.offerOfBytes(5 << 20);
         script.offerOfBytes(9 << 20);
@@ -133,7 +133,7 @@ class ClientProxyTest {
 
     @Test
     void readsHaveSeparateLimitOfEightMebibytesOrOneLargerRead() {
-        script.led();
+        script.connected();
         PendingRead first = script.get(3 << 20);
         PendingRead second = script.get(3 << 20);
         PendingRead third = script.get(3 << 20);
@@ -152,7 +152,7 @@ class ClientProxyTest {
 
     @Test
     void resendsUnansweredCallsToNewLeaderInOrder() {
-        script.led();
+        script.connected();
         script.offer("a");
         script.poll();
         script.size();
@@ -174,7 +174,7 @@ class ClientProxyTest {
 
     @Test
     void H34_aRetryKeepsItsSequenceUntilTheDeadline() {
-        script.led();
+        script.connected();
         CompletableFuture<?> offer = script.offer("a");
         for (int i = 0; i < 5; i++) {
             script.leader("n" + i);
@@ -187,13 +187,13 @@ class ClientProxyTest {
 
     @Test
     void releasesElementsOfTimedOutReceive() {
-        script.led();
+        script.connected();
         PendingWrite inTime = script.receive();
         script.received(1, 7);
         script.received(1, 7); // the response to another attempt
         assertThat(inTime).isCompleted();
         PendingWrite late = script.receive();
-        script.pass(ProxyScript.TIMEOUT);
+        script.advanceMillis(ProxyScript.TIMEOUT);
         assertThat(errorOf(late)).isInstanceOf(OutcomeUnknownException.class);
         script.sent();
         script.received(2, 8, 9);
@@ -205,24 +205,24 @@ class ClientProxyTest {
 
     @Test
     void ignoresLateResponsesAndThoseOfOtherSessions() {
-        script.led();
+        script.connected();
         script.executed(1);
         script.gap(1, 1);
-        script.refused(1, Refused.OVERLOADED);
+        script.reject(1, RejectReason.OVERLOADED);
         script.empty(1);
-        script.answer(new Response.Settled(session(1), 1));
-        script.answer(new Response.SessionUnknown(session(7), 1));
-        script.answer(new Response.Answered(1, new Answer.Count(1), List.of()));
-        script.answer(new Response.NotAnswered(1, Refused.NOT_LEADER, ""));
+        script.respond(new Response.Settled(session(1), 1));
+        script.respond(new Response.SessionUnknown(session(7), 1));
+        script.respond(new Response.Answered(1, new Answer.Count(1), List.of()));
+        script.respond(new Response.NotAnswered(1, RejectReason.NOT_LEADER, ""));
         assertThat(script.sent()).isEmpty();
         CompletableFuture<?> offer = script.offer("a");
-        script.answer(new Response.Executed(session(7), 1, new Result.Flag(true), List.of()));
+        script.respond(new Response.Executed(session(7), 1, new Result.Flag(true), List.of()));
         assertThat(offer).isNotDone();
     }
 
     @Test
     void resendsFromStartOfGap() {
-        script.led();
+        script.connected();
         script.offer("a");
         script.offer("b");
         script.offer("c");
@@ -234,7 +234,7 @@ class ClientProxyTest {
 
     @Test
     void coalescesGapResponsesWithOneCause() {
-        script.led();
+        script.connected();
         for (int i = 1; i <= 100; i++) {
             script.offer("" + i);
         }
@@ -243,11 +243,11 @@ class ClientProxyTest {
             script.gap(i, 1);
         }
         assertThat(script.sent()).hasSize(100);
-        script.pass(24);
+        script.advanceMillis(24);
         assertThat(script.sent()).isEmpty();
-        script.pass(1);
+        script.advanceMillis(1);
         assertThat(script.sent()).as("one more resend of the unanswered writes").hasSize(100);
-        script.pass(1_000);
+        script.advanceMillis(1_000);
         assertThat(script.sent()).isEmpty();
     }
 
@@ -255,19 +255,19 @@ class ClientProxyTest {
 
     @Test
     void retriesRejectedWriteWithSameSequenceAndBackoff() {
-        script.led();
+        script.connected();
         script.offer("a");
         script.sent();
         long waited = 0;
         List<Long> times = new ArrayList<>();
-        script.refused(1, Refused.OVERLOADED);
+        script.reject(1, RejectReason.OVERLOADED);
         for (int i = 0; i < 1_000 && times.size() < 7; i++) {
-            script.pass(5);
+            script.advanceMillis(5);
             waited += 5;
             if (!script.sent().isEmpty()) {
                 times.add(waited);
                 waited = 0;
-                script.refused(1, Refused.OVERLOADED);
+                script.reject(1, RejectReason.OVERLOADED);
             }
         }
         assertThat(times).containsExactly(25L, 50L, 100L, 200L, 400L, 400L, 400L);
@@ -275,15 +275,15 @@ class ClientProxyTest {
 
     @Test
     void resendsRejectedWritesInOrderBeforeNewOnes() {
-        script.led();
+        script.connected();
         script.offer("a");
         script.offer("b");
-        script.refused(1, Refused.OVERLOADED);
-        script.refused(2, Refused.OVERLOADED);
+        script.reject(1, RejectReason.OVERLOADED);
+        script.reject(2, RejectReason.OVERLOADED);
         script.sent();
         script.offer("c");
         assertThat(script.sent()).isEmpty();
-        script.pass(25);
+        script.advanceMillis(25);
         assertThat(script.sent())
                 .containsExactly(
                         "write 1 floor 1 resent offer a", "write 2 floor 1 resent offer b", "write 3 floor 1 offer c");
@@ -291,11 +291,11 @@ class ClientProxyTest {
 
     @Test
     void timedOutRejectedWriteDoesNotBlockLaterWrites() {
-        script.led().offer("a", 200);
+        script.connected().offer("a", 200);
         for (int pause : new int[] {25, 50, 100, 30}) {
-            script.refused(1, Refused.OVERLOADED);
+            script.reject(1, RejectReason.OVERLOADED);
             script.sent();
-            script.pass(pause);
+            script.advanceMillis(pause);
         }
         script.offer("b");
         assertThat(script.sent()).singleElement().asString().contains("b");
@@ -303,30 +303,30 @@ class ClientProxyTest {
 
     @Test
     void H34_reportsNotExecutedOnlyIfEveryAttemptWasRejected() {
-        script.led();
+        script.connected();
         CompletableFuture<?> refused = script.offer("a", 1_000);
         CompletableFuture<?> unknown = script.offer("b", 1_000);
         script.noLeader("n3 is gone");
         script.leader("n2");
         // Each write had two attempts. Both attempts of a are rejected, but only the second of b.
-        script.refused(1, Refused.NO_QUORUM);
-        script.refused(1, Refused.NO_QUORUM);
-        script.refused(2, Refused.NO_QUORUM);
+        script.reject(1, RejectReason.NO_QUORUM);
+        script.reject(1, RejectReason.NO_QUORUM);
+        script.reject(2, RejectReason.NO_QUORUM);
         script.noLeader("n2 is gone, too");
-        script.pass(999);
+        script.advanceMillis(999);
         assertThat(errorOf(refused)).isInstanceOf(NoQuorumException.class).hasMessageContaining("n2 is gone, too");
         assertThat(unknown).isNotDone();
-        script.pass(1);
+        script.advanceMillis(1);
         assertThat(errorOf(unknown)).isInstanceOf(OperationTimeoutException.class);
     }
 
     @Test
     void rejectReasonDeterminesExceptionType() {
-        for (Refused reason : Refused.values()) {
-            ProxyScript fresh = new ProxyScript().led();
+        for (RejectReason reason : RejectReason.values()) {
+            ProxyScript fresh = new ProxyScript().connected();
             CompletableFuture<?> offer = fresh.offer("a", 20);
-            fresh.refused(1, reason);
-            fresh.pass(19);
+            fresh.reject(1, reason);
+            fresh.advanceMillis(19);
             assertThat(errorOf(offer))
                     .hasMessageContaining("rejected by the leader")
                     .isInstanceOf(
@@ -342,14 +342,14 @@ class ClientProxyTest {
     /** [D3] Otherwise a node's polls would queue up after its offers, and nothing would free space. */
     @Test
     void failsImmediatelyOnFullStorageUnlessPossiblyExecuted() {
-        script.led();
+        script.connected();
         CompletableFuture<?> offer = script.offer("a", 20);
-        script.refused(1, Refused.STORAGE_FULL);
+        script.reject(1, RejectReason.STORAGE_FULL);
         assertThat(errorOf(offer)).isInstanceOf(StorageFullException.class);
         CompletableFuture<?> unknown = script.offer("b", 20);
         script.noLeader("n2 is gone");
-        script.led();
-        script.refused(2, Refused.STORAGE_FULL);
+        script.connected();
+        script.reject(2, RejectReason.STORAGE_FULL);
         assertThat(unknown).isNotDone();
     }
 
@@ -359,24 +359,24 @@ class ClientProxyTest {
         CompletableFuture<?> write = script.offer("a", 100);
         CompletableFuture<?> read = script.size(100);
         CompletableFuture<?> poll = script.pollWaiting(1);
-        script.pass(94);
+        script.advanceMillis(94);
         assertThat(write).isNotDone();
-        script.pass(1);
+        script.advanceMillis(1);
         assertThat(errorOf(write)).isInstanceOf(NoQuorumException.class).hasMessageContaining("only n1 of n1, n2");
         assertThat(errorOf(read)).isInstanceOf(NoQuorumException.class);
-        script.pass(10_000 - 95);
+        script.advanceMillis(10_000 - 95);
         assertThat(errorOf(poll)).isInstanceOf(NoQuorumException.class);
         assertThat(script.proxy.pendingCount()).isZero();
     }
 
     @Test
     void H02_unansweredCallTimesOutAndClosesItsSequence() {
-        script.led();
+        script.connected();
         CompletableFuture<?> offer = script.offer("a", 1_000);
         CompletableFuture<?> read = script.size(1_000);
-        script.pass(999);
+        script.advanceMillis(999);
         assertThat(offer).isNotDone();
-        script.pass(1);
+        script.advanceMillis(1);
         assertThat(errorOf(offer)).isInstanceOf(OperationTimeoutException.class);
         assertThat(errorOf(read)).isInstanceOf(OperationTimeoutException.class);
         script.offer("b");
@@ -385,12 +385,12 @@ class ClientProxyTest {
 
     @Test
     void reportsFullWindowAsOverload() {
-        script.led();
+        script.connected();
         for (int i = 1; i <= 1_024; i++) {
             script.offer("" + i);
         }
         CompletableFuture<?> late = script.offer("late", 100);
-        script.pass(100);
+        script.advanceMillis(100);
         assertThat(errorOf(late)).isInstanceOf(OverloadedException.class);
     }
 
@@ -398,11 +398,11 @@ class ClientProxyTest {
     void reportsUnopenedSessionAsNoQuorum() {
         script.leader("n3");
         CompletableFuture<?> a = script.offer("a", 100);
-        script.pass(100);
+        script.advanceMillis(100);
         assertThat(errorOf(a)).isInstanceOf(NoQuorumException.class).hasMessageContaining("n3");
-        script.refused(0, Refused.OVERLOADED);
+        script.reject(0, RejectReason.OVERLOADED);
         CompletableFuture<?> b = script.offer("b", 100);
-        script.pass(100);
+        script.advanceMillis(100);
         assertThat(errorOf(b)).isInstanceOf(OverloadedException.class);
     }
 
@@ -410,7 +410,7 @@ class ClientProxyTest {
 
     @Test
     void acceptsReadEmptyForOnlyAttempt() {
-        script.led();
+        script.connected();
         CompletableFuture<GridClient.Done> poll = script.poll();
         script.empty(1);
         assertThat(poll.join().bodies()).isEmpty();
@@ -418,13 +418,13 @@ class ClientProxyTest {
 
     @Test
     void H34_ignoresReadEmptyForResentPoll() {
-        script.led();
+        script.connected();
         CompletableFuture<GridClient.Done> poll = script.poll();
         script.leader("n2");
         script.sent();
         script.empty(1);
         assertThat(poll).isNotDone();
-        script.pass(25);
+        script.advanceMillis(25);
         assertThat(script.sent()).containsExactly("write 1 floor 1 resent poll");
         script.polled(1, "x");
         assertThat(poll.join().bodies()).hasSize(1);
@@ -432,40 +432,40 @@ class ClientProxyTest {
 
     @Test
     void assemblesLargeResultFromParts() {
-        script.led();
+        script.connected();
         CompletableFuture<GridClient.Done> poll = script.poll();
         byte[] a = {1};
         byte[] b = {2};
         byte[] c = {3};
         Result.Polled polled = new Result.Polled(1, List.of(7L, 8L, 9L));
-        script.answer(new Response.Part(session(1), 1, 0, List.of(a)));
+        script.respond(new Response.Part(session(1), 1, 0, List.of(a)));
         script.leader("n2"); // the rest is lost with the connection
-        script.answer(new Response.Part(session(1), 1, 1, List.of(b)));
-        script.answer(new Response.Part(session(1), 1, 0, List.of(a)));
-        script.answer(new Response.Part(session(1), 1, 1, List.of(b)));
+        script.respond(new Response.Part(session(1), 1, 1, List.of(b)));
+        script.respond(new Response.Part(session(1), 1, 0, List.of(a)));
+        script.respond(new Response.Part(session(1), 1, 1, List.of(b)));
         script.sent();
-        script.answer(new Response.Executed(session(1), 1, polled, List.of(c)));
+        script.respond(new Response.Executed(session(1), 1, polled, List.of(c)));
         assertThat(poll.join().bodies()).containsExactly(a, b, c);
         CompletableFuture<GridClient.Done> cut = script.poll();
         script.sent();
-        script.answer(new Response.Part(session(1), 2, 1, List.of(b)));
-        script.answer(new Response.Executed(session(1), 2, polled, List.of(c)));
+        script.respond(new Response.Part(session(1), 2, 1, List.of(b)));
+        script.respond(new Response.Executed(session(1), 2, polled, List.of(c)));
         assertThat(cut).isNotDone();
-        script.pass(25);
+        script.advanceMillis(25);
         assertThat(script.sent()).as("requests the result again").containsExactly("write 2 floor 2 resent poll");
     }
 
     @Test
     void reportsSettledOperationAsOutcomeUnknown() {
-        script.led();
+        script.connected();
         CompletableFuture<?> offer = script.offer("a");
-        script.answer(new Response.Settled(session(1), 1));
+        script.respond(new Response.Settled(session(1), 1));
         assertThat(errorOf(offer)).isInstanceOf(OutcomeUnknownException.class);
     }
 
     @Test
     void sessionExpiryFailsSentWritesAndMovesTheRestToNewSession() {
-        script.led();
+        script.connected();
         List<CompletableFuture<?>> sent = new ArrayList<>();
         for (int i = 1; i <= 1_024; i++) {
             sent.add(script.offer("" + i));
@@ -473,11 +473,11 @@ class ClientProxyTest {
         CompletableFuture<?> unsent = script.offer("unsent");
         CompletableFuture<?> read = script.size();
         script.sent();
-        script.answer(new Response.SessionUnknown(session(1), 1));
+        script.respond(new Response.SessionUnknown(session(1), 1));
         assertThat(sent).allSatisfy(call -> assertThat(errorOf(call)).isInstanceOf(SessionExpiredException.class));
         assertThat(script.sent()).containsExactly("open 2 start 5");
-        script.answer(new Response.SessionUnknown(session(1), 2));
-        script.answer(new Response.Opened(session(2)));
+        script.respond(new Response.SessionUnknown(session(1), 2));
+        script.respond(new Response.Opened(session(2)));
         assertThat(script.sent()).containsExactly("write 1 floor 1 offer unsent", "read 1026 after 1");
         script.executed(1);
         assertThat(unsent).isCompleted();
@@ -488,20 +488,20 @@ class ClientProxyTest {
 
     @Test
     void aReadSeesTheWritesIssuedBeforeIt() {
-        script.led();
+        script.connected();
         script.offer("a");
         script.offer("b");
         script.executed(1);
         CompletableFuture<GridClient.Read> read = script.size();
         script.offer("c");
         assertThat(script.sent()).contains("read 3 after 2");
-        script.answer(new Response.Answered(3, new Answer.Count(2), List.of()));
+        script.respond(new Response.Answered(3, new Answer.Count(2), List.of()));
         assertThat(read.join().answer()).isEqualTo(new Answer.Count(2));
     }
 
     @Test
     void aReadWaitsForTheSequencesOfWritesBeforeIt() {
-        script.led();
+        script.connected();
         for (int i = 1; i <= 1_025; i++) {
             script.offer("" + i);
         }
@@ -513,9 +513,9 @@ class ClientProxyTest {
 
     @Test
     void readIsNotBlockedByLaterWrite() {
-        script.led();
+        script.connected();
         script.offer("a");
-        script.refused(1, Refused.NO_QUORUM);
+        script.reject(1, RejectReason.NO_QUORUM);
         script.sent();
         script.size();
         script.offer("b");
@@ -525,21 +525,21 @@ class ClientProxyTest {
 
     @Test
     void readDoesNotWaitForAbandonedSequence() {
-        script.led();
+        script.connected();
         script.offer("a", 1_000);
         script.size();
         script.sent();
-        script.pass(1_000);
+        script.advanceMillis(1_000);
         assertThat(script.sent()).containsExactly("read 2 after 0");
     }
 
     @Test
     void retriesRejectedRead() {
-        script.led();
+        script.connected();
         script.size();
         script.sent();
-        script.answer(new Response.NotAnswered(1, Refused.NOT_LEADER, "no"));
-        script.pass(25);
+        script.respond(new Response.NotAnswered(1, RejectReason.NOT_LEADER, "no"));
+        script.advanceMillis(25);
         assertThat(script.sent()).containsExactly("read 1 after 0");
         script.leader("n2");
         assertThat(script.sent()).containsExactly("open 1 start 5", "read 1 after 0");
@@ -547,19 +547,19 @@ class ClientProxyTest {
 
     @Test
     void timedOutReadReportsLastRejection() {
-        script.led();
+        script.connected();
         CompletableFuture<?> refused = script.size(1_000);
-        script.answer(new Response.NotAnswered(1, Refused.OVERLOADED, "too much"));
-        script.pass(1_000);
+        script.respond(new Response.NotAnswered(1, RejectReason.OVERLOADED, "too much"));
+        script.advanceMillis(1_000);
         assertThat(errorOf(refused)).isInstanceOf(OverloadedException.class).hasMessageContaining("too much");
     }
 
     @Test
     void limitsReadsInFlightTo1024() {
-        script.led();
+        script.connected();
         LongStream.rangeClosed(1, 1_025).forEach(i -> script.size());
         assertThat(script.sent()).hasSize(1_024);
-        script.answer(new Response.Answered(7, new Answer.Count(0), List.of()));
+        script.respond(new Response.Answered(7, new Answer.Count(0), List.of()));
         assertThat(script.sent()).containsExactly("read 1025 after 0");
     }
 
@@ -567,14 +567,14 @@ class ClientProxyTest {
 
     @Test
     void retireFailsCallsWithoutSequenceAndAwaitsTheRest() {
-        script.led();
+        script.connected();
         CompletableFuture<?> sent = script.offer("a");
         CompletableFuture<?> refused = script.offer("b");
         CompletableFuture<?> waits = script.pollWaiting(60_000);
         script.empty(3);
         CompletableFuture<?> asked = script.pollWaiting(60_000);
         CompletableFuture<?> read = script.size();
-        script.refused(2, Refused.OVERLOADED);
+        script.reject(2, RejectReason.OVERLOADED);
         assertThat(script.sent()).hasSize(6);
 
         script.retire();
@@ -588,7 +588,7 @@ class ClientProxyTest {
         assertThat(errorOf(asked))
                 .as("not executed, so the caller can retry on another node")
                 .isInstanceOf(NodeClosedException.class);
-        script.pass(5_000);
+        script.advanceMillis(5_000);
         assertThat(script.sent())
                 .as("resent in order")
                 .containsExactly("interest elements 0", "write 2 floor 2 closed [3, 4] resent offer b");
@@ -603,16 +603,16 @@ class ClientProxyTest {
         script.retire();
         assertThat(errorOf(unsent)).isInstanceOf(NodeClosedException.class);
         script.leader("n3");
-        script.answer(new Response.Opened(session(1)));
+        script.respond(new Response.Opened(session(1)));
         assertThat(script.sent()).containsExactly("open 1 start 5");
     }
 
     @Test
     void closeFailsEveryCallWithCorrectOutcome() {
-        script.led();
+        script.connected();
         CompletableFuture<?> sent = script.offer("a");
         CompletableFuture<?> refused = script.offer("b");
-        script.refused(2, Refused.OVERLOADED);
+        script.reject(2, RejectReason.OVERLOADED);
         CompletableFuture<?> unsent = script.offer("c");
         CompletableFuture<?> read = script.size();
         script.close();
@@ -626,7 +626,7 @@ class ClientProxyTest {
         script.sent();
         script.executed(1);
         script.leader("n2");
-        script.pass(10_000);
+        script.advanceMillis(10_000);
         assertThat(script.sent()).isEmpty();
         assertThat(script.proxy.pendingCount()).isZero();
     }
@@ -636,15 +636,15 @@ class ClientProxyTest {
         CompletableFuture<?> unsent = script.offer("unsent");
         script.withdraw((Pending<?>) unsent);
         assertThat(unsent).isCancelled();
-        script.led();
+        script.connected();
         PendingWrite sent = script.offer("a");
         PendingWrite refused = script.offer("b");
-        script.refused(2, Refused.OVERLOADED);
+        script.reject(2, RejectReason.OVERLOADED);
         script.withdraw(sent);
         script.withdraw(refused);
         assertThat(sent).isNotDone();
         assertThat(refused).isCancelled();
-        script.refused(1, Refused.OVERLOADED);
+        script.reject(1, RejectReason.OVERLOADED);
         assertThat(sent).isCancelled();
         PendingRead read = script.size();
         script.withdraw(read);
@@ -654,7 +654,7 @@ class ClientProxyTest {
 
     @Test
     void withdrawnCallKeepsResultIfExecuted() {
-        script.led();
+        script.connected();
         PendingWrite poll = script.poll();
         script.withdraw(poll);
         script.polled(1, "x");
@@ -664,17 +664,17 @@ class ClientProxyTest {
     @Test
     @SuppressWarnings("FutureReturnValueIgnored") // the requests are checked
     void timedOutPollKeepsSequenceUntilOneMinuteAfterOutage() {
-        script.led();
+        script.connected();
         script.poll();
         script.noLeader("outage");
-        script.pass(3_600_000);
-        script.led();
-        script.pass(ClientProxy.ORPHAN_NANOS / ProxyScript.MILLI - 10);
+        script.advanceMillis(3_600_000);
+        script.connected();
+        script.advanceMillis(ClientProxy.ORPHAN_NANOS / ProxyScript.MILLI - 10);
         script.size();
         script.offer("a");
-        script.pass(10);
+        script.advanceMillis(10);
         script.offer("b");
-        script.pass(10);
+        script.advanceMillis(10);
         assertThat(script.sent())
                 .containsExactly("read 2 after 0", "write 2 floor 1 offer a", "write 3 floor 2 offer b");
     }

@@ -145,7 +145,7 @@ class ClusterMapTest {
         assertThat(map.keySet()).hasSize(2_500).containsExactlyElementsOf(many.keySet());
         assertThat(map.values()).containsExactlyElementsOf(many.values());
         assertThat(map.entrySet()).containsExactlyElementsOf(many.entrySet());
-        assertThat(grid.seen.stream()
+        assertThat(grid.sentRequests.stream()
                         .filter(request -> request instanceof Request.Read read
                                 && read.query() instanceof Query.MapPage page
                                 && page.max() == 1_000)
@@ -183,7 +183,7 @@ class ClusterMapTest {
         }
         bytes.putAll(many);
         bytes.putAll(Map.of());
-        assertThat(grid.seen.stream()
+        assertThat(grid.sentRequests.stream()
                         .filter(request ->
                                 request instanceof Request.Write write && write.action() instanceof MapAction.PutAll)
                         .count())

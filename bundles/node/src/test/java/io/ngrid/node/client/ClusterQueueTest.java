@@ -113,14 +113,14 @@ class ClusterQueueTest {
 
     @Test
     void proposesCreationWhenOnlyLocalStateHasQueue() {
-        grid.believe(OneNodeGrid.settings(queue.name(), Long.MAX_VALUE));
+        grid.fakeLocalQueue(OneNodeGrid.settings(queue.name(), Long.MAX_VALUE));
         assertThat(queue.offer("a")).isTrue();
         assertThat(creations()).hasSize(1);
         assertThat(queue.poll()).isEqualTo("a");
     }
 
     private List<Request> creations() {
-        return grid.seen.stream()
+        return grid.sentRequests.stream()
                 .filter(request -> request.toString().contains("CreateQueue"))
                 .toList();
     }
@@ -161,7 +161,7 @@ class ClusterQueueTest {
     @Test
     void handleSurvivesDeletionAndRecreation() throws Exception {
         Definitions definitions = new Definitions(grid.client, grid.timeoutNanos);
-        grid.raise();
+        grid.raiseLevel();
         queue.offer("a");
         assertThatThrownBy(() -> definitions.deleteQueue(queue.name(), false))
                 .isInstanceOf(NotExecutedException.class)
@@ -189,7 +189,7 @@ class ClusterQueueTest {
 
     @Test
     void redriveDoesNotCreateLegacyDeadLetterQueue() {
-        grid.raise(FeatureLevel.BATCHES); // from the next level on, every queue has a dead-letter queue
+        grid.raiseLevel(FeatureLevel.BATCHES); // from the next level on, every queue has a dead-letter queue
         queue.offer("a");
         assertThat(queue.redrive(10)).isZero();
         assertThat(grid.state().queues().keySet()).containsExactly(queue.name());
@@ -197,7 +197,7 @@ class ClusterQueueTest {
 
     @Test
     void waitingCallFailsWhenQueueIsDeleted() throws Exception {
-        grid.raise();
+        grid.raiseLevel();
         queue.offer("a");
         queue.poll();
         CompletableFuture<String> waiting = CompletableFuture.supplyAsync(() -> {
@@ -234,7 +234,7 @@ class ClusterQueueTest {
             ClusterQueue<String> byName = new ClusterQueue<>(
                     QueueSettings.of("q", "string"), Codecs.string(), leaderless.client, leaderless.timeoutNanos);
             assertThatThrownBy(byName::poll).isInstanceOf(NoQuorumException.class);
-            leaderless.findLeader();
+            leaderless.restoreLeader();
             assertThat(byName.poll()).isNull();
         }
     }
@@ -451,7 +451,7 @@ class ClusterQueueTest {
                 .hasMessageContaining("kept in queue q.dlq");
         assertThat(grid.bytesQueue("q.dlq")).containsExactly(bytes("bad 1"), bytes("bad 2"));
 
-        grid.raise();
+        grid.raiseLevel();
         assertThat(reader.redrive(1)).isEqualTo(1);
         assertThat(reader.redrive(10)).isEqualTo(1);
         assertThat(reader.redrive(10)).isZero();
@@ -509,7 +509,7 @@ class ClusterQueueTest {
             grid.queue(longest + end, 10).offer("bad " + end);
             assertThatThrownBy(longNamed::poll).hasMessageContaining("kept in queue nnn");
         }
-        grid.raise();
+        grid.raiseLevel();
         assertThat(grid.queue(longest + "1", 10).redrive(10)).isEqualTo(1);
         assertThat(grid.queue(longest + "1", 10).poll()).isEqualTo("bad 1");
     }
@@ -615,11 +615,11 @@ class ClusterQueueTest {
 
             assertThatThrownBy(q::size).isInstanceOf(NoQuorumException.class);
             assertThatThrownBy(q::take).isInstanceOf(NoQuorumException.class);
-            faulty.findLeader();
-            faulty.refuse(true);
+            faulty.restoreLeader();
+            faulty.rejectWrites(true);
             assertThatThrownBy(() -> q.offer("b")).isInstanceOf(NoQuorumException.class);
             assertThat(q.size()).as("reads still work").isEqualTo(1);
-            faulty.refuse(false);
+            faulty.rejectWrites(false);
             faulty.silence(true);
             assertThatThrownBy(() -> q.offer("b"))
                     .isInstanceOf(OperationTimeoutException.class)
@@ -639,7 +639,7 @@ class ClusterQueueTest {
             slow.expireUnansweredCalls(true);
             ClusterQueue<String> q = slow.queue("q");
             assertThatThrownBy(() -> q.offer("a")).isInstanceOf(NoQuorumException.class);
-            slow.findLeader();
+            slow.restoreLeader();
             assertThat(q.offer("a")).isTrue();
         }
     }

@@ -23,12 +23,12 @@ class DeadlineQueueTest {
             long now = START + step;
             long due = now + random.nextInt(10);
             if (model.isEmpty() || random.nextInt(5) < 2) {
-                Pending<?> call = new PendingRead(new Query.MapSize("prices"), now, 1, Pending.Owner.unconcerned(1));
+                Pending<?> call = new PendingRead(new Query.MapSize("prices"), now, 1, Pending.Owner.noOp(1));
                 call.id = step;
                 queue.add(call, due);
                 model.add(call);
             } else if (random.nextInt(3) == 0) {
-                queue.move(model.get(random.nextInt(model.size())), due);
+                queue.reschedule(model.get(random.nextInt(model.size())), due);
             } else {
                 queue.remove(model.remove(random.nextInt(model.size())));
             }
@@ -38,7 +38,7 @@ class DeadlineQueueTest {
             assertThat(queue.all()).isEqualTo(model);
             assertThat(queue.size()).isEqualTo(model.size());
             long first = model.isEmpty() ? now + 10 : model.get(0).due;
-            assertThat(queue.earlier(now + 10)).isEqualTo(first);
+            assertThat(queue.nextDueNanos(now + 10)).isEqualTo(first);
             assertThat((Object) queue.firstDue(now)).isSameAs(first - now <= 0 ? model.get(0) : null);
         }
     }

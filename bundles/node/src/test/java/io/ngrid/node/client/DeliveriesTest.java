@@ -35,7 +35,7 @@ class DeliveriesTest {
 
     @BeforeEach
     void raise() {
-        grid.raise(FeatureLevel.DELIVERIES);
+        grid.raiseLevel(FeatureLevel.DELIVERIES);
     }
 
     @AfterEach
@@ -66,12 +66,12 @@ class DeliveriesTest {
     void elementReturnsToItsPositionWhenLeaseExpires() throws Exception {
         queue.offerAll(List.of("a", "b"));
         Delivery<String> late = receive();
-        grid.pass(LEASE.minusSeconds(1));
+        grid.advanceLogTime(LEASE.minusSeconds(1));
         assertThat(queue).containsExactly("b");
         late.extend(LEASE);
-        grid.pass(LEASE.minusSeconds(1));
+        grid.advanceLogTime(LEASE.minusSeconds(1));
         assertThat(queue).containsExactly("b");
-        grid.pass(Duration.ofSeconds(2));
+        grid.advanceLogTime(Duration.ofSeconds(2));
         assertThat(queue).containsExactly("a", "b");
         late.nack();
         late.release();
@@ -94,7 +94,7 @@ class DeliveriesTest {
         assertThat(again.attempt()).isEqualTo(2);
         again.nack(Duration.ofMinutes(1));
         assertThat(queue.receive(NONE, LEASE)).isEmpty();
-        grid.pass(Duration.ofSeconds(61));
+        grid.advanceLogTime(Duration.ofSeconds(61));
         assertThat(receive().attempt()).isEqualTo(3);
     }
 
@@ -237,13 +237,13 @@ class DeliveriesTest {
         ClusterQueue<String> consumer = incompatibleConsumer();
         assertThat(consumer.receive(30, NONE, LEASE)).isEmpty();
         assertThat(consumer.receive(30, Duration.ofMillis(10), LEASE)).isEmpty();
-        assertThat(queue.deadLetters(0, 100)).hasSize(Unreadable.IN_A_ROW);
+        assertThat(queue.deadLetters(0, 100)).hasSize(Unreadable.FAILURE_THRESHOLD);
         assertThat(queue.size()).isEqualTo(20);
     }
 
     @Test
     void manyBadElementsDoNotDelayGoodOne() throws Exception {
-        for (int bad : new int[] {Unreadable.IN_A_ROW, 35, 350}) {
+        for (int bad : new int[] {Unreadable.FAILURE_THRESHOLD, 35, 350}) {
             for (int i = 0; i < bad; i++) {
                 queue.offer("x" + i);
             }
@@ -260,7 +260,7 @@ class DeliveriesTest {
     @Test
     void receivesGoodElementSoonAfterRunOfBadOnes() throws Exception {
         ClusterQueue<String> consumer = incompatibleConsumer();
-        for (int i = 0; i < Unreadable.IN_A_ROW; i++) {
+        for (int i = 0; i < Unreadable.FAILURE_THRESHOLD; i++) {
             queue.offer("x" + i);
         }
         assertThat(consumer.receive(NONE, LEASE)).isEmpty();
@@ -278,7 +278,7 @@ class DeliveriesTest {
             queue.offer("x" + i);
         }
         assertThat(consumer.receive(30, Duration.ofMillis(400), LEASE)).isEmpty();
-        assertThat(queue.deadLetters(0, 100)).hasSize(Unreadable.IN_A_ROW);
+        assertThat(queue.deadLetters(0, 100)).hasSize(Unreadable.FAILURE_THRESHOLD);
         queue.offer("a");
         assertThat(consumer.receive(LONG, LEASE).orElseThrow().element()).isEqualTo("a");
     }
@@ -298,7 +298,7 @@ class DeliveriesTest {
         assertThat(queue.offerDelayed("a", Duration.ofMinutes(1))).isTrue();
         queue.offer("b");
         assertThat(queue).containsExactly("b");
-        grid.pass(Duration.ofSeconds(61));
+        grid.advanceLogTime(Duration.ofSeconds(61));
         assertThat(queue).containsExactly("a", "b");
         assertThat(queue.offerDelayed("c", NONE)).isTrue();
         assertThat(queue).containsExactly("a", "b", "c");

@@ -61,7 +61,7 @@ final class FakeCluster {
     final Map<String, String> polled = new HashMap<>();
     final Set<String> executed = new LinkedHashSet<>();
     final Map<Long, Set<String>> readSaw = new HashMap<>();
-    int refusePercent;
+    int rejectPercent;
 
     FakeCluster(Random random) {
         this.random = random;
@@ -80,7 +80,7 @@ final class FakeCluster {
     void handle() {
         Request request = requests.poll();
         if (request instanceof Request.Open open) {
-            if (random.nextInt(100) >= refusePercent) {
+            if (random.nextInt(100) >= rejectPercent) {
                 propose(new Proposed(
                         open.session(),
                         0,
@@ -90,8 +90,8 @@ final class FakeCluster {
         } else if (request instanceof Request.Write write) {
             handle(write);
         } else if (request instanceof Request.Read read) {
-            if (random.nextInt(100) < refusePercent) {
-                responses.add(new Response.NotAnswered(read.read(), Response.Refused.OVERLOADED, "injected"));
+            if (random.nextInt(100) < rejectPercent) {
+                responses.add(new Response.NotAnswered(read.read(), Response.RejectReason.OVERLOADED, "injected"));
             } else {
                 reads.add(read);
             }
@@ -104,9 +104,9 @@ final class FakeCluster {
     }
 
     private void handle(Request.Write write) {
-        if (random.nextInt(100) < refusePercent) {
+        if (random.nextInt(100) < rejectPercent) {
             wakes.remove(write.wake());
-            Response.Refused[] reasons = Response.Refused.values();
+            Response.RejectReason[] reasons = Response.RejectReason.values();
             responses.add(new Response.NotExecuted(
                     write.session(), write.sequence(), reasons[random.nextInt(reasons.length)], "injected"));
         } else if (write.action() instanceof QueueAction.Poll
@@ -231,7 +231,7 @@ final class FakeCluster {
         }
     }
 
-    void wakesExpire() {
+    void expireWakes() {
         wakes.clear();
     }
 
@@ -268,7 +268,7 @@ final class FakeCluster {
 
     /** Handles and commits all outstanding requests. */
     void drain() {
-        refusePercent = 0;
+        rejectPercent = 0;
         while (!requests.isEmpty() || !proposed.isEmpty()) {
             handle();
             commit();

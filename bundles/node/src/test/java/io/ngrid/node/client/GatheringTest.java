@@ -20,7 +20,7 @@ class GatheringTest {
 
     @BeforeEach
     void threeThreadsAreBusy() {
-        script.led();
+        script.connected();
         makeBusy(3);
     }
 
@@ -32,9 +32,9 @@ class GatheringTest {
                     offer(thread);
                 }
             }
-            script.passNanos(LATENCY);
+            script.advanceNanos(LATENCY);
             answer(script.sent().size());
-            script.passNanos(PAUSE);
+            script.advanceNanos(PAUSE);
         }
     }
 
@@ -71,11 +71,11 @@ class GatheringTest {
     @Test
     void waitsBrieflyAndOnlyOnceForLateThread() {
         offer(1, 2);
-        script.passNanos(Gathering.GAP_NANOS - 1);
+        script.advanceNanos(Gathering.GAP_NANOS - 1);
         assertThat(sent()).isEmpty();
-        script.passNanos(1);
+        script.advanceNanos(1);
         assertThat(sent()).containsExactly(by(1), by(2));
-        script.passNanos(LATENCY);
+        script.advanceNanos(LATENCY);
         answer(2);
         offer(1, 2);
         assertThat(sent()).containsExactly(by(1), by(2));
@@ -84,10 +84,10 @@ class GatheringTest {
     @Test
     void callMadeWhileOthersAreInFlightJoinsTheirNextBatch() {
         offer(1, 2);
-        script.passNanos(Gathering.GAP_NANOS);
+        script.advanceNanos(Gathering.GAP_NANOS);
         assertThat(sent()).hasSize(2);
         offer(3);
-        script.passNanos(LATENCY / 2);
+        script.advanceNanos(LATENCY / 2);
         assertThat(sent()).isEmpty();
         answer(2);
         assertThat(sent()).isEmpty();
@@ -98,10 +98,10 @@ class GatheringTest {
     @Test
     void stopsWaitingForSlowResponse() {
         offer(1, 2);
-        script.passNanos(Gathering.GAP_NANOS);
+        script.advanceNanos(Gathering.GAP_NANOS);
         assertThat(sent()).hasSize(2);
         offer(3);
-        script.pass(1);
+        script.advanceMillis(1);
         assertThat(sent()).containsExactly(by(3));
         script.executed(sequence + 3);
         offer(3);
@@ -122,11 +122,11 @@ class GatheringTest {
     void stopsHoldingThreadsThatSlowDown() {
         for (int i = 0; i < 10; i++) {
             offer(1, 2);
-            script.passNanos(i < 5 ? Gathering.GAP_NANOS : 0);
+            script.advanceNanos(i < 5 ? Gathering.GAP_NANOS : 0);
             assertThat(sent()).as("calls sent in round " + i).hasSize(2);
-            script.passNanos(LATENCY);
+            script.advanceNanos(LATENCY);
             answer(2);
-            script.pass(2);
+            script.advanceMillis(2);
         }
         offer(1);
         assertThat(sent()).containsExactly(by(1));
@@ -149,9 +149,9 @@ class GatheringTest {
     void waitingForElementsDoesNotCountAsLatency() {
         for (int i = 0; i < 200; i++) {
             PendingWrite poll = script.pollWaiting(1_000);
-            script.pass(1);
+            script.advanceMillis(1);
             script.empty(++sequence);
-            script.pass(10);
+            script.advanceMillis(10);
             script.wake(i + 1);
             script.polled(++sequence, "a");
             assertThat(poll).isCompleted();
@@ -162,18 +162,18 @@ class GatheringTest {
 
     @Test
     void sendsLargeElementsImmediately() {
-        assertThat(script.offerOfBytes((int) Gathering.FEW_BYTES, 1)).isNotDone();
+        assertThat(script.offerOfBytes((int) Gathering.FULL_BATCH_BYTES, 1)).isNotDone();
         assertThat(script.sent()).hasSize(1);
     }
 
     @Test
     void sendsFullBatchImmediately() {
-        makeBusy(Gathering.FEW + 1);
-        for (int thread = 1; thread < Gathering.FEW; thread++) {
+        makeBusy(Gathering.FULL_BATCH_CALLS + 1);
+        for (int thread = 1; thread < Gathering.FULL_BATCH_CALLS; thread++) {
             offer(thread);
         }
         assertThat(sent()).isEmpty();
-        offer(Gathering.FEW);
-        assertThat(sent()).hasSize(Gathering.FEW);
+        offer(Gathering.FULL_BATCH_CALLS);
+        assertThat(sent()).hasSize(Gathering.FULL_BATCH_CALLS);
     }
 }

@@ -100,7 +100,7 @@ class InterruptionTest {
     @Test
     void H44_aCallThatIsKnownNotExecutedIsInterrupted() {
         queue.offer("a");
-        grid.refuse(true);
+        grid.rejectWrites(true);
         Caller rejected = new Caller(() -> {
             queue.put("b");
             return null;
@@ -108,13 +108,13 @@ class InterruptionTest {
         await().until(() -> grid.pending() == 1);
         rejected.thread.interrupt();
         assertThat(rejected.outcome()).isInstanceOf(InterruptedException.class);
-        grid.refuse(false);
+        grid.rejectWrites(false);
         grid.loseLeader();
         Caller unsent = new Caller(() -> queue.offer("b", Timeouts.HANG));
         await().until(() -> grid.pending() == 1);
         unsent.thread.interrupt();
         assertThat(unsent.outcome()).isInstanceOf(InterruptedException.class);
-        grid.findLeader();
+        grid.restoreLeader();
         assertThat(queue.size()).isEqualTo(1);
     }
 

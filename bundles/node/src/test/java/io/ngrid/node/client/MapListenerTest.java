@@ -77,7 +77,7 @@ class MapListenerTest {
 
     @Test
     void resumesFromIndex() throws InterruptedException {
-        grid.raise(FeatureLevel.DELIVERIES);
+        grid.raiseLevel(FeatureLevel.DELIVERIES);
         map.put("a", "1");
         map.put("b", "1");
         long index;
@@ -139,7 +139,7 @@ class MapListenerTest {
 
     @Test
     void anIndexAheadOfTheClusterResets() throws InterruptedException {
-        grid.raise();
+        grid.raiseLevel();
         map.put("a", "1");
         MapSubscription subscription = map.addListener(listener, 1_000);
         map.put("b", "1");
@@ -149,7 +149,7 @@ class MapListenerTest {
 
     @Test
     void anIndexAheadOfALaggingNodeDoesNotReset() throws InterruptedException {
-        grid.raise();
+        grid.raiseLevel();
         map.put("a", "1");
         GridState old = grid.state();
         map.put("b", "1");
@@ -161,7 +161,7 @@ class MapListenerTest {
 
     @Test
     void logReplayAfterReopeningIsNotDelivered() throws InterruptedException {
-        grid.raise();
+        grid.raiseLevel();
         map.addListener(listener);
         map.put("a", "1");
         GridState checkpoint = grid.state();
@@ -174,7 +174,7 @@ class MapListenerTest {
 
     @Test
     void aPositionResumesOnlyInItsOwnCluster() throws InterruptedException {
-        grid.raise();
+        grid.raiseLevel();
         map.put("a", "1");
         MapPosition stored;
         try (MapSubscription subscription = map.addListener(listener)) {
@@ -209,7 +209,7 @@ class MapListenerTest {
 
     @Test
     void aMissedDeletionIsDelivered() throws InterruptedException {
-        grid.raise();
+        grid.raiseLevel();
         map.put("a", "1");
         long index = grid.state().appliedIndex();
         grid.client

@@ -70,7 +70,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     private boolean rejecting;
     private boolean expiring;
 
-    final List<Request> seen = new ArrayList<>();
+    final List<Request> sentRequests = new ArrayList<>();
     final LoopClient client;
     final MapWatch watch = new MapWatch(NODE.node());
     final long timeoutNanos = Timeouts.HANG.toNanos();
@@ -176,7 +176,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         });
     }
 
-    void refuse(boolean on) {
+    void rejectWrites(boolean on) {
         run(() -> rejecting = on);
     }
 
@@ -187,7 +187,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         });
     }
 
-    void findLeader() {
+    void restoreLeader() {
         run(() -> {
             interest.clear();
             wakes.clear();
@@ -196,17 +196,17 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     /** Raises the cluster to the latest feature level. */
-    void raise() {
-        raise(FeatureLevel.LATEST);
+    void raiseLevel() {
+        raiseLevel(FeatureLevel.LATEST);
     }
 
-    void raise(int level) {
+    void raiseLevel(int level) {
         Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(NODE), 0, level);
         run(() -> applyEntry(EntryKind.CONFIGURATION, alone.encode()));
     }
 
     /** Advances log time. */
-    void pass(Duration time) {
+    void advanceLogTime(Duration time) {
         run(() -> {
             logNanos += time.toNanos();
             applyEntry(EntryKind.TICK, new byte[0]);
@@ -222,7 +222,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     /** Replaces the local state with one that has a queue which the cluster does not know. */
-    void believe(QueueSettings settings) {
+    void fakeLocalQueue(QueueSettings settings) {
         UUID session = new UUID(8, 8);
         Command open = new Command.OpenSession(session, NODE, 1);
         Command create =
@@ -239,7 +239,8 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     long count(Class<? extends Request> type) {
-        return onLoop(grid -> grid.seen.stream().filter(type::isInstance).count());
+        return onLoop(
+                grid -> grid.sentRequests.stream().filter(type::isInstance).count());
     }
 
     private <T> T onLoop(Function<OneNodeGrid, T> task) {
@@ -304,7 +305,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         wakes.remove(write.wake());
         if (rejecting) {
             return new Response.NotExecuted(
-                    write.session(), write.sequence(), Response.Refused.NO_QUORUM, "only n1 is reachable");
+                    write.session(), write.sequence(), Response.RejectReason.NO_QUORUM, "only n1 is reachable");
         }
         Outcome outcome = apply(new Command.Execute(
                 write.session(), write.sequence(), write.floor(), write.closed(), List.of(), write.action()));
@@ -356,7 +357,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
 
     @Override
     public void send(Request request) {
-        seen.add(request);
+        sentRequests.add(request);
         requests.add(request);
     }
 

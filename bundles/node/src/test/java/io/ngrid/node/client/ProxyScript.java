@@ -24,7 +24,7 @@ final class ProxyScript implements ClientProxy.Out {
     /** Monotonic time wraps around soon after the start of each test. */
     private static final long START = Long.MAX_VALUE - 30 * MILLI;
 
-    private static final Pending.Owner NO_OWNER = Pending.Owner.unconcerned(0);
+    private static final Pending.Owner NO_OWNER = Pending.Owner.noOp(0);
 
     private final List<String> sent = new ArrayList<>();
     private int sessions = 1;
@@ -52,12 +52,11 @@ final class ProxyScript implements ClientProxy.Out {
 
     PendingWrite offerOfBytes(int size, int thread) {
         QueueAction.Offer offer = new QueueAction.Offer("q", List.of(new byte[size]));
-        return submit(new PendingWrite(offer, now, 0, TIMEOUT * MILLI, Pending.Owner.unconcerned(thread)));
+        return submit(new PendingWrite(offer, now, 0, TIMEOUT * MILLI, Pending.Owner.noOp(thread)));
     }
 
     PendingWrite offerBy(int thread) {
-        return submit(
-                new PendingWrite(offerOf("by " + thread), now, 0, TIMEOUT * MILLI, Pending.Owner.unconcerned(thread)));
+        return submit(new PendingWrite(offerOf("by " + thread), now, 0, TIMEOUT * MILLI, Pending.Owner.noOp(thread)));
     }
 
     PendingWrite poll() {
@@ -110,9 +109,9 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     /** Connects a leader, opens the session, and clears the recorded requests. */
-    ProxyScript led() {
+    ProxyScript connected() {
         leader("n3");
-        answer(new Response.Opened(session(sessions)));
+        respond(new Response.Opened(session(sessions)));
         sent.clear();
         return this;
     }
@@ -121,7 +120,7 @@ final class ProxyScript implements ClientProxy.Out {
         proxy.leader(null, epoch, why, now);
     }
 
-    void answer(Response response) {
+    void respond(Response response) {
         proxy.received(response, now);
     }
 
@@ -130,7 +129,7 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     void executed(long sequence, Result result) {
-        answer(new Response.Executed(session(sessions), sequence, result, List.of()));
+        respond(new Response.Executed(session(sessions), sequence, result, List.of()));
     }
 
     /** Reports that this node has applied an operation which is on enough disks. */
@@ -141,7 +140,7 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     void polled(long sequence, String element) {
-        answer(new Response.Executed(
+        respond(new Response.Executed(
                 session(sessions),
                 sequence,
                 new Result.Polled(1, List.of(99L)),
@@ -152,7 +151,7 @@ final class ProxyScript implements ClientProxy.Out {
         List<Long> all = Arrays.stream(elements).boxed().toList();
         Result result =
                 new Result.Received(1, 33, all, all.stream().map(element -> 1L).toList());
-        answer(new Response.Executed(
+        respond(new Response.Executed(
                 session(sessions),
                 sequence,
                 result,
@@ -160,31 +159,31 @@ final class ProxyScript implements ClientProxy.Out {
     }
 
     void empty(long sequence) {
-        answer(new Response.ReadEmpty(session(sessions), sequence));
+        respond(new Response.ReadEmpty(session(sessions), sequence));
     }
 
     void full(long sequence) {
         executed(sequence, new Result.Flag(false));
     }
 
-    void refused(long sequence, Response.Refused reason) {
-        answer(new Response.NotExecuted(session(sessions), sequence, reason, "rejected by the leader"));
+    void reject(long sequence, Response.RejectReason reason) {
+        respond(new Response.NotExecuted(session(sessions), sequence, reason, "rejected by the leader"));
     }
 
     void gap(long sequence, long from) {
-        answer(new Response.Gap(session(sessions), sequence, from));
+        respond(new Response.Gap(session(sessions), sequence, from));
     }
 
     void wake(long number) {
-        answer(new Response.Wake("q", false, number));
+        respond(new Response.Wake("q", false, number));
     }
 
     /** Advances the clock, and ticks the proxy at each of its deadlines. */
-    void pass(long millis) {
-        passNanos(millis * MILLI);
+    void advanceMillis(long millis) {
+        advanceNanos(millis * MILLI);
     }
 
-    void passNanos(long nanos) {
+    void advanceNanos(long nanos) {
         long end = now + nanos;
         while (proxy.nextTickNanos() - end <= 0) {
             now = Math.max(0, proxy.nextTickNanos() - now) + now;

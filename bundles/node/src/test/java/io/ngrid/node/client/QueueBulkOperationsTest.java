@@ -64,7 +64,7 @@ class QueueBulkOperationsTest {
 
     @Test
     void iteratorReachesLastElementAcrossGaps() {
-        grid.raise();
+        grid.raiseLevel();
         for (String element : numbers(150)) {
             queue.offer(element);
             queue.offerDelayed("delayed", Duration.ofHours(1));
@@ -114,7 +114,7 @@ class QueueBulkOperationsTest {
     @ParameterizedTest
     @ValueSource(ints = {FeatureLevel.DELIVERIES, FeatureLevel.LATEST})
     void redriveTerminatesWhenWorkerRejectsElementsAgain(int level) {
-        grid.raise(level);
+        grid.raiseLevel(level);
         queue.offerAll(numbers(1_100));
         rejectAll();
         List<String> redriven = new ArrayList<>();
@@ -129,7 +129,7 @@ class QueueBulkOperationsTest {
 
     @Test
     void redriveOmitsDeadLettersAddedBetweenPages() throws Exception {
-        grid.raise();
+        grid.raiseLevel();
         queue.offerAll(numbers(1_001));
         rejectAll();
         queue.offer("later");
@@ -149,7 +149,7 @@ class QueueBulkOperationsTest {
 
     @Test
     void legacyRedriveOmitsLaterDeadLetters() {
-        grid.raise(FeatureLevel.DELIVERIES - 1);
+        grid.raiseLevel(FeatureLevel.DELIVERIES - 1);
         queue.clear();
         ClusterQueue<byte[]> letters = grid.bytesQueue("q.dlq");
         letters.offer(new byte[] {'a'});

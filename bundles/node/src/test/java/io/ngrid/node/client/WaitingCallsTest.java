@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.OperationTimeoutException;
-import io.ngrid.node.client.Response.Refused;
+import io.ngrid.node.client.Response.RejectReason;
 import io.ngrid.node.command.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests calls that wait for an element or for free capacity [S5]. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WaitingCallsTest {
-    private final ProxyScript script = new ProxyScript().led();
+    private final ProxyScript script = new ProxyScript().connected();
 
     @Test
     void pollOfEmptyQueueWaitsForWakeAndProposesAgain() {
@@ -36,7 +36,7 @@ class WaitingCallsTest {
         CompletableFuture<GridClient.Done> offer = script.offerWaiting("a", 5_000);
         script.full(1);
         assertThat(script.sent()).containsExactly("write 1 floor 1 offer a", "interest room 1");
-        script.answer(new Response.Wake("q", true, 3));
+        script.respond(new Response.Wake("q", true, 3));
         script.executed(2);
         assertThat(offer.join().result()).isEqualTo(new Result.Flag(true));
     }
@@ -48,9 +48,9 @@ class WaitingCallsTest {
         CompletableFuture<GridClient.Done> second = script.offerWaiting("b", 5_000);
         script.full(1);
         script.full(2);
-        script.answer(new Response.Wake("q", true, 3));
+        script.respond(new Response.Wake("q", true, 3));
         script.full(3);
-        script.answer(new Response.Wake("q", true, 4));
+        script.respond(new Response.Wake("q", true, 4));
         script.executed(4);
         assertThat(first).isNotDone();
         assertThat(second.join().result()).isEqualTo(new Result.Flag(true));
@@ -114,7 +114,7 @@ class WaitingCallsTest {
         script.empty(1);
         script.full(2);
         script.sent();
-        script.pass(100);
+        script.advanceMillis(100);
         assertThat(poll.join().result()).isEqualTo(new Result.Polled(0, List.of()));
         assertThat(offer.join().result()).isEqualTo(new Result.Flag(false));
         assertThat(script.sent()).containsExactlyInAnyOrder("interest elements 0", "interest room 0");
@@ -125,7 +125,7 @@ class WaitingCallsTest {
         PendingWrite poll = script.pollWaiting(100);
         script.empty(1);
         script.wake(7);
-        script.pass(500);
+        script.advanceMillis(500);
         assertThat(poll).isNotDone();
         script.polled(2, "x");
         assertThat(poll.join().bodies()).hasSize(1);
@@ -136,7 +136,7 @@ class WaitingCallsTest {
         PendingWrite poll = script.pollWaiting(100);
         script.empty(1);
         script.wake(7);
-        script.pass(500);
+        script.advanceMillis(500);
         script.empty(2);
         assertThat(poll.join().bodies()).isEmpty();
     }
@@ -144,7 +144,7 @@ class WaitingCallsTest {
     @Test
     void unansweredProposalTimesOut() {
         PendingWrite poll = script.pollWaiting(100);
-        script.pass(ProxyScript.TIMEOUT);
+        script.advanceMillis(ProxyScript.TIMEOUT);
         assertThat(errorOf(poll)).isInstanceOf(OperationTimeoutException.class);
     }
 
@@ -170,7 +170,7 @@ class WaitingCallsTest {
         PendingWrite poll = script.pollWaiting(5_000);
         script.empty(1);
         script.offer("a");
-        script.refused(2, Refused.OVERLOADED); // blocks the queued writes
+        script.reject(2, RejectReason.OVERLOADED); // blocks the queued writes
         script.wake(7);
         script.sent();
         script.withdraw(poll);

@@ -49,7 +49,7 @@ class WorkersTest {
 
     @BeforeEach
     void create() {
-        grid.raise(FeatureLevel.DELIVERIES);
+        grid.raiseLevel(FeatureLevel.DELIVERIES);
         queue.clear();
     }
 
@@ -96,7 +96,7 @@ class WorkersTest {
 
     private void endRetryDelay() {
         await().until(() -> counts().waiting() == 1);
-        grid.pass(Duration.ofSeconds(2));
+        grid.advanceLogTime(Duration.ofSeconds(2));
     }
 
     private DeliveryListener<String> failingOnceAt(String element) {
@@ -299,7 +299,7 @@ class WorkersTest {
         assertThat(queue.isStrictlyOrdered()).isTrue();
         assertThat(grid.count(Request.Read.class)).isEqualTo(reads);
 
-        grid.believe(QueueSettings.of("jobs", "string"));
+        grid.fakeLocalQueue(QueueSettings.of("jobs", "string"));
         assertThat(queue.isStrictlyOrdered()).isTrue();
     }
 }

@@ -29,7 +29,7 @@ public final class Admission {
      * Acquires capacity for a request, or returns false. One that exceeds the limits is accepted when no other is
      * pending.
      */
-    boolean take(Request request) {
+    boolean tryAcquire(Request request) {
         long size = request.bytes();
         boolean fits =
                 operations == 0 || operations + request.operations() <= maxOperations && bytes + size <= maxBytes;
@@ -40,11 +40,11 @@ public final class Admission {
         return fits;
     }
 
-    void giveBack(Request request) {
-        giveBack(request.operations(), request.bytes());
+    void release(Request request) {
+        release(request.operations(), request.bytes());
     }
 
-    private void giveBack(int count, long size) {
+    private void release(int count, long size) {
         operations -= count;
         bytes -= size;
         if (operations < 0 || bytes < 0) {
@@ -54,10 +54,10 @@ public final class Admission {
     }
 
     /** Releases the capacity of a proposal that was answered or cannot be answered for now. Idempotent. */
-    void giveBack(Proposal proposal) {
-        if (proposal.from != null && proposal.counts) {
-            proposal.counts = false;
-            giveBack(proposal.count, proposal.bytes);
+    void release(Proposal proposal) {
+        if (proposal.from != null && proposal.holdsCapacity) {
+            proposal.holdsCapacity = false;
+            release(proposal.count, proposal.bytes);
         }
     }
 

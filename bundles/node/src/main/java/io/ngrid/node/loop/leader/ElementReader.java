@@ -39,7 +39,7 @@ public final class ElementReader {
     /** Queues with a read-ahead in progress. Event loop only. */
     private final Set<Long> readingAhead = new HashSet<>();
 
-    /** Reads that failed in a shortage [D3]. {@link Answers} bounds their number. Event loop only. */
+    /** Reads that failed in a shortage [D3]. {@link ResponseSender} bounds their number. Event loop only. */
     private final List<Runnable> deferred = new ArrayList<>();
 
     private String shortage = "";

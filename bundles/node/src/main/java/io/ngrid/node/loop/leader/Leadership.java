@@ -3,7 +3,7 @@ package io.ngrid.node.loop.leader;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.client.Request;
 import io.ngrid.node.client.Response;
-import io.ngrid.node.client.Response.Refused;
+import io.ngrid.node.client.Response.RejectReason;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
@@ -137,18 +137,18 @@ public final class Leadership {
     private final long noOpIndex;
     private final Log log;
     private final Out out;
-    private final Answers answers;
-    private final Callers callers = new Callers();
+    private final ResponseSender answers;
+    private final BusiestNodeTracker callers = new BusiestNodeTracker();
 
     /** Their nodes have answered them [R5]. Only where that went wrong, the state still has their results later. */
     private final Deque<Proposal> late = new ArrayDeque<>();
 
     private long tickedNanos;
-    private final Wakes wakes;
+    private final WakeScheduler wakes;
     private final SessionWatch sessions;
     private final Admission admission;
     private final MemoryLimits memory;
-    private final Map<UUID, SessionLine> lines = new HashMap<>();
+    private final Map<UUID, SessionWrites> lines = new HashMap<>();
     private final ProposalGate gate;
     private final Deque<Early> early = new ArrayDeque<>();
     private final Map<UUID, Opening> openings = new LinkedHashMap<>();
@@ -183,34 +183,34 @@ public final class Leadership {
         this.state = state;
         this.log = log;
         this.out = out;
-        this.answers = new Answers(out, bodies, new Answers.Waiting() {
+        this.answers = new ResponseSender(out, bodies, new ResponseSender.ResultRetention() {
             @Override
-            public boolean waits(UUID session, long sequence) {
+            public boolean isAwaited(UUID session, long sequence) {
                 return !ended && Leadership.this.state.hasResult(session, sequence);
             }
 
             @Override
-            public boolean has(Result result) {
+            public boolean hasElements(Result result) {
                 return Leadership.this.state.hasElements(result);
             }
         });
-        this.wakes = new Wakes(wakeLifetimeNanos, out::respond);
+        this.wakes = new WakeScheduler(wakeLifetimeNanos, out::respond);
         this.gate = new ProposalGate(log::room, WAIT_WAKES * wakeLifetimeNanos);
         this.writesAllowed = true;
     }
 
     public void request(Member from, Request request, long now) {
-        gate.time(now);
+        gate.setTime(now);
         if (request instanceof Request.Interest interest) {
-            wakes.interest(from, interest.queue(), interest.room(), interest.waiters());
+            wakes.setInterest(from, interest.queue(), interest.room(), interest.waiters());
             checkWakes(now);
         } else if (request instanceof Request.Decline decline) {
-            wakes.ended(decline.wake());
+            wakes.complete(decline.wake());
             checkWakes(now);
         } else if (!suspended.isEmpty()) {
-            refuse(from, request, Refused.NO_QUORUM, suspended);
-        } else if (!admission.take(request)) {
-            refuse(from, request, Refused.OVERLOADED, OVERLOADED);
+            refuse(from, request, RejectReason.NO_QUORUM, suspended);
+        } else if (!admission.tryAcquire(request)) {
+            refuse(from, request, RejectReason.OVERLOADED, OVERLOADED);
         } else if (ready) {
             serve(from, request, now);
         } else { // clients are served after the no-op has been applied [R2]
@@ -220,7 +220,7 @@ public final class Leadership {
 
     private void checkWakes(long now) {
         if (ready) {
-            wakes.check(state, now);
+            wakes.dispatch(state, now);
         }
     }
 
@@ -246,13 +246,13 @@ public final class Leadership {
     /** A session that is open already costs no entry, so that connections that come and go write nothing. */
     private void open(Member from, Request.Open open) {
         if (from.equals(state.sessionOwner(open.session()))) {
-            admission.giveBack(open);
+            admission.release(open);
             openings.put(open.session(), new Opening(from, state.appliedIndex()));
             answerOpenings();
         } else if (!writesAllowed) {
-            admission.giveBack(open);
-            refuse(from, open, Refused.NO_QUORUM, whyNoWrites);
-        } else if (!gate.isHolding() || gate.admits(from, open)) {
+            admission.release(open);
+            refuse(from, open, RejectReason.NO_QUORUM, whyNoWrites);
+        } else if (!gate.isHolding() || gate.admitOrQueue(from, open)) {
             byte[] payload = CommandCodec.encode(new Command.OpenSession(open.session(), from, open.start()));
             batch.add(new Proposal(from, open.session(), 0, 1, 0, open.bytes(), payload));
         }
@@ -266,7 +266,7 @@ public final class Leadership {
     /** Ends the sessions of nodes that stay away; whether W voters are heard or not [R2]. */
     private void endSessions(long now) {
         for (UUID session : sessions.overdue(state, now)) {
-            batch.add(Proposal.unasked(session, CommandCodec.encode(new Command.CloseSession(session))));
+            batch.add(Proposal.internal(session, CommandCodec.encode(new Command.CloseSession(session))));
         }
         lines.entrySet()
                 .removeIf(entry -> state.sessionOwner(entry.getKey()) == null
@@ -274,13 +274,13 @@ public final class Leadership {
     }
 
     private void write(Member from, Request.Write write) {
-        SessionLine line = lines.computeIfAbsent(write.session(), session -> new SessionLine());
-        line.floor(write.floor());
+        SessionWrites line = lines.computeIfAbsent(write.session(), session -> new SessionWrites());
+        line.advanceFloor(write.floor());
         if (write.sequence() <= line.readUpTo) { // that answer was lost: it takes effect now
             line.readUpTo = write.sequence() - 1;
         }
         if (line.reading) {
-            line.held.add(new SessionLine.Held(from, write));
+            line.held.add(new SessionWrites.Held(from, write));
         } else {
             take(from, write, line);
         }
@@ -289,18 +289,18 @@ public final class Leadership {
     /** A batch goes into the log as it came, unless something has to be said to one of its writes. */
     private void write(Member from, Request.Batch several) {
         Command.Batch command = several.command();
-        SessionLine line = lines.computeIfAbsent(command.session(), session -> new SessionLine());
-        line.floor(command.floor());
+        SessionWrites line = lines.computeIfAbsent(command.session(), session -> new SessionWrites());
+        line.advanceFloor(command.floor());
         boolean isInTurn = !line.reading && command.first() > line.readUpTo;
         if (!isInTurn || !command.steps().stream().allMatch(step -> isProposed(step.action(0)))) {
             several.writes().forEach(write -> write(from, write));
-        } else if (gate.admits(from, several)) {
+        } else if (gate.admitOrQueue(from, several)) {
             byte[] payload = line.readEmpty.isEmpty()
                     ? several.payload()
                     : CommandCodec.encode(command.with(List.copyOf(line.readEmpty)));
             Proposal proposal = new Proposal(
                     from, command.session(), command.first(), several.operations(), 0, several.bytes(), payload);
-            line.last = proposal;
+            line.lastProposal = proposal;
             batch.add(proposal);
         }
     }
@@ -310,24 +310,24 @@ public final class Leadership {
     }
 
     /** Why a write cannot be taken on. */
-    private record Obstacle(Refused reason, String message) {}
+    private record Obstacle(RejectReason reason, String message) {}
 
     private @Nullable Obstacle obstacle(Action action, boolean settled) {
         if (!writesAllowed) {
-            return new Obstacle(Refused.NO_QUORUM, whyNoWrites);
+            return new Obstacle(RejectReason.NO_QUORUM, whyNoWrites);
         }
         if (!storageFull.isEmpty() && action.footprint(state).disk()) {
-            return new Obstacle(Refused.STORAGE_FULL, storageFull);
+            return new Obstacle(RejectReason.STORAGE_FULL, storageFull);
         }
         if (!stalled.isEmpty()) {
-            return new Obstacle(Refused.OVERLOADED, stalled);
+            return new Obstacle(RejectReason.OVERLOADED, stalled);
         }
         // A settled operation is not executed again, and its caller needs the stored result.
         String full = settled ? null : memory.refusal(state, action);
-        return full == null ? null : new Obstacle(Refused.STORAGE_FULL, full);
+        return full == null ? null : new Obstacle(RejectReason.STORAGE_FULL, full);
     }
 
-    private void take(Member from, Request.Write write, SessionLine line) {
+    private void take(Member from, Request.Write write, SessionWrites line) {
         Obstacle obstacle =
                 obstacle(write.action(), write.resent() && state.isSettled(write.session(), write.sequence()));
         if (obstacle != null) {
@@ -340,8 +340,8 @@ public final class Leadership {
         }
     }
 
-    private void propose(Member from, Request.Write write, SessionLine line) {
-        if (!gate.admits(from, write)) {
+    private void propose(Member from, Request.Write write, SessionWrites line) {
+        if (!gate.admitOrQueue(from, write)) {
             return;
         }
         Command command = new Command.Execute(
@@ -354,7 +354,7 @@ public final class Leadership {
         wakes.proposed(write.wake(), write.action());
         Proposal proposal = new Proposal(
                 from, write.session(), write.sequence(), 1, write.wake(), write.bytes(), CommandCodec.encode(command));
-        line.last = proposal;
+        line.lastProposal = proposal;
         batch.add(proposal);
     }
 
@@ -385,13 +385,13 @@ public final class Leadership {
                 long index = log.lastIndex() + 1;
                 for (Proposal proposal : sent) {
                     if (proposal.from != null) {
-                        callers.wrote(proposal.from, proposal.count);
+                        callers.recordWrites(proposal.from, proposal.count);
                     }
                     proposal.index = index++;
                     proposed.add(proposal);
                 }
                 log.propose(sent.stream().map(proposal -> proposal.payload).toList());
-                gate.proposed();
+                gate.onAppended();
             }
             if (reads.last() > lastReadAsked) {
                 long first = lastReadAsked + 1;
@@ -399,7 +399,7 @@ public final class Leadership {
                 log.confirmReads(first, lastReadAsked);
             }
         }
-        gate.proposed();
+        gate.onAppended();
     }
 
     /** The state was applied further. */
@@ -412,7 +412,7 @@ public final class Leadership {
         }
         answerProposals();
         answerReads();
-        wakes.check(state, nowNanos);
+        wakes.dispatch(state, nowNanos);
     }
 
     private void serveEarly(long now) {
@@ -422,7 +422,7 @@ public final class Leadership {
     }
 
     private void letIn() {
-        gate.letIn(this::propose);
+        gate.release(this::propose);
     }
 
     /** [E6] The leadership is being handed over: what is not in the log yet waits, reads go on. */
@@ -488,12 +488,12 @@ public final class Leadership {
         while ((head = proposed.peek()) != null && head.outcome != null && head.index <= answerableIndex) {
             proposed.remove();
             if (head.from != null) {
-                admission.giveBack(head);
+                admission.release(head);
                 if (head.outcome.isWhole() && log.isKnownTo(head.from, head.index)) {
                     head.dueNanos = tickedNanos + LATE_NANOS;
                     late.add(head);
                 } else {
-                    answers.answer(head.from, head, head.outcome);
+                    answers.send(head.from, head, head.outcome);
                 }
             }
         }
@@ -506,7 +506,7 @@ public final class Leadership {
             if (head.from != null
                     && head.outcome != null
                     && state.hasResult(head.session, head.sequence + head.count - 1)) {
-                answers.answer(head.from, head, head.outcome);
+                answers.send(head.from, head, head.outcome);
             }
         }
     }
@@ -535,8 +535,8 @@ public final class Leadership {
             return;
         }
         if (read.poll != null) {
-            SessionLine line = lines.computeIfAbsent(read.poll.session(), session -> new SessionLine());
-            Proposal before = line.last;
+            SessionWrites line = lines.computeIfAbsent(read.poll.session(), session -> new SessionWrites());
+            Proposal before = line.lastProposal;
             if (before == null || (before.index > 0 && before.index <= state.appliedIndex())) {
                 reads.remove(read);
                 endPoll(read.from, read.poll, line);
@@ -546,7 +546,7 @@ public final class Leadership {
             giveBack(read);
             Query query = read.read.query();
             GridState now = query.asksForTimes() ? state.at(log.time()) : state;
-            answers.answer(read.from, read.read, now.query(query), read.index);
+            answers.send(read.from, read.read, now.query(query), read.index);
         }
     }
 
@@ -569,23 +569,23 @@ public final class Leadership {
         return true;
     }
 
-    private void endPoll(Member from, Request.Write write, SessionLine line) {
+    private void endPoll(Member from, Request.Write write, SessionWrites line) {
         line.reading = false;
         boolean known = state.sessionOwner(write.session()) != null;
         boolean inTurn = known && areSettled(write.session(), line.readUpTo + 1, write.sequence() - 1);
         if (inTurn && state.readyCount(write.action().takesFrom()) == 0) {
             line.readEmpty.add(write.sequence());
             line.readUpTo = write.sequence();
-            admission.giveBack(write);
-            wakes.ended(write.wake());
+            admission.release(write);
+            wakes.complete(write.wake());
             out.respond(from, new Response.ReadEmpty(write.session(), write.sequence()));
         } else if (!writesAllowed) {
-            dismiss(from, write, Refused.NO_QUORUM, whyNoWrites);
+            dismiss(from, write, RejectReason.NO_QUORUM, whyNoWrites);
         } else { // there is an element, or the state has to judge, or to close, what stands in front of it [S1]
             propose(from, write, line);
         }
         while (!line.reading && !line.held.isEmpty()) {
-            SessionLine.Held next = line.held.remove();
+            SessionWrites.Held next = line.held.remove();
             take(next.from(), next.write(), line);
         }
     }
@@ -595,8 +595,8 @@ public final class Leadership {
         writesAllowed = allowed;
         whyNoWrites = "writes need " + needed + " nodes, but the leader can reach only " + heard;
         if (!allowed) { // their answers may take for ever: they must not keep reads out
-            batch.forEach(admission::giveBack);
-            proposed.forEach(admission::giveBack);
+            batch.forEach(admission::release);
+            proposed.forEach(admission::release);
         }
     }
 
@@ -632,33 +632,33 @@ public final class Leadership {
     /** Event loop, now and then: wakes, reads and sessions expire. */
     public void tick(long now) {
         tickedNanos = now;
-        gate.time(now);
+        gate.setTime(now);
         answerLate();
-        Member busiest = callers.next(now);
+        Member busiest = callers.pollChange(now);
         if (busiest != null) {
             log.callersMoved(busiest);
         }
         if (ready && !gate.isHolding()) {
             endSessions(now);
         }
-        for (ProposalGate.Waiting waiting : gate.overdue()) {
-            admission.giveBack(waiting.request());
+        for (ProposalGate.Queued waiting : gate.removeExpired()) {
+            admission.release(waiting.request());
             refuse(
                     waiting.from(),
                     waiting.request(),
-                    Refused.OVERLOADED,
+                    RejectReason.OVERLOADED,
                     "writes are waiting for " + log.awaited() + " to catch up with the leader");
         }
         reads.removeIf(read -> read.read != null && read.expiresNanos - now <= 0)
                 .forEach(this::giveBack);
         if (!wakes.isEmpty()) {
-            wakes.check(state, now);
+            wakes.dispatch(state, now);
         }
     }
 
     private void giveBack(LeaderRead pending) {
         if (pending.read != null) {
-            admission.giveBack(pending.read);
+            admission.release(pending.read);
         }
     }
 
@@ -666,10 +666,10 @@ public final class Leadership {
     public void end() {
         ended = true;
         for (Early waiting : early) {
-            refuse(waiting.from(), waiting.request(), Refused.NOT_LEADER, "the leader changed");
+            refuse(waiting.from(), waiting.request(), RejectReason.NOT_LEADER, "the leader changed");
         }
-        for (ProposalGate.Waiting waiting : gate.end()) {
-            refuse(waiting.from(), waiting.request(), Refused.NOT_LEADER, "the leader changed");
+        for (ProposalGate.Queued waiting : gate.removeAll()) {
+            refuse(waiting.from(), waiting.request(), RejectReason.NOT_LEADER, "the leader changed");
         }
         for (Proposal proposal : batch) {
             if (proposal.from != null && proposal.sequence > 0) {
@@ -678,30 +678,30 @@ public final class Leadership {
                 }
             }
         }
-        for (SessionLine line : lines.values()) {
-            for (SessionLine.Held held : line.held) {
-                refuse(held.from(), held.write(), Refused.NOT_LEADER, "the leader changed");
+        for (SessionWrites line : lines.values()) {
+            for (SessionWrites.Held held : line.held) {
+                refuse(held.from(), held.write(), RejectReason.NOT_LEADER, "the leader changed");
             }
         }
         for (LeaderRead read : reads.all()) {
             Request request = read.read != null ? read.read : read.poll;
             if (request != null) {
-                refuse(read.from, request, Refused.NOT_LEADER, "the leader changed");
+                refuse(read.from, request, RejectReason.NOT_LEADER, "the leader changed");
             }
         }
     }
 
     /** Refuses what was taken on. */
-    private void dismiss(Member to, Request.Write write, Refused reason, String message) {
-        admission.giveBack(write);
+    private void dismiss(Member to, Request.Write write, RejectReason reason, String message) {
+        admission.release(write);
         refuse(to, write, reason, message);
     }
 
-    private void refuse(Member to, Request request, Refused reason, String message) {
+    private void refuse(Member to, Request request, RejectReason reason, String message) {
         if (request instanceof Request.Open open) {
             out.respond(to, new Response.NotExecuted(open.session(), 0, reason, message));
         } else if (request instanceof Request.Write write) {
-            wakes.ended(write.wake());
+            wakes.complete(write.wake());
             out.respond(to, new Response.NotExecuted(write.session(), write.sequence(), reason, message));
         } else if (request instanceof Request.Batch several) {
             several.writes().forEach(write -> refuse(to, write, reason, message));
@@ -711,7 +711,7 @@ public final class Leadership {
     }
 
     private void refuse(Member to, UUID session, long sequence, String message) {
-        out.respond(to, new Response.NotExecuted(session, sequence, Refused.NOT_LEADER, message));
+        out.respond(to, new Response.NotExecuted(session, sequence, RejectReason.NOT_LEADER, message));
     }
 
     /** Operations taken on and not answered yet. */

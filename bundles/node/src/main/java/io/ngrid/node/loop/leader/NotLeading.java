@@ -2,7 +2,7 @@ package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.client.Request;
 import io.ngrid.node.client.Response;
-import io.ngrid.node.client.Response.Refused;
+import io.ngrid.node.client.Response.RejectReason;
 import io.ngrid.spi.Member;
 
 /**
@@ -16,9 +16,11 @@ public final class NotLeading {
 
     public static void refuse(Member from, Request request, Leadership.Out out) {
         if (request instanceof Request.Write write) {
-            out.respond(from, new Response.NotExecuted(write.session(), write.sequence(), Refused.NOT_LEADER, MESSAGE));
+            out.respond(
+                    from,
+                    new Response.NotExecuted(write.session(), write.sequence(), RejectReason.NOT_LEADER, MESSAGE));
         } else if (request instanceof Request.Read read) {
-            out.respond(from, new Response.NotAnswered(read.read(), Refused.NOT_LEADER, MESSAGE));
+            out.respond(from, new Response.NotAnswered(read.read(), RejectReason.NOT_LEADER, MESSAGE));
         }
     }
 }

@@ -23,7 +23,7 @@ public final class Proposal {
     final byte[] payload;
 
     /** Whether it still holds capacity in the {@link Admission}. */
-    boolean counts = true;
+    boolean holdsCapacity = true;
 
     /** Index of its entry; 0 until it is appended. */
     long index;
@@ -46,7 +46,7 @@ public final class Proposal {
     }
 
     /** A proposal of the leader itself, which needs no response. */
-    static Proposal unasked(UUID session, byte[] payload) {
+    static Proposal internal(UUID session, byte[] payload) {
         return new Proposal(null, session, 0, 0, 0, 0, payload);
     }
 }

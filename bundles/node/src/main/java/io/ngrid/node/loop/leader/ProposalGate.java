@@ -15,11 +15,11 @@ import java.util.function.LongSupplier;
 final class ProposalGate {
     private static final long UNKNOWN = Long.MIN_VALUE;
 
-    record Waiting(Member from, Request request, long sinceNanos) {}
+    record Queued(Member from, Request request, long sinceNanos) {}
 
     private final LongSupplier logCapacity;
     private final long maxWaitNanos;
-    private final Deque<Waiting> queue = new ArrayDeque<>();
+    private final Deque<Queued> queue = new ArrayDeque<>();
     private boolean holding;
     private boolean releasing;
     private long capacity = UNKNOWN;
@@ -36,12 +36,12 @@ final class ProposalGate {
         this.maxWaitNanos = maxWaitNanos;
     }
 
-    void time(long now) {
+    void setTime(long now) {
         nowNanos = now;
     }
 
     /** Called when all admitted requests have been appended, so that the capacity is queried again. */
-    void proposed() {
+    void onAppended() {
         capacity = UNKNOWN;
     }
 
@@ -59,12 +59,12 @@ final class ProposalGate {
     }
 
     /** Admits a request, or queues it and returns false. */
-    boolean admits(Member from, Request request) {
+    boolean admitOrQueue(Member from, Request request) {
         boolean admitted = (releasing || queue.isEmpty()) && isOpen();
         if (admitted) {
             capacity -= Math.min(capacity, request.bytes());
         } else {
-            queue.add(new Waiting(from, request, nowNanos));
+            queue.add(new Queued(from, request, nowNanos));
         }
         return admitted;
     }
@@ -77,24 +77,24 @@ final class ProposalGate {
     }
 
     /** Resubmits the queued requests in order, while the gate is open. */
-    void letIn(BiConsumer<Member, Request> handler) {
+    void release(BiConsumer<Member, Request> handler) {
         releasing = true;
         while (!queue.isEmpty() && isOpen()) {
-            Waiting next = queue.remove();
+            Queued next = queue.remove();
             handler.accept(next.from, next.request);
         }
         releasing = false;
     }
 
     /** If the first request has timed out, removes and returns all of them, so that none overtakes another. */
-    List<Waiting> overdue() {
-        Waiting first = queue.peek();
-        return first == null || holding || nowNanos - first.sinceNanos < maxWaitNanos ? List.of() : end();
+    List<Queued> removeExpired() {
+        Queued first = queue.peek();
+        return first == null || holding || nowNanos - first.sinceNanos < maxWaitNanos ? List.of() : removeAll();
     }
 
     /** Removes and returns all queued requests. */
-    List<Waiting> end() {
-        List<Waiting> all = List.copyOf(queue);
+    List<Queued> removeAll() {
+        List<Queued> all = List.copyOf(queue);
         queue.clear();
         return all;
     }

@@ -72,7 +72,7 @@ class ActionLimitsTest {
             assertThat(Stream.of(Limit.values())
                             .filter(limit -> new Cluster().at(limit).rejects(row.action(), sent)))
                     .as("%s", sent)
-                    .containsExactlyInAnyOrderElementsOf(row.refusedAt());
+                    .containsExactlyInAnyOrderElementsOf(row.rejectedAt());
         }
     }
 
@@ -127,7 +127,7 @@ class ActionLimitsTest {
         long sequence;
 
         Cluster() {
-            script.raise();
+            script.raiseLevel();
             bound(100, 100);
             run(LeaderScript.offer("1"));
             run(LeaderScript.offer("2"));
@@ -148,7 +148,7 @@ class ActionLimitsTest {
         Cluster at(Limit limit) {
             return switch (limit) {
                 case DISK -> {
-                    script.leader.storageFull("the disk is full");
+                    script.requests.storageFull("the disk is full");
                     yield this;
                 }
                 case MAP_MEMORY -> run(ActionTable.put('z', (int) LeaderScript.MAPS_MAX));
@@ -175,7 +175,7 @@ class ActionLimitsTest {
         Cluster holding(long held) {
             GridState real = script.state();
             ExpiryIndex agenda = new ExpiryIndex(real.agenda().dues(), 0, 0, held);
-            script.leader.applied(
+            script.requests.applied(
                     new GridState(
                             real.appliedIndex(),
                             real.appliedEpoch(),
@@ -198,16 +198,16 @@ class ActionLimitsTest {
 
         boolean rejects(Action action, Sent sent) {
             if (sent == Sent.BATCHED) {
-                script.writeTogether(sequence + 1, new MapAction.Remove("m", new byte[] {'x'}, null), action);
+                script.writeBatch(sequence + 1, new MapAction.Remove("m", new byte[] {'x'}, null), action);
                 sequence += 2;
             } else {
-                script.ask(new Request.Write(SESSION, ++sequence, 1, List.of(), sent == Sent.RESENT, 0, action));
+                script.send(new Request.Write(SESSION, ++sequence, 1, List.of(), sent == Sent.RESENT, 0, action));
             }
             script.commit();
-            for (Response response : script.answers()) {
+            for (Response response : script.responses()) {
                 if (response instanceof Response.NotExecuted rejection) {
                     // The proxy retries any other rejection, which would block the acknowledgements queued after it.
-                    assertThat(rejection.reason()).isEqualTo(Response.Refused.STORAGE_FULL);
+                    assertThat(rejection.reason()).isEqualTo(Response.RejectReason.STORAGE_FULL);
                     return true;
                 }
             }

@@ -41,7 +41,7 @@ final class ActionTable {
         CAPACITY_BYTES
     }
 
-    record Row(String name, int level, Action action, Set<Limit> refusedAt) {
+    record Row(String name, int level, Action action, Set<Limit> rejectedAt) {
         @Override
         public String toString() {
             return name;

@@ -19,8 +19,8 @@ class BatchesTest {
     private final LeaderScript leader = LeaderScript.ready();
 
     BatchesTest() {
-        leader.raise();
-        leader.answers();
+        leader.raiseLevel();
+        leader.responses();
     }
 
     private static Response results(long first, int count, Result result) {
@@ -32,28 +32,28 @@ class BatchesTest {
                 SESSION, sequence, new Result.Polled(3, List.of(element)), List.of(new byte[] {(byte) element}));
     }
 
-    private static Response rejected(long sequence, Response.Refused reason, String message) {
+    private static Response rejected(long sequence, Response.RejectReason reason, String message) {
         return new Response.NotExecuted(SESSION, sequence, reason, message);
     }
 
     @Test
     void batchOfOffersIsOneEntryAndOneResponse() {
-        leader.writeTogether(1, offer("a"), offer("b"), offer("c"));
+        leader.writeBatch(1, offer("a"), offer("b"), offer("c"));
         assertThat(leader.admission.operations()).isEqualTo(3);
         assertThat(leader.proposed()).hasSize(1).allMatch(Command.Batch.class::isInstance);
         leader.commit();
-        assertThat(leader.answers()).containsExactly(results(1, 3, new Result.Flag(true)));
+        assertThat(leader.responses()).containsExactly(results(1, 3, new Result.Flag(true)));
         assertThat(leader.admission.operations()).isZero();
     }
 
     @Test
     void resultsWithElementsGetSeparateResponses() {
-        leader.writeTogether(1, offer("a"), offer("b"), offer("c"));
+        leader.writeBatch(1, offer("a"), offer("b"), offer("c"));
         leader.commit();
-        leader.answers();
-        leader.writeTogether(4, offer("d"), poll(), poll(), offer("e"));
+        leader.responses();
+        leader.writeBatch(4, offer("d"), poll(), poll(), offer("e"));
         leader.commit();
-        assertThat(leader.answers())
+        assertThat(leader.responses())
                 .usingRecursiveFieldByFieldElementComparator()
                 .containsExactly(
                         results(4, 1, new Result.Flag(true)),
@@ -65,56 +65,56 @@ class BatchesTest {
     /** [L1] Proposing it would cost an entry, and idle consumers poll constantly. */
     @Test
     void aPollOfAnEmptyQueueIsStillARead() {
-        leader.writeTogether(1, poll(), offer("a"));
+        leader.writeBatch(1, poll(), offer("a"));
         assertThat(leader.proposed()).isEmpty();
         leader.confirm();
         leader.commit();
-        assertThat(leader.answers())
+        assertThat(leader.responses())
                 .containsExactly(
                         new Response.ReadEmpty(SESSION, 1),
                         new Response.Executed(SESSION, 2, new Result.Flag(true), List.of()));
-        leader.writeTogether(3, offer("b"), offer("c"));
+        leader.writeBatch(3, offer("b"), offer("c"));
         leader.commit();
-        assertThat(leader.answers()).containsExactly(results(3, 2, new Result.Flag(true)));
+        assertThat(leader.responses()).containsExactly(results(3, 2, new Result.Flag(true)));
     }
 
     @Test
     void rejectsEachWriteOfBatch() {
-        leader.leader.storageFull("full");
-        leader.writeTogether(1, offer("a"), offer("b"));
-        leader.leader.storageFull("");
-        assertThat(leader.answers())
+        leader.requests.storageFull("full");
+        leader.writeBatch(1, offer("a"), offer("b"));
+        leader.requests.storageFull("");
+        assertThat(leader.responses())
                 .containsExactly(
-                        rejected(1, Response.Refused.STORAGE_FULL, "full"),
-                        rejected(2, Response.Refused.STORAGE_FULL, "full"));
-        leader.leader.suspend("states differ");
-        leader.writeTogether(1, offer("a"), offer("b"));
-        leader.leader.suspend("");
-        assertThat(leader.answers())
+                        rejected(1, Response.RejectReason.STORAGE_FULL, "full"),
+                        rejected(2, Response.RejectReason.STORAGE_FULL, "full"));
+        leader.requests.suspend("states differ");
+        leader.writeBatch(1, offer("a"), offer("b"));
+        leader.requests.suspend("");
+        assertThat(leader.responses())
                 .containsExactly(
-                        rejected(1, Response.Refused.NO_QUORUM, "states differ"),
-                        rejected(2, Response.Refused.NO_QUORUM, "states differ"));
+                        rejected(1, Response.RejectReason.NO_QUORUM, "states differ"),
+                        rejected(2, Response.RejectReason.NO_QUORUM, "states differ"));
         assertThat(leader.admission.operations()).isZero();
     }
 
     @Test
     void rejectsHeldBatchWhenLeaderChanges() {
         leader.room = 0;
-        leader.writeTogether(1, offer("a"), offer("b"));
+        leader.writeBatch(1, offer("a"), offer("b"));
         assertThat(leader.proposed()).isEmpty();
-        leader.leader.end();
-        assertThat(leader.answers())
+        leader.requests.end();
+        assertThat(leader.responses())
                 .containsExactlyElementsOf(LongStream.of(1, 2)
-                        .mapToObj(each -> rejected(each, Response.Refused.NOT_LEADER, "the leader changed"))
+                        .mapToObj(each -> rejected(each, Response.RejectReason.NOT_LEADER, "the leader changed"))
                         .toList());
     }
 
     @Test
     void reportsUnknownSessionForEachWrite() {
         leader.propose(List.of(CommandCodec.encode(new Command.CloseSession(SESSION))));
-        leader.writeTogether(1, offer("a"), offer("b"));
+        leader.writeBatch(1, offer("a"), offer("b"));
         leader.commit();
-        assertThat(leader.answers())
+        assertThat(leader.responses())
                 .containsExactly(new Response.SessionUnknown(SESSION, 1), new Response.SessionUnknown(SESSION, 2));
     }
 }

@@ -47,14 +47,14 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     public static final UUID SESSION = new UUID(0, 1);
     static final UUID OTHER_SESSION = new UUID(0, 2);
 
-    private final List<Response> answers = new ArrayList<>();
+    private final List<Response> responses = new ArrayList<>();
     private final List<LogEntry> log = new ArrayList<>();
     private final TreeMap<Long, Long> unconfirmed = new TreeMap<>();
     private final Deque<Runnable> undrained = new ArrayDeque<>();
     final MemoryBodies bodies = new MemoryBodies();
     private final Applier applier;
     final Admission admission;
-    final Leadership leader;
+    final Leadership requests;
     long now = SECOND;
     long room = Long.MAX_VALUE;
     /** Whether the send buffer accepts responses immediately. */
@@ -62,11 +62,11 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
 
     boolean connected = true;
 
-    /** The index in the last answer to a read, which {@link #answers} omits. */
+    /** The index in the last answer to a read, which {@link #responses} omits. */
     long readIndex;
 
     /** Up to this index, a follower completes its own calls. */
-    long known;
+    long followerKnownIndex;
 
     /** The outcome of the command that was applied last. */
     @Nullable
@@ -90,7 +90,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         committed = log.size();
         log.add(new LogEntry(log.size() + 1, 2, log.size(), EntryKind.NO_OP, new byte[0]));
         Lane direct = new DirectLane();
-        leader = new Leadership(
+        requests = new Leadership(
                 log.size(),
                 SECOND,
                 new SessionWatch(SELF, SESSION_TIMEOUT, now),
@@ -126,12 +126,12 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     // ---- requests
 
     void write(long sequence, Action action) {
-        ask(new Request.Write(SESSION, sequence, 1, List.of(), false, 0, action));
+        send(new Request.Write(SESSION, sequence, 1, List.of(), false, 0, action));
     }
 
     /** Sends writes as one batch request. */
-    void writeTogether(long first, Action... actions) {
-        WriteBatches batches = new WriteBatches(() -> true, this::ask);
+    void writeBatch(long first, Action... actions) {
+        WriteBatches batches = new WriteBatches(() -> true, this::send);
         for (int i = 0; i < actions.length; i++) {
             batches.send(new Request.Write(SESSION, first + i, 1, List.of(), false, 0, actions[i]));
         }
@@ -139,16 +139,16 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     }
 
     /** Raises the cluster to the latest feature level. */
-    void raise() {
+    void raiseLevel() {
         Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(SELF), 0);
         byte[] latest = alone.atLevel(FeatureLevel.LATEST).encode();
         log.add(new LogEntry(log.size() + 1, 2, log.size(), EntryKind.CONFIGURATION, latest));
         commit();
     }
 
-    void ask(Request request) {
-        leader.request(NODE, request, now);
-        leader.endTurn();
+    void send(Request request) {
+        requests.request(NODE, request, now);
+        requests.endTurn();
     }
 
     static Action offer(String element) {
@@ -160,10 +160,10 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     }
 
     /** Advances the clock and ticks the leader. */
-    void pass(long nanos) {
+    void advance(long nanos) {
         now += nanos;
-        leader.tick(now);
-        leader.endTurn();
+        requests.tick(now);
+        requests.endTurn();
     }
 
     // ---- the log
@@ -175,8 +175,8 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     /** Commits and applies all proposals, and reports them as being on W disks. */
     void commit() {
         applyOnly();
-        leader.answerable(committed);
-        leader.endTurn();
+        requests.answerable(committed);
+        requests.endTurn();
     }
 
     /** Commits and applies all proposals, without reporting them as being on W disks. */
@@ -185,14 +185,14 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         committed = log.size();
         if (!more.isEmpty()) {
             applier.apply(more);
-            leader.endTurn();
+            requests.endTurn();
         }
     }
 
     private void onApplied(GridState state, List<Applier.AppliedCommand> outcomes) {
         outcomes.forEach(command -> lastOutcome = command.outcome());
-        if (leader != null) {
-            leader.applied(state, outcomes, now);
+        if (requests != null) {
+            requests.applied(state, outcomes, now);
         }
     }
 
@@ -200,8 +200,8 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     void confirm() {
         Map<Long, Long> pending = new TreeMap<>(unconfirmed);
         unconfirmed.clear();
-        pending.forEach(leader::readConfirmed);
-        leader.endTurn();
+        pending.forEach(requests::readConfirmed);
+        requests.endTurn();
     }
 
     @Override
@@ -231,7 +231,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
 
     @Override
     public boolean isKnownTo(Member follower, long index) {
-        return index <= known;
+        return index <= followerKnownIndex;
     }
 
     @Override
@@ -248,9 +248,9 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     public void respond(Member to, Response response, Runnable accepted) {
         if (response instanceof Response.Answered answered) {
             readIndex = answered.index();
-            answers.add(new Response.Answered(answered.read(), answered.answer(), answered.bodies()));
+            responses.add(new Response.Answered(answered.read(), answered.answer(), answered.bodies()));
         } else {
-            answers.add(response);
+            responses.add(response);
         }
         if (drains) {
             accepted.run();
@@ -276,15 +276,15 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     /** Breaks the connection to a node, and drops the responses in flight. */
     void disconnect(Member member) {
         undrained.clear();
-        leader.disconnected(member);
+        requests.disconnected(member);
     }
 
     // ---- recorded output
 
     /** Returns the responses sent since the last call. */
-    List<Response> answers() {
-        List<Response> copy = List.copyOf(answers);
-        answers.clear();
+    List<Response> responses() {
+        List<Response> copy = List.copyOf(responses);
+        responses.clear();
         return copy;
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 /** A stub that stores nothing and synthesizes bodies. The first byte of each is the low byte of its sequence. */
 public final class MemoryBodies implements Bodies {
     boolean lost;
-    boolean rotten;
+    boolean corrupt;
     boolean inMemory = true;
     int size = 1;
     long bytesRead;
@@ -33,7 +33,7 @@ public final class MemoryBodies implements Bodies {
         if (lost) {
             throw new StorageException("no body " + sequence, null);
         }
-        if (rotten) {
+        if (corrupt) {
             throw new CorruptionException("segment", 0, "no valid record");
         }
         byte[] body = new byte[size];

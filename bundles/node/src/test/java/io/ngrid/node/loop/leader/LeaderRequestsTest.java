@@ -28,8 +28,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a leader handles the requests of proxies. */
-class LeadershipTest {
-    private static Response rejected(long sequence, Response.Refused reason, String message) {
+class LeaderRequestsTest {
+    private static Response rejected(long sequence, Response.RejectReason reason, String message) {
         return new Response.NotExecuted(SESSION, sequence, reason, message);
     }
 
@@ -46,15 +46,15 @@ class LeadershipTest {
     void H10_servesNoRequestsBeforeNoOpIsApplied() {
         LeaderScript leader = new LeaderScript();
         leader.write(1, offer("a"));
-        leader.ask(read(1));
+        leader.send(read(1));
         leader.confirm();
         assertThat(leader.proposed()).isEmpty();
-        assertThat(leader.answers()).isEmpty();
+        assertThat(leader.responses()).isEmpty();
         leader.commit();
         assertThat(leader.proposed()).hasSize(1);
         leader.commit();
         leader.confirm();
-        assertThat(leader.answers())
+        assertThat(leader.responses())
                 .containsExactly(
                         executed(1, new Result.Flag(true)), new Response.Answered(1, new Answer.Count(1), List.of()));
     }
@@ -63,38 +63,38 @@ class LeadershipTest {
     @Test
     void defersResponseThatFollowerKnowsAndSkipsItOnceSettled() {
         LeaderScript leader = LeaderScript.ready();
-        leader.known = Long.MAX_VALUE;
+        leader.followerKnownIndex = Long.MAX_VALUE;
         leader.write(1, offer("a"));
         leader.commit();
         leader.write(2, poll());
         leader.commit();
-        assertThat(leader.answers()).as("only the result with elements").hasSize(1);
-        assertThat(leader.leader.nextNanos()).isLessThan(Long.MAX_VALUE);
-        leader.pass(LeaderScript.SECOND);
-        assertThat(leader.answers()).containsExactly(executed(1, new Result.Flag(true)));
+        assertThat(leader.responses()).as("only the result with elements").hasSize(1);
+        assertThat(leader.requests.nextNanos()).isLessThan(Long.MAX_VALUE);
+        leader.advance(LeaderScript.SECOND);
+        assertThat(leader.responses()).containsExactly(executed(1, new Result.Flag(true)));
         leader.write(3, offer("b"));
         leader.commit();
-        leader.ask(new Request.Write(LeaderScript.SESSION, 4, 4, List.of(), false, 0, poll())); // 3 is settled
+        leader.send(new Request.Write(LeaderScript.SESSION, 4, 4, List.of(), false, 0, poll())); // 3 is settled
         leader.commit();
-        assertThat(leader.answers()).hasSize(1);
-        leader.pass(LeaderScript.SECOND);
-        assertThat(leader.answers()).isEmpty();
+        assertThat(leader.responses()).hasSize(1);
+        leader.advance(LeaderScript.SECOND);
+        assertThat(leader.responses()).isEmpty();
     }
 
     /** An expired deadline that no tick clears would make the event loop spin. */
     @Test
     void aSuspendedLeaderSetsNoTimerForAnswersThatItWithholds() {
         LeaderScript leader = LeaderScript.ready();
-        leader.known = Long.MAX_VALUE;
+        leader.followerKnownIndex = Long.MAX_VALUE;
         leader.write(1, offer("a"));
         leader.commit();
-        leader.leader.suspend("states differ");
-        leader.pass(LeaderScript.SECOND);
-        assertThat(leader.leader.nextNanos()).isEqualTo(Long.MAX_VALUE);
-        leader.leader.suspend("");
-        assertThat(leader.leader.nextNanos()).isLessThanOrEqualTo(leader.now);
-        leader.pass(1);
-        assertThat(leader.answers()).containsExactly(executed(1, new Result.Flag(true)));
+        leader.requests.suspend("states differ");
+        leader.advance(LeaderScript.SECOND);
+        assertThat(leader.requests.nextNanos()).isEqualTo(Long.MAX_VALUE);
+        leader.requests.suspend("");
+        assertThat(leader.requests.nextNanos()).isLessThanOrEqualTo(leader.now);
+        leader.advance(1);
+        assertThat(leader.responses()).containsExactly(executed(1, new Result.Flag(true)));
     }
 
     private static Action put(String key, int bytes) {
@@ -111,7 +111,7 @@ class LeadershipTest {
         leader.commit();
         leader.write(3, put("a", 871));
         leader.commit();
-        assertThat(leader.answers()).hasSize(3).allMatch(Response.Executed.class::isInstance);
+        assertThat(leader.responses()).hasSize(3).allMatch(Response.Executed.class::isInstance);
 
         String full =
                 "maps are full: they take 1000 bytes on every node, maps.memory.max = 1000. Remove entries, or give every"
@@ -122,29 +122,29 @@ class LeadershipTest {
                 6,
                 new MapAction.PutAll(
                         "m", List.of(new byte[] {'a'}, new byte[] {'b'}), List.of(new byte[800], new byte[0])));
-        assertThat(leader.answers())
+        assertThat(leader.responses())
                 .containsExactly(
-                        rejected(4, Response.Refused.STORAGE_FULL, full),
-                        rejected(5, Response.Refused.STORAGE_FULL, full),
-                        rejected(6, Response.Refused.STORAGE_FULL, full));
+                        rejected(4, Response.RejectReason.STORAGE_FULL, full),
+                        rejected(5, Response.RejectReason.STORAGE_FULL, full),
+                        rejected(6, Response.RejectReason.STORAGE_FULL, full));
         assertThat(leader.proposed()).hasSize(3);
 
-        leader.ask(new Request.Write(SESSION, 7, 7, List.of(), false, 0, put("a", 871)));
+        leader.send(new Request.Write(SESSION, 7, 7, List.of(), false, 0, put("a", 871)));
         leader.commit();
-        assertThat(leader.answers()).hasSize(1).allMatch(Response.Executed.class::isInstance);
+        assertThat(leader.responses()).hasSize(1).allMatch(Response.Executed.class::isInstance);
         leader.write(8, new MapAction.Put("m", new byte[] {'a'}, new byte[900], MapAction.Condition.ABSENT, 0));
         leader.write(9, new MapAction.Put("m", new byte[] {'b'}, new byte[900], MapAction.Condition.PRESENT, 0));
         leader.write(10, new MapAction.Put("m", new byte[] {'a'}, new byte[900], MapAction.Condition.VERSION, 1));
-        leader.ask(new Request.Write(SESSION, 11, 11, List.of(), true, 0, put("a", 871)));
+        leader.send(new Request.Write(SESSION, 11, 11, List.of(), true, 0, put("a", 871)));
         leader.commit();
-        assertThat(leader.answers()).hasSize(4).allMatch(Response.Executed.class::isInstance);
+        assertThat(leader.responses()).hasSize(4).allMatch(Response.Executed.class::isInstance);
 
         leader.write(12, offer("not a map write"));
         leader.write(13, new MapAction.Remove("m", new byte[] {'a'}, null));
         leader.commit();
         leader.write(14, put("b", 5_000));
         leader.commit();
-        assertThat(leader.answers()).hasSize(3).allMatch(Response.Executed.class::isInstance);
+        assertThat(leader.responses()).hasSize(3).allMatch(Response.Executed.class::isInstance);
     }
 
     /** [L1] A backup waits until its own node has applied this index. */
@@ -154,7 +154,7 @@ class LeadershipTest {
         leader.write(1, offer("a"));
         leader.commit();
         long acknowledged = leader.state().appliedIndex();
-        leader.ask(read(1));
+        leader.send(read(1));
         leader.write(2, offer("b"));
         leader.commit();
         leader.confirm();
@@ -165,22 +165,22 @@ class LeadershipTest {
     @Test
     void holdsWritesInOrderAndAnswersReadsDuringTransfer() {
         LeaderScript leader = LeaderScript.ready();
-        leader.leader.hold();
+        leader.requests.hold();
         leader.write(1, offer("a"));
         leader.write(2, poll());
-        leader.ask(read(1));
+        leader.send(read(1));
         leader.confirm();
         assertThat(leader.proposed()).isEmpty();
-        assertThat(leader.answers()).containsExactly(new Response.Answered(1, new Answer.Count(0), List.of()));
+        assertThat(leader.responses()).containsExactly(new Response.Answered(1, new Answer.Count(0), List.of()));
 
         resume(leader);
-        assertThat(leader.answers()).extracting(LeadershipTest::sequence).containsExactly(1L, 2L);
+        assertThat(leader.responses()).extracting(LeaderRequestsTest::sequence).containsExactly(1L, 2L);
     }
 
     /** Aborts the transfer, and completes a held write and the poll after it, which is first served as a read. */
     private static void resume(LeaderScript leader) {
-        leader.leader.resume();
-        leader.leader.endTurn();
+        leader.requests.resume();
+        leader.requests.endTurn();
         leader.commit();
         leader.confirm();
         leader.commit();
@@ -190,10 +190,11 @@ class LeadershipTest {
     @Test
     void rejectsHeldWritesWhenTransferCompletes() {
         LeaderScript leader = LeaderScript.ready();
-        leader.leader.hold();
+        leader.requests.hold();
         leader.write(1, offer("a"));
-        leader.leader.end();
-        assertThat(leader.answers()).containsExactly(rejected(1, Response.Refused.NOT_LEADER, "the leader changed"));
+        leader.requests.end();
+        assertThat(leader.responses())
+                .containsExactly(rejected(1, Response.RejectReason.NOT_LEADER, "the leader changed"));
         assertThat(leader.proposed()).isEmpty();
     }
 
@@ -205,18 +206,18 @@ class LeadershipTest {
         leader.write(1, offer("a"));
         leader.write(2, offer("b"));
         leader.write(3, offer("c"));
-        leader.ask(read(1));
+        leader.send(read(1));
         leader.confirm();
         assertThat(leader.proposed()).isEmpty();
-        assertThat(leader.answers()).containsExactly(new Response.Answered(1, new Answer.Count(0), List.of()));
+        assertThat(leader.responses()).containsExactly(new Response.Answered(1, new Answer.Count(0), List.of()));
 
         leader.room = 1;
         leader.write(4, offer("d"));
         assertThat(leader.proposed()).as("one write uses up the capacity").hasSize(1);
         leader.room = 1_000_000;
-        leader.leader.endTurn();
+        leader.requests.endTurn();
         leader.commit();
-        assertThat(leader.answers()).extracting(LeadershipTest::sequence).containsExactly(1L, 2L, 3L, 4L);
+        assertThat(leader.responses()).extracting(LeaderRequestsTest::sequence).containsExactly(1L, 2L, 3L, 4L);
     }
 
     /** [R7][S4] They are not in the log, so they were not executed. Their proxy retries until its callers time out. */
@@ -225,15 +226,16 @@ class LeadershipTest {
         LeaderScript leader = LeaderScript.ready();
         leader.room = 0;
         leader.write(1, offer("a"));
-        leader.pass(LeaderScript.SECOND);
+        leader.advance(LeaderScript.SECOND);
         leader.write(2, offer("b"));
-        assertThat(leader.answers()).isEmpty();
-        leader.pass(LeaderScript.SECOND);
+        assertThat(leader.responses()).isEmpty();
+        leader.advance(LeaderScript.SECOND);
         String why = "writes are waiting for [node-2] to catch up with the leader";
-        assertThat(leader.answers())
+        assertThat(leader.responses())
                 .as("the later write too, or it would overtake the earlier one")
                 .containsExactly(
-                        rejected(1, Response.Refused.OVERLOADED, why), rejected(2, Response.Refused.OVERLOADED, why));
+                        rejected(1, Response.RejectReason.OVERLOADED, why),
+                        rejected(2, Response.RejectReason.OVERLOADED, why));
         assertThat(leader.admission.operations()).isZero();
         leader.room = 1_000_000;
         leader.write(1, offer("a"));
@@ -248,9 +250,9 @@ class LeadershipTest {
     void aPollOfAnEmptyQueueIsARead() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll());
-        assertThat(leader.answers()).isEmpty();
+        assertThat(leader.responses()).isEmpty();
         leader.confirm();
-        assertThat(leader.answers()).containsExactly(empty(1));
+        assertThat(leader.responses()).containsExactly(empty(1));
         assertThat(leader.proposed()).isEmpty();
     }
 
@@ -263,13 +265,13 @@ class LeadershipTest {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll());
         leader.confirm();
-        assertThat(leader.answers()).containsExactly(empty(1));
-        leader.ask(new Request.Read(SESSION, 7, 1, 1_000, new Query.QueueSize("q")));
+        assertThat(leader.responses()).containsExactly(empty(1));
+        leader.send(new Request.Read(SESSION, 7, 1, 1_000, new Query.QueueSize("q")));
         leader.confirm();
-        assertThat(leader.answers()).isEmpty();
-        leader.ask(new Request.Read(SESSION, 7, 0, 1_000, new Query.QueueSize("q")));
+        assertThat(leader.responses()).isEmpty();
+        leader.send(new Request.Read(SESSION, 7, 0, 1_000, new Query.QueueSize("q")));
         leader.confirm();
-        assertThat(leader.answers()).containsExactly(new Response.Answered(7, new Answer.Count(0), List.of()));
+        assertThat(leader.responses()).containsExactly(new Response.Answered(7, new Answer.Count(0), List.of()));
     }
 
     /**
@@ -279,16 +281,16 @@ class LeadershipTest {
     @Test
     void resentReadReplacesEarlierAttempt() {
         LeaderScript leader = LeaderScript.ready();
-        int idle = leader.leader.pending();
+        int idle = leader.requests.pending();
         for (int sequence = 1; sequence <= 10; sequence++) {
             leader.write(sequence, poll());
-            leader.ask(new Request.Read(SESSION, sequence, sequence, 10_000, new Query.QueueSize("q")));
+            leader.send(new Request.Read(SESSION, sequence, sequence, 10_000, new Query.QueueSize("q")));
             leader.confirm();
-            leader.ask(new Request.Read(SESSION, sequence, 0, 10_000, new Query.QueueSize("q")));
+            leader.send(new Request.Read(SESSION, sequence, 0, 10_000, new Query.QueueSize("q")));
             leader.confirm();
-            assertThat(leader.answers())
+            assertThat(leader.responses())
                     .containsExactly(empty(sequence), new Response.Answered(sequence, new Answer.Count(0), List.of()));
-            assertThat(leader.leader.pending()).isEqualTo(idle);
+            assertThat(leader.requests.pending()).isEqualTo(idle);
         }
     }
 
@@ -299,29 +301,29 @@ class LeadershipTest {
         leader.write(1, new QueueAction.Poll("q", -1));
         leader.confirm();
         leader.commit();
-        assertThat(leader.answers()).singleElement().asString().contains("BAD_COMMAND");
+        assertThat(leader.responses()).singleElement().asString().contains("BAD_COMMAND");
     }
 
     @Test
     void aResentPollIsProposedAlthoughItsQueueIsEmpty() {
         LeaderScript leader = LeaderScript.ready();
-        leader.ask(new Request.Write(SESSION, 1, 1, List.of(), true, 0, poll()));
+        leader.send(new Request.Write(SESSION, 1, 1, List.of(), true, 0, poll()));
         leader.commit();
-        assertThat(leader.answers()).containsExactly(executed(1, new Result.Polled(3, List.of())));
+        assertThat(leader.responses()).containsExactly(executed(1, new Result.Polled(3, List.of())));
     }
 
     /** A rejected offer is resent, so a later poll must not be answered as if the offer did not exist. */
     @Test
     void pollIsNotReadAsEmptyBeforeEarlierWritesAreSettled() {
         LeaderScript leader = LeaderScript.ready();
-        leader.leader.writesAllowed(false, List.of(), 2);
+        leader.requests.writesAllowed(false, List.of(), 2);
         leader.write(1, offer("a"));
-        assertThat(leader.answers()).hasSize(1).first().isInstanceOf(Response.NotExecuted.class);
-        leader.leader.writesAllowed(true, List.of(), 2);
+        assertThat(leader.responses()).hasSize(1).first().isInstanceOf(Response.NotExecuted.class);
+        leader.requests.writesAllowed(true, List.of(), 2);
         leader.write(2, poll());
         leader.confirm();
         leader.commit();
-        assertThat(leader.answers()).containsExactly(new Response.Gap(SESSION, 2, 1));
+        assertThat(leader.responses()).containsExactly(new Response.Gap(SESSION, 2, 1));
     }
 
     @Test
@@ -331,7 +333,7 @@ class LeadershipTest {
         leader.confirm();
         leader.write(2, new QueueAction.Clear("q"));
         leader.commit();
-        leader.answers();
+        leader.responses();
         assertThat(polled(leader, 4, 1)).as("3 is open").isEqualTo(new Response.Gap(SESSION, 4, 3));
         assertThat(polled(leader, 3, 1)).as("2 is in the state").isEqualTo(empty(3));
         assertThat(polled(leader, 4, 1)).as("3 was read as empty").isEqualTo(empty(4));
@@ -345,14 +347,14 @@ class LeadershipTest {
     @Test
     void pollAfterAbandonedWriteIsProposedToCloseIt() {
         LeaderScript leader = LeaderScript.ready();
-        leader.leader.hold();
+        leader.requests.hold();
         leader.write(1, offer("a"));
-        leader.ask(new Request.Write(SESSION, 2, 2, List.of(), false, 0, poll()));
+        leader.send(new Request.Write(SESSION, 2, 2, List.of(), false, 0, poll()));
         leader.confirm();
-        assertThat(leader.answers()).isEmpty();
+        assertThat(leader.responses()).isEmpty();
 
         resume(leader);
-        assertThat(leader.answers()).extracting(LeadershipTest::sequence).containsExactly(1L, 2L);
+        assertThat(leader.responses()).extracting(LeaderRequestsTest::sequence).containsExactly(1L, 2L);
         assertThat(polled(leader, 5, 5)).as("3 and 4 were abandoned").isInstanceOf(Response.Executed.class);
         assertThat(polled(leader, 6, 5)).as("the state has closed them").isEqualTo(empty(6));
     }
@@ -366,22 +368,22 @@ class LeadershipTest {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, poll());
         leader.confirm();
-        assertThat(leader.answers()).containsExactly(empty(1));
-        leader.leader.hold();
-        leader.ask(new Request.Write(SESSION, 1, 1, List.of(), true, 0, poll()));
-        leader.ask(new Request.Write(SESSION, 2, 1, List.of(), false, 0, poll()));
+        assertThat(leader.responses()).containsExactly(empty(1));
+        leader.requests.hold();
+        leader.send(new Request.Write(SESSION, 1, 1, List.of(), true, 0, poll()));
+        leader.send(new Request.Write(SESSION, 2, 1, List.of(), false, 0, poll()));
         leader.confirm();
-        assertThat(leader.answers()).isEmpty();
+        assertThat(leader.responses()).isEmpty();
 
         resume(leader);
-        assertThat(leader.answers()).containsExactly(executed(1, new Result.Polled(0, List.of())), empty(2));
+        assertThat(leader.responses()).containsExactly(executed(1, new Result.Polled(0, List.of())), empty(2));
     }
 
     private static Response polled(LeaderScript leader, long sequence, long floor, Long... closed) {
-        leader.ask(new Request.Write(SESSION, sequence, floor, List.of(closed), false, 0, poll()));
+        leader.send(new Request.Write(SESSION, sequence, floor, List.of(closed), false, 0, poll()));
         leader.confirm();
         leader.commit();
-        List<Response> answers = leader.answers();
+        List<Response> answers = leader.responses();
         assertThat(answers).hasSize(1);
         return answers.get(0);
     }
@@ -391,10 +393,10 @@ class LeadershipTest {
     void aPollOfAnUnknownSessionIsNotReadAsEmptyButAnsweredAsExpired() {
         LeaderScript leader = LeaderScript.ready();
         UUID unknown = new UUID(5, 5);
-        leader.ask(new Request.Write(unknown, 1, 1, List.of(), false, 0, poll()));
+        leader.send(new Request.Write(unknown, 1, 1, List.of(), false, 0, poll()));
         leader.confirm();
         leader.commit();
-        assertThat(leader.answers()).containsExactly(new Response.SessionUnknown(unknown, 1));
+        assertThat(leader.responses()).containsExactly(new Response.SessionUnknown(unknown, 1));
     }
 
     // ---- sessions
@@ -410,18 +412,18 @@ class LeadershipTest {
     @Test
     void closesSessionOfSilentNodeWithOneEntry() {
         LeaderScript leader = LeaderScript.ready();
-        leader.pass(TIMEOUT - 1);
+        leader.advance(TIMEOUT - 1);
         assertThat(leader.proposed()).isEmpty();
-        leader.pass(1);
+        leader.advance(1);
         assertThat(closedSessions(leader)).containsExactly(SESSION, LeaderScript.OTHER_SESSION);
-        leader.pass(TIMEOUT);
+        leader.advance(TIMEOUT);
         assertThat(leader.proposed()).as("once, although it has not committed").hasSize(2);
         leader.commit();
         assertThat(leader.state().sessionOwners()).isEmpty();
-        assertThat(leader.answers()).as("no request, so no response").isEmpty();
+        assertThat(leader.responses()).as("no request, so no response").isEmpty();
         leader.write(1, offer("late"));
         leader.commit();
-        assertThat(leader.answers()).containsExactly(new Response.SessionUnknown(SESSION, 1));
+        assertThat(leader.responses()).containsExactly(new Response.SessionUnknown(SESSION, 1));
         assertThat(leader.state().readyCount("q")).isZero();
     }
 
@@ -429,9 +431,9 @@ class LeadershipTest {
     void H39_liveNodeKeepsSessionWithoutWrites() {
         LeaderScript leader = LeaderScript.ready();
         for (int i = 0; i < 10; i++) {
-            leader.pass(TIMEOUT - 1);
-            leader.leader.heard(LeaderScript.NODE, leader.now);
-            leader.leader.heard(LeaderScript.OTHER, leader.now);
+            leader.advance(TIMEOUT - 1);
+            leader.requests.heard(LeaderScript.NODE, leader.now);
+            leader.requests.heard(LeaderScript.OTHER, leader.now);
         }
         assertThat(leader.proposed()).isEmpty();
     }
@@ -440,20 +442,20 @@ class LeadershipTest {
     @Test
     void anotherStorageOfTheNodeDoesNotKeepItsSession() {
         LeaderScript leader = LeaderScript.ready();
-        leader.pass(TIMEOUT - 1);
-        leader.leader.heard(new Member(LeaderScript.NODE.node(), LeaderScript.OTHER.storage()), leader.now);
-        leader.leader.heard(LeaderScript.OTHER, leader.now);
-        leader.pass(1);
+        leader.advance(TIMEOUT - 1);
+        leader.requests.heard(new Member(LeaderScript.NODE.node(), LeaderScript.OTHER.storage()), leader.now);
+        leader.requests.heard(LeaderScript.OTHER, leader.now);
+        leader.advance(1);
         assertThat(closedSessions(leader)).containsExactly(SESSION);
     }
 
     @Test
     void closesNoSessionBeforeLeaderIsReady() {
         LeaderScript leader = new LeaderScript();
-        leader.pass(2 * TIMEOUT);
+        leader.advance(2 * TIMEOUT);
         assertThat(leader.proposed()).isEmpty();
         leader.commit();
-        leader.pass(0);
+        leader.advance(0);
         assertThat(closedSessions(leader)).hasSize(2);
     }
 
@@ -461,16 +463,16 @@ class LeadershipTest {
     @Test
     void closesSessionsWithoutWriteQuorum() {
         LeaderScript leader = LeaderScript.ready();
-        leader.leader.writesAllowed(false, List.of(), 3);
-        leader.pass(TIMEOUT);
+        leader.requests.writesAllowed(false, List.of(), 3);
+        leader.advance(TIMEOUT);
         assertThat(closedSessions(leader)).hasSize(2);
     }
 
     @Test
     void H39_openingAnOpenSessionAgainWritesNothing() {
         LeaderScript leader = LeaderScript.ready();
-        leader.ask(new Request.Open(SESSION, 1));
-        assertThat(leader.answers()).containsExactly(new Response.Opened(SESSION));
+        leader.send(new Request.Open(SESSION, 1));
+        assertThat(leader.responses()).containsExactly(new Response.Opened(SESSION));
         assertThat(leader.proposed()).isEmpty();
     }
 
@@ -479,11 +481,11 @@ class LeadershipTest {
     void anOpenSessionIsAnsweredOnlyWhenWDisksHaveIt() {
         LeaderScript leader = new LeaderScript();
         leader.applyOnly();
-        leader.ask(new Request.Open(SESSION, 1));
-        assertThat(leader.answers()).isEmpty();
+        leader.send(new Request.Open(SESSION, 1));
+        assertThat(leader.responses()).isEmpty();
         assertThat(leader.proposed()).isEmpty();
         leader.commit();
-        assertThat(leader.answers()).containsExactly(new Response.Opened(SESSION));
+        assertThat(leader.responses()).containsExactly(new Response.Opened(SESSION));
     }
 
     // ---- diverged states [R6]
@@ -492,19 +494,19 @@ class LeadershipTest {
     void withholdsResponsesWhileStatesDiverge() {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
-        leader.ask(new Request.Read(SESSION, 1, 0, 1_000, new Query.QueueSize("q")));
-        leader.leader.suspend("states differ");
+        leader.send(new Request.Read(SESSION, 1, 0, 1_000, new Query.QueueSize("q")));
+        leader.requests.suspend("states differ");
         leader.confirm();
         leader.commit();
-        assertThat(leader.answers()).isEmpty();
+        assertThat(leader.responses()).isEmpty();
         leader.write(2, offer("b"));
-        leader.ask(new Request.Read(SESSION, 2, 0, 1_000, new Query.QueueSize("q")));
-        assertThat(leader.answers())
+        leader.send(new Request.Read(SESSION, 2, 0, 1_000, new Query.QueueSize("q")));
+        assertThat(leader.responses())
                 .containsExactly(
-                        rejected(2, Response.Refused.NO_QUORUM, "states differ"),
-                        new Response.NotAnswered(2, Response.Refused.NO_QUORUM, "states differ"));
-        leader.leader.suspend("");
-        assertThat(leader.answers())
+                        rejected(2, Response.RejectReason.NO_QUORUM, "states differ"),
+                        new Response.NotAnswered(2, Response.RejectReason.NO_QUORUM, "states differ"));
+        leader.requests.suspend("");
+        assertThat(leader.responses())
                 .containsExactly(
                         executed(1, new Result.Flag(true)), new Response.Answered(1, new Answer.Count(1), List.of()));
     }
@@ -512,7 +514,7 @@ class LeadershipTest {
     // ---- admission [R7]
 
     private static Response overloaded(long sequence) {
-        return rejected(sequence, Response.Refused.OVERLOADED, "too many operations are pending on the leader");
+        return rejected(sequence, Response.RejectReason.OVERLOADED, "too many operations are pending on the leader");
     }
 
     private static Request read(long number) {
@@ -525,12 +527,12 @@ class LeadershipTest {
         leader.write(1, offer("a"));
         leader.write(2, offer("b"));
         leader.write(3, offer("c"));
-        assertThat(leader.answers()).containsExactly(overloaded(3));
+        assertThat(leader.responses()).containsExactly(overloaded(3));
         leader.commit();
-        assertThat(leader.answers()).hasSize(2);
+        assertThat(leader.responses()).hasSize(2);
         leader.write(3, offer("c"));
         leader.commit();
-        assertThat(leader.answers()).containsExactly(executed(3, new Result.Flag(true)));
+        assertThat(leader.responses()).containsExactly(executed(3, new Result.Flag(true)));
         assertThat(leader.proposed())
                 .as("the rejected attempt was not proposed")
                 .hasSize(3);
@@ -540,14 +542,14 @@ class LeadershipTest {
     void rejectsWritesOverByteLimitButAcceptsOversizedOneAlone() {
         Request.Write large = new Request.Write(SESSION, 1, 1, List.of(), false, 0, offer("x".repeat(1_000)));
         LeaderScript leader = LeaderScript.ready(new Admission(100, large.bytes() - 1));
-        leader.ask(large);
+        leader.send(large);
         leader.write(2, offer("b"));
-        assertThat(leader.answers()).containsExactly(overloaded(2));
+        assertThat(leader.responses()).containsExactly(overloaded(2));
         leader.commit();
-        leader.answers();
+        leader.responses();
         leader.write(2, offer("b"));
-        leader.ask(new Request.Write(SESSION, 3, 1, List.of(), false, 0, offer("x".repeat(1_000))));
-        assertThat(leader.answers()).containsExactly(overloaded(3));
+        leader.send(new Request.Write(SESSION, 3, 1, List.of(), false, 0, offer("x".repeat(1_000))));
+        assertThat(leader.responses()).containsExactly(overloaded(3));
     }
 
     @Test
@@ -555,14 +557,14 @@ class LeadershipTest {
         byte[] key = new byte[1_000];
         for (Query query : List.of(new Query.Get("m", key), new Query.MapPage("m", key, 1))) {
             LeaderScript leader = LeaderScript.ready(new Admission(100, 2_000));
-            leader.ask(new Request.Read(SESSION, 1, 0, 1_000, query));
-            leader.ask(new Request.Read(SESSION, 2, 0, 1_000, query));
-            assertThat(leader.answers())
-                    .containsExactly(new Response.NotAnswered(2, Response.Refused.OVERLOADED, OVERLOAD_MESSAGE));
+            leader.send(new Request.Read(SESSION, 1, 0, 1_000, query));
+            leader.send(new Request.Read(SESSION, 2, 0, 1_000, query));
+            assertThat(leader.responses())
+                    .containsExactly(new Response.NotAnswered(2, Response.RejectReason.OVERLOADED, OVERLOAD_MESSAGE));
             leader.confirm();
-            leader.answers();
-            leader.ask(new Request.Read(SESSION, 2, 0, 1_000, query));
-            assertThat(leader.answers())
+            leader.responses();
+            leader.send(new Request.Read(SESSION, 2, 0, 1_000, query));
+            assertThat(leader.responses())
                     .as("the first read has released its capacity")
                     .isEmpty();
         }
@@ -575,29 +577,29 @@ class LeadershipTest {
         UUID session = new UUID(0, 3);
         leader.write(1, offer("a"));
         leader.write(2, offer("b"));
-        leader.ask(new Request.Open(session, 2));
+        leader.send(new Request.Open(session, 2));
         leader.applyOnly();
-        leader.leader.writesAllowed(false, List.of(), 3);
+        leader.requests.writesAllowed(false, List.of(), 3);
         assertThat(leader.admission.operations()).isZero();
         int entries = leader.proposed().size();
         for (int i = 0; i < 5; i++) {
-            leader.ask(new Request.Open(session, 2));
+            leader.send(new Request.Open(session, 2));
             leader.applyOnly();
         }
         assertThat(leader.proposed()).as("a session is opened once").hasSize(entries);
-        assertThat(leader.answers()).isEmpty();
-        leader.ask(new Request.Open(new UUID(0, 4), 2));
-        assertThat(leader.answers())
+        assertThat(leader.responses()).isEmpty();
+        leader.send(new Request.Open(new UUID(0, 4), 2));
+        assertThat(leader.responses())
                 .containsExactly(new Response.NotExecuted(
                         new UUID(0, 4),
                         0,
-                        Response.Refused.NO_QUORUM,
+                        Response.RejectReason.NO_QUORUM,
                         "writes need 3 nodes, but the leader can reach only []"));
         assertThat(leader.admission.operations()).isZero();
 
-        leader.leader.writesAllowed(true, List.of(), 3);
+        leader.requests.writesAllowed(true, List.of(), 3);
         leader.commit();
-        assertThat(leader.answers()).contains(new Response.Opened(session)).hasSize(4);
+        assertThat(leader.responses()).contains(new Response.Opened(session)).hasSize(4);
         assertThat(leader.admission.operations()).isZero();
     }
 
@@ -606,11 +608,11 @@ class LeadershipTest {
     void limitsOutstandingWakesPerNode() {
         LeaderScript script = LeaderScript.ready();
         // waiters on an unknown queue are woken, so that they get the error
-        script.ask(new Request.Interest("unknown", false, Integer.MAX_VALUE));
-        List<Response> wakes = script.answers();
-        assertThat(wakes).hasSize(Wakes.MOST_AT_ONCE).allMatch(Response.Wake.class::isInstance);
-        script.ask(new Request.Decline("unknown", false, ((Response.Wake) wakes.get(0)).wake()));
-        assertThat(script.answers()).hasSize(1);
+        script.send(new Request.Interest("unknown", false, Integer.MAX_VALUE));
+        List<Response> wakes = script.responses();
+        assertThat(wakes).hasSize(WakeScheduler.MAX_OUTSTANDING).allMatch(Response.Wake.class::isInstance);
+        script.send(new Request.Decline("unknown", false, ((Response.Wake) wakes.get(0)).wake()));
+        assertThat(script.responses()).hasSize(1);
     }
 
     /** [S5] Two free slots wake a caller that needs three. Its wait must not write one entry after another. */
@@ -619,13 +621,13 @@ class LeadershipTest {
         LeaderScript script = LeaderScript.ready();
         script.write(1, new QueueAction.Offer("q", Collections.nCopies(98, new byte[1])));
         script.commit();
-        script.answers();
+        script.responses();
 
         offerThreeWithoutSuccess(script, 2, waitForRoom(script).orElseThrow());
         assertThat(waitForRoom(script)).isEmpty();
-        script.pass(Wakes.PAUSE_NANOS - 1);
-        assertThat(script.answers()).isEmpty();
-        script.pass(1);
+        script.advance(WakeScheduler.PAUSE_NANOS - 1);
+        assertThat(script.responses()).isEmpty();
+        script.advance(1);
         offerThreeWithoutSuccess(script, 3, wake(script).orElseThrow()); // because another offer may need less
         assertThat(waitForRoom(script)).isEmpty();
 
@@ -635,12 +637,12 @@ class LeadershipTest {
     }
 
     private static Optional<Response.Wake> waitForRoom(LeaderScript script) {
-        script.ask(new Request.Interest("q", true, 1));
+        script.send(new Request.Interest("q", true, 1));
         return wake(script);
     }
 
     private static Optional<Response.Wake> wake(LeaderScript script) {
-        return script.answers().stream()
+        return script.responses().stream()
                 .filter(Response.Wake.class::isInstance)
                 .map(Response.Wake.class::cast)
                 .findFirst();
@@ -648,30 +650,30 @@ class LeadershipTest {
 
     private static void offerThreeWithoutSuccess(LeaderScript script, long sequence, Response.Wake wake) {
         Action three = new QueueAction.Offer("q", Collections.nCopies(3, new byte[1]));
-        script.ask(new Request.Write(SESSION, sequence, 1, List.of(), false, wake.wake(), three));
-        script.ask(new Request.Interest("q", true, 0));
+        script.send(new Request.Write(SESSION, sequence, 1, List.of(), false, wake.wake(), three));
+        script.send(new Request.Interest("q", true, 0));
         script.commit();
-        assertThat(script.answers()).hasSize(1).noneMatch(Response.Wake.class::isInstance);
+        assertThat(script.responses()).hasSize(1).noneMatch(Response.Wake.class::isInstance);
     }
 
     @Test
     void limitsRequestsQueuedBeforeLeaderIsReady() {
         LeaderScript leader = new LeaderScript(new Admission(3, 1_000_000));
-        leader.ask(new Request.Open(SESSION, 1));
+        leader.send(new Request.Open(SESSION, 1));
         leader.write(1, offer("a"));
-        leader.ask(read(1));
+        leader.send(read(1));
         leader.write(2, offer("b"));
-        leader.ask(read(2));
-        leader.ask(new Request.Open(SESSION, 1));
-        assertThat(leader.answers())
+        leader.send(read(2));
+        leader.send(new Request.Open(SESSION, 1));
+        assertThat(leader.responses())
                 .containsExactly(
                         overloaded(2),
-                        new Response.NotAnswered(2, Response.Refused.OVERLOADED, OVERLOAD_MESSAGE),
-                        rejected(0, Response.Refused.OVERLOADED, OVERLOAD_MESSAGE));
+                        new Response.NotAnswered(2, Response.RejectReason.OVERLOADED, OVERLOAD_MESSAGE),
+                        rejected(0, Response.RejectReason.OVERLOADED, OVERLOAD_MESSAGE));
         leader.commit();
         leader.confirm();
         leader.commit();
-        assertThat(leader.answers()).hasSize(3);
+        assertThat(leader.responses()).hasSize(3);
     }
 
     private static final String OVERLOAD_MESSAGE = "too many operations are pending on the leader";
@@ -682,7 +684,7 @@ class LeadershipTest {
         leader.write(1, poll());
         leader.write(2, offer("a"));
         leader.write(3, offer("b"));
-        assertThat(leader.answers()).containsExactly(overloaded(3));
+        assertThat(leader.responses()).containsExactly(overloaded(3));
     }
 
     @Test
@@ -691,20 +693,20 @@ class LeadershipTest {
         leader.write(1, poll()); // read as empty
         leader.write(2, offer("a")); // executed after the poll
         leader.write(9, offer("z")); // a gap
-        leader.ask(read(1)); // answered
-        leader.ask(new Request.Read(SESSION, 2, 50, 1_000, new Query.QueueSize("q"))); // expires unanswered
-        leader.ask(new Request.Open(SESSION, 1)); // already open
-        leader.ask(new Request.Open(new UUID(0, 3), 2)); // new
+        leader.send(read(1)); // answered
+        leader.send(new Request.Read(SESSION, 2, 50, 1_000, new Query.QueueSize("q"))); // expires unanswered
+        leader.send(new Request.Open(SESSION, 1)); // already open
+        leader.send(new Request.Open(new UUID(0, 3), 2)); // new
         leader.confirm();
         leader.commit();
-        leader.leader.writesAllowed(false, List.of(), 2);
+        leader.requests.writesAllowed(false, List.of(), 2);
         leader.write(3, offer("b")); // rejected
-        leader.leader.writesAllowed(true, List.of(), 2);
-        assertThat(leader.answers()).hasSize(7);
+        leader.requests.writesAllowed(true, List.of(), 2);
+        assertThat(leader.responses()).hasSize(7);
         assertThat(leader.admission.operations()).isEqualTo(1);
-        leader.pass(1_000_000_000);
+        leader.advance(1_000_000_000);
         assertThat(leader.admission.operations()).isZero();
-        assertThat(leader.leader.pending()).isZero();
+        assertThat(leader.requests.pending()).isZero();
     }
 
     @Test
@@ -714,12 +716,12 @@ class LeadershipTest {
         leader.confirm();
         assertThat(leader.admission.operations()).isEqualTo(1);
         leader.commit();
-        assertThat(leader.answers()).hasSize(1);
+        assertThat(leader.responses()).hasSize(1);
         assertThat(leader.admission.operations()).isZero();
         leader.write(2, poll());
-        leader.leader.writesAllowed(false, List.of(), 2);
+        leader.requests.writesAllowed(false, List.of(), 2);
         leader.confirm();
-        assertThat(leader.answers()).hasSize(1).first().isInstanceOf(Response.NotExecuted.class);
+        assertThat(leader.responses()).hasSize(1).first().isInstanceOf(Response.NotExecuted.class);
         assertThat(leader.admission.operations()).isZero();
     }
 
@@ -729,11 +731,11 @@ class LeadershipTest {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
         leader.commit();
-        leader.answers();
+        leader.responses();
         leader.write(2, poll());
         leader.loseBodies();
         assertThatThrownBy(leader::commit).isInstanceOf(StorageException.class);
-        assertThat(leader.answers()).isEmpty();
+        assertThat(leader.responses()).isEmpty();
     }
 
     /** [D2] Regression: every such read was retried until it timed out, and the corrupt node remained the leader. */
@@ -742,16 +744,16 @@ class LeadershipTest {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
         leader.commit();
-        leader.answers();
+        leader.responses();
         leader.loseBodies();
-        leader.ask(new Request.Read(SESSION, 1, 0, 1_000, new Query.Browse("q", 0, 1)));
+        leader.send(new Request.Read(SESSION, 1, 0, 1_000, new Query.Browse("q", 0, 1)));
         leader.confirm();
-        assertThat(leader.answers()).singleElement().isInstanceOf(Response.NotAnswered.class);
+        assertThat(leader.responses()).singleElement().isInstanceOf(Response.NotAnswered.class);
         leader.bodies.lost = false;
-        leader.bodies.rotten = true;
-        leader.ask(new Request.Read(SESSION, 2, 0, 1_000, new Query.Browse("q", 0, 1)));
+        leader.bodies.corrupt = true;
+        leader.send(new Request.Read(SESSION, 2, 0, 1_000, new Query.Browse("q", 0, 1)));
         assertThatThrownBy(leader::confirm).isInstanceOf(CorruptionException.class);
-        assertThat(leader.answers()).isEmpty();
+        assertThat(leader.responses()).isEmpty();
     }
 
     @Test
@@ -759,14 +761,14 @@ class LeadershipTest {
         LeaderScript leader = LeaderScript.ready();
         leader.write(1, offer("a"));
         leader.commit();
-        leader.answers();
+        leader.responses();
         leader.write(2, poll());
         leader.applyOnly();
-        leader.ask(new Request.Write(SESSION, 3, 3, List.of(), false, 0, offer("b")));
+        leader.send(new Request.Write(SESSION, 3, 3, List.of(), false, 0, offer("b")));
         leader.applyOnly();
         leader.loseBodies();
         leader.commit();
-        assertThat(leader.answers())
+        assertThat(leader.responses())
                 .containsExactly(new Response.Executed(SESSION, 3, new Result.Flag(true), List.of()));
     }
 }

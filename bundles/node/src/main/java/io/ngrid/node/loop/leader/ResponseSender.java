@@ -2,7 +2,7 @@ package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.client.Request;
 import io.ngrid.node.client.Response;
-import io.ngrid.node.client.Response.Refused;
+import io.ngrid.node.client.Response.RejectReason;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * Turns outcomes and answers into responses, and attaches the bodies that they refer to. For backpressure, only a few
  * responses with bodies per node are being read or waiting for the send buffer at any time [R7]. Event loop only.
  */
-final class Answers {
-    private static final Logger LOG = LoggerFactory.getLogger(Answers.class);
+final class ResponseSender {
+    private static final Logger LOG = LoggerFactory.getLogger(ResponseSender.class);
 
     /** Maximum size of the bodies in one response. The last element may exceed it. */
     private static final long MAX_BODIES_BYTES = 4L << 20;
@@ -34,39 +34,39 @@ final class Answers {
 
     /** Reports which results callers may still be waiting for. */
     @FunctionalInterface
-    interface Waiting {
+    interface ResultRetention {
         /** Whether the state still holds the result of an operation, so that its caller may be waiting for it [S3]. */
-        boolean waits(UUID session, long sequence);
+        boolean isAwaited(UUID session, long sequence);
 
         /** Whether all elements of a result still belong to its caller. False once a lease has expired [Q9]. */
-        default boolean has(Result result) {
+        default boolean hasElements(Result result) {
             return true;
         }
     }
 
     private final Leadership.Out out;
     private final ElementReader bodies;
-    private final Waiting retention;
+    private final ResultRetention retention;
     private final Map<Member, NodeQueue> queues = new HashMap<>();
 
-    Answers(Leadership.Out out, ElementReader bodies, Waiting retention) {
+    ResponseSender(Leadership.Out out, ElementReader bodies, ResultRetention retention) {
         this.out = out;
         this.bodies = bodies;
         this.retention = retention;
     }
 
-    void answer(Member to, Proposal proposal, Outcome outcome) {
+    void send(Member to, Proposal proposal, Outcome outcome) {
         if (outcome instanceof Outcome.Batch batch) {
-            answer(to, proposal.session, batch);
+            send(to, proposal.session, batch);
             return;
         }
         for (int i = 0; i < proposal.count; i++) { // more than one only if the session is unknown
-            answer(to, proposal.session, proposal.sequence + i, outcome);
+            send(to, proposal.session, proposal.sequence + i, outcome);
         }
     }
 
     /** Consecutive results without elements share one response. */
-    private void answer(Member to, UUID session, Outcome.Batch batch) {
+    private void send(Member to, UUID session, Outcome.Batch batch) {
         long sequence = batch.first();
         long first = sequence;
         List<Outcome.Part> run = new ArrayList<>();
@@ -78,7 +78,7 @@ final class Answers {
                 sendResults(to, session, first, run);
                 run = new ArrayList<>();
                 for (int i = 0; i < part.count(); i++) {
-                    answer(to, session, sequence + i, part.outcome());
+                    send(to, session, sequence + i, part.outcome());
                 }
                 first = sequence + part.count();
             }
@@ -97,7 +97,7 @@ final class Answers {
         return !result.elements().isEmpty();
     }
 
-    private void answer(Member to, UUID session, long sequence, Outcome outcome) {
+    private void send(Member to, UUID session, long sequence, Outcome outcome) {
         if (outcome instanceof Outcome.Opened) {
             out.respond(to, new Response.Opened(session));
         } else if (outcome instanceof Outcome.Settled) {
@@ -124,7 +124,7 @@ final class Answers {
      * may be interleaved.
      */
     private void sendPart(NodeQueue queue, UUID session, long sequence, Result result, int from) {
-        if (!retention.waits(session, sequence)) {
+        if (!retention.isAwaited(session, sequence)) {
             queue.onSent();
             return;
         }
@@ -145,11 +145,11 @@ final class Answers {
                 },
                 e -> {
                     // the proxy resends a request whose bodies are missing, and then gets the remaining elements
-                    if (!retention.has(result)) {
+                    if (!retention.hasElements(result)) {
                         queue.respond(new Response.Executed(session, sequence, result, List.of()), () -> {});
                         return;
                     }
-                    if (retention.waits(session, sequence)) {
+                    if (retention.isAwaited(session, sequence)) {
                         throw e; // this node is faulty [D2]; the proxy gets the same elements from another one
                     }
                     LOG.debug("the bodies of an abandoned poll were already released: {}", e.getMessage());
@@ -162,7 +162,7 @@ final class Answers {
      *
      * @param index the commit index that was recorded for the read [L1]
      */
-    void answer(Member to, Request.Read read, Answer answer, long index) {
+    void send(Member to, Request.Read read, Answer answer, long index) {
         if (answer instanceof Answer.Elements elements && !elements.sequences().isEmpty()) {
             enqueue(to, queue -> sendElements(queue, read, elements));
         } else {
@@ -186,7 +186,8 @@ final class Answers {
                         throw e; // [D2]; a body that was merely released is not corruption
                     }
                     queue.respond(
-                            new Response.NotAnswered(read.read(), Refused.NOT_LEADER, String.valueOf(e.getMessage())),
+                            new Response.NotAnswered(
+                                    read.read(), RejectReason.NOT_LEADER, String.valueOf(e.getMessage())),
                             () -> {});
                 });
     }

@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
  * if the cluster answers an operation with "unknown name". Operations that arrive meanwhile are queued here, so they
  * keep their order. Also learns the feature level at which the keys of a map are encoded.
  */
-final class Creation {
-    private static final Logger LOG = LoggerFactory.getLogger(Creation.class);
+final class LazyCreation {
+    private static final Logger LOG = LoggerFactory.getLogger(LazyCreation.class);
     private static final int MAX_QUEUED = 1_024;
     private static final long MAX_QUEUED_BYTES = GridClient.MAX_PENDING_BYTES;
 
     private final GridClient client;
     private final Action create;
-    private final ClassLists classes;
+    private final ClassListResolver classes;
     private final long timeoutNanos;
     private final ArrayDeque<Operation<?, ?>> queued = new ArrayDeque<>();
     private long queuedBytes;
@@ -43,10 +43,10 @@ final class Creation {
     private volatile boolean seenLocally;
 
     /** Takes the codec of a queue, or the key and value codecs of a map. */
-    Creation(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
+    LazyCreation(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
         this.create = create;
-        this.classes = new ClassLists(client, create, codecs);
+        this.classes = new ClassListResolver(client, create, codecs);
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -72,7 +72,7 @@ final class Creation {
         created = false;
     }
 
-    boolean isKnownHere() {
+    boolean isRecordedLocally() {
         return classes.isRecordedLocally();
     }
 
@@ -96,11 +96,11 @@ final class Creation {
     /** Some queue or map, possibly this one, was deleted or had its settings changed. */
     private synchronized void revalidate() {
         checkedIndex = client.changedIndex();
-        created = isKnownHere();
+        created = isRecordedLocally();
     }
 
     private synchronized boolean isCreatedLocally() {
-        if (!proposed && isKnownHere()) {
+        if (!proposed && isRecordedLocally()) {
             created = true;
         }
         return created;

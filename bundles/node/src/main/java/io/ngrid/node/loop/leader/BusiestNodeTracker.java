@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
  * Tracks which node sends the most writes. Reevaluated periodically; a node needs more than twice the writes of the
  * current one to replace it.
  */
-final class Callers {
+final class BusiestNodeTracker {
     private static final long PERIOD_NANOS = 100_000_000L;
 
     private final Map<Member, Long> writes = new HashMap<>();
     private @Nullable Member busiest;
     private long evaluatedNanos;
 
-    void wrote(Member node, int count) {
+    void recordWrites(Member node, int count) {
         writes.merge(node, (long) count, Long::sum);
     }
 
     /** Returns the busiest node if it has changed, otherwise null. */
     @Nullable
-    Member next(long nowNanos) {
+    Member pollChange(long nowNanos) {
         boolean tooEarly =
                 busiest != null && nowNanos - evaluatedNanos < PERIOD_NANOS; // the clock has an arbitrary origin
         if (writes.isEmpty() || tooEarly) {

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests how much a leader reads for a peer that consumes its responses slowly or not at all [R7]. */
-class AnswersTest {
+class ResponseSenderTest {
     private static final int MIB = 1 << 20;
     private static final int ELEMENTS = 60;
 
@@ -24,7 +24,7 @@ class AnswersTest {
     private void fillAndStall() {
         leader.write(1, new QueueAction.Offer("q", Collections.nCopies(ELEMENTS, new byte[] {1})));
         leader.commit();
-        leader.answers();
+        leader.responses();
         leader.bodies.size = MIB;
         leader.drains = false;
     }
@@ -39,7 +39,7 @@ class AnswersTest {
         fillAndStall();
         poll(2, ELEMENTS);
         assertThat(leader.bodies.bytesRead).isEqualTo(4 * MIB);
-        assertThat(leader.answers()).hasSize(1);
+        assertThat(leader.responses()).hasSize(1);
 
         leader.acceptOne();
         assertThat(leader.bodies.bytesRead).isEqualTo(8 * MIB);
@@ -87,7 +87,7 @@ class AnswersTest {
     void peeksAreBoundedToo() {
         fillAndStall();
         for (int i = 1; i <= 20; i++) {
-            leader.ask(new Request.Read(SESSION, i, 0, 1_000, new Query.Browse("q", 0, 4)));
+            leader.send(new Request.Read(SESSION, i, 0, 1_000, new Query.Browse("q", 0, 4)));
         }
         leader.confirm();
         assertThat(leader.bodies.bytesRead).isEqualTo(16 * MIB);
@@ -109,7 +109,7 @@ class AnswersTest {
         for (int i = 0; i < 10; i++) {
             poll(2 + i, 4);
         }
-        leader.answers();
+        leader.responses();
         leader.disconnect(NODE);
         leader.bodies.bytesRead = 0;
         poll(12, 4);
@@ -122,7 +122,7 @@ class AnswersTest {
     void stopsReadingForAbandonedPoll() {
         fillAndStall();
         poll(2, ELEMENTS);
-        leader.ask(new Request.Write(SESSION, 3, 3, List.of(), false, 0, LeaderScript.offer("b")));
+        leader.send(new Request.Write(SESSION, 3, 3, List.of(), false, 0, LeaderScript.offer("b")));
         leader.commit();
         leader.acceptOne();
         assertThat(leader.bodies.bytesRead).isEqualTo(4 * MIB);
@@ -133,6 +133,6 @@ class AnswersTest {
         while (leader.hasUndrained()) {
             leader.acceptOne();
         }
-        return leader.answers();
+        return leader.responses();
     }
 }

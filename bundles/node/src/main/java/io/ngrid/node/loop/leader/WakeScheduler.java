@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Tracks which nodes wait for elements or for free capacity, and wakes them [S5]. Not durable: proxies register again
  * with each new leader. A wake is a hint to propose, not a reservation.
  */
-final class Wakes {
+final class WakeScheduler {
     /** Maximum outstanding wakes per queue and node. A node cannot have more calls in flight, whatever it reports. */
-    static final int MOST_AT_ONCE = 1_024;
+    static final int MAX_OUTSTANDING = 1_024;
 
     /**
      * The pause after a woken offer did not fit. Room for one element may not suffice for a batch or a large element,
@@ -96,7 +96,7 @@ final class Wakes {
         }
 
         int available(Member member) {
-            return Math.min(MOST_AT_ONCE, waiters.getOrDefault(member, 0)) - unproposed.getOrDefault(member, 0);
+            return Math.min(MAX_OUTSTANDING, waiters.getOrDefault(member, 0)) - unproposed.getOrDefault(member, 0);
         }
     }
 
@@ -106,12 +106,12 @@ final class Wakes {
     private final Map<Long, Key> keys = new HashMap<>();
     private long lastNumber;
 
-    Wakes(long lifetimeNanos, BiConsumer<Member, Response.Wake> out) {
+    WakeScheduler(long lifetimeNanos, BiConsumer<Member, Response.Wake> out) {
         this.lifetimeNanos = lifetimeNanos;
         this.out = out;
     }
 
-    void interest(Member from, String queue, boolean room, int waiters) {
+    void setInterest(Member from, String queue, boolean room, int waiters) {
         Key key = new Key(queue, room);
         WaitList list = queues.computeIfAbsent(key, k -> new WaitList());
         if (waiters > 0) {
@@ -144,11 +144,11 @@ final class Wakes {
         if (list != null) {
             list.applied(number, noOp, nowNanos);
         }
-        ended(number);
+        complete(number);
     }
 
     /** Completes a wake that was declined, or whose proposal was rejected. */
-    void ended(long number) {
+    void complete(long number) {
         Key key = keys.remove(number);
         WaitList list = key == null ? null : queues.get(key);
         if (key != null && list != null) {
@@ -167,7 +167,7 @@ final class Wakes {
     }
 
     /** Sends as many wakes as there are elements or free slots. Called whenever either may have changed. */
-    void check(GridState state, long nowNanos) {
+    void dispatch(GridState state, long nowNanos) {
         for (Map.Entry<Key, WaitList> entry : List.copyOf(queues.entrySet())) {
             Key key = entry.getKey();
             WaitList list = entry.getValue();
@@ -216,7 +216,7 @@ final class Wakes {
         }
     }
 
-    /** Whether there are no waiters. While there are any, {@link #check} must be called periodically. */
+    /** Whether there are no waiters. While there are any, {@link #dispatch} must be called periodically. */
     boolean isEmpty() {
         return queues.isEmpty();
     }

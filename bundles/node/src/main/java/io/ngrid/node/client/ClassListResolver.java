@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * Adds the class lists of a handle's codecs to its creation, and checks them against the cluster's. The state machine accepts
  * only a prefix or an extension of the recorded list, at every feature level, so it decides races between handles.
  */
-final class ClassLists {
-    private static final Logger LOG = LoggerFactory.getLogger(ClassLists.class);
+final class ClassListResolver {
+    private static final Logger LOG = LoggerFactory.getLogger(ClassListResolver.class);
 
     private final GridClient client;
     private final Action create;
@@ -30,7 +30,7 @@ final class ClassLists {
     private volatile @Nullable Object checkedVersion;
 
     /** Takes the codec of a queue, or the key and value codecs of a map; none for a handle that does not decode. */
-    ClassLists(GridClient client, Action create, Codec<?>... codecs) {
+    ClassListResolver(GridClient client, Action create, Codec<?>... codecs) {
         this.client = client;
         this.create = create;
         if (create instanceof CatalogAction.CreateMap action) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the writes of one session in order on the leader. A poll of an empty queue is served as a read instead of being
  * proposed, and later writes are held until that read completes.
  */
-final class SessionLine {
+final class SessionWrites {
     record Held(Member from, Request.Write write) {}
 
     /** Writes that follow the poll which is being read. */
@@ -32,17 +32,19 @@ final class SessionLine {
 
     /** The most recent proposal. The read of a poll must see it. */
     @Nullable
-    Proposal last;
+    Proposal lastProposal;
 
     /** Whether a poll is being read. */
     boolean reading;
 
     /** Whether nothing is in progress for the session. */
     boolean isIdle(long appliedIndex) {
-        return !reading && held.isEmpty() && (last == null || last.index > 0 && last.index <= appliedIndex);
+        return !reading
+                && held.isEmpty()
+                && (lastProposal == null || lastProposal.index > 0 && lastProposal.index <= appliedIndex);
     }
 
-    void floor(long floor) {
+    void advanceFloor(long floor) {
         readEmpty.headSet(floor).clear();
     }
 }

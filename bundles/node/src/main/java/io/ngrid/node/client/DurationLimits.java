@@ -4,8 +4,8 @@ import io.ngrid.node.command.DeliveryAction;
 import java.time.Duration;
 
 /** Validates durations before they are sent. The state machine enforces the same limits, with less helpful messages. */
-final class DeliveryLimits {
-    private DeliveryLimits() {}
+final class DurationLimits {
+    private DurationLimits() {}
 
     static long lease(Duration lease) {
         return within("lease", lease, 1, DeliveryAction.MAX_LEASE_NANOS, "above 0, at most 1 hour");

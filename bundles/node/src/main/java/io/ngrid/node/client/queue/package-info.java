@@ -1,0 +1,9 @@
+/**
+ * Queue handles: offers, polls, leased deliveries and dead letters.
+ *
+ * <p>Tags such as [S5] refer to the rules in docs/protocol.md.
+ */
+@NullMarked
+package io.ngrid.node.client.queue;
+
+import org.jspecify.annotations.NullMarked;
