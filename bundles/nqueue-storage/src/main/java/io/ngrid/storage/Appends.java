@@ -10,71 +10,76 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** How callers append: they wait for room in the queue and in its file, then change the queue under the lock of its thread. */
+/**
+ * The append path. Callers wait for capacity in the queue and for space in the active segment, then modify the queue
+ * while holding the lock they share with the queue thread.
+ */
 final class Appends {
     private final QueueThread thread;
     private final NQueueOptions options;
     private final String root;
     private final ReentrantLock lock;
-    private final Condition room; // for another element
-    private final Condition fileRoom;
-    private int blocked;
+    private final Condition notFull;
+    private final Condition preallocated;
+    private int blockedProducers;
 
-    /** @param root the queue's directory, for messages */
+    /**
+     * @param root the queue's directory, used in error messages
+     */
     Appends(QueueThread thread, NQueueOptions options, String root, ReentrantLock lock) {
         this.thread = thread;
         this.options = options;
         this.root = root;
         this.lock = lock;
-        this.room = lock.newCondition();
-        this.fileRoom = lock.newCondition();
+        this.notFull = lock.newCondition();
+        this.preallocated = lock.newCondition();
     }
 
-    /** Elements may have gone. Holds the lock, as the two below. */
+    /** Wakes blocked producers after elements may have been removed. All signal methods require the lock. */
     void roomInQueue() {
-        if (blocked > 0) {
-            room.signalAll();
+        if (blockedProducers > 0) {
+            notFull.signalAll();
         }
     }
 
-    /** Room in the file that was being made is there. */
+    /** Wakes producers that wait for preallocation to finish. */
     void roomInFile() {
-        fileRoom.signalAll();
+        preallocated.signalAll();
     }
 
-    /** The queue has ended or is suspended: waiting callers must check again. */
+    /** Wakes all producers after the queue has terminated or been suspended. */
     void ended() {
-        room.signalAll();
-        fileRoom.signalAll();
+        notFull.signalAll();
+        preallocated.signalAll();
     }
 
-    /** Appends elements if there is room for them in time; sequence 0 for the next one. */
+    /** Appends the elements unless the wait for capacity times out. A sequence of 0 assigns the next number. */
     OptionalLong append(long sequence, List<byte[]> bodies, long bytes, long waitNanos) {
-        long until = waitNanos == Long.MAX_VALUE ? Long.MAX_VALUE : System.nanoTime() + waitNanos;
+        long deadlineNanos = waitNanos == Long.MAX_VALUE ? Long.MAX_VALUE : System.nanoTime() + waitNanos;
         if (SegmentHeader.BYTES + QueueCore.size(bodies) > options.segmentBytes()) {
             return options.whenFull() == WhenFull.DROP_OLDEST
-                    ? number(thread.call(dropAndAppend(sequence, bodies, bytes)))
-                    : appendLarge(sequence, bodies, bytes, until);
+                    ? firstSequence(thread.call(dropAndAppend(sequence, bodies, bytes)))
+                    : appendLarge(sequence, bodies, bytes, deadlineNanos);
         }
         Waiter waiter;
         long first;
         lock.lock();
         try {
-            if (!admit(sequence, bodies, bytes, until)) {
+            if (!admit(sequence, bodies, bytes, deadlineNanos)) {
                 return OptionalLong.empty();
             }
             QueueCore queue = thread.open();
-            boolean settled = queue.commits().isSettled();
+            boolean wasIdle = queue.commits().isSettled();
             boolean fits = queue.fits(bodies.size(), bytes);
             if (!fits && !queue.fitsWithoutFirst(bodies.size(), bytes)) {
-                return number(callUnlocked(dropAndAppend(sequence, bodies, bytes)));
+                return firstSequence(callUnlocked(dropAndAppend(sequence, bodies, bytes)));
             }
             try {
                 if (!fits) {
                     queue.poll();
                 }
                 first = queue.append(sequence, bodies);
-                waiter = thread.changed(queue, settled);
+                waiter = thread.changed(queue, wasIdle);
             } catch (IOException | RuntimeException | Error e) {
                 throw thread.fail(e);
             }
@@ -87,28 +92,31 @@ final class Appends {
         return OptionalLong.of(first);
     }
 
-    /** On the thread, at one go: one commit is to bring the new ones to disk, then the cursor that drops the oldest. */
+    /**
+     * Runs on the queue thread as a single call, so that one commit persists the new elements and then the cursor that
+     * drops the oldest.
+     */
     private static QueueThread.Call<Long> dropAndAppend(long sequence, List<byte[]> bodies, long bytes) {
         return core -> {
-            core.checkNumber(sequence, bodies.size()); // before something is dropped for it
+            core.checkNumber(sequence, bodies.size()); // validate before dropping anything
             core.dropOldest(bodies.size(), bytes);
             return core.append(sequence, bodies);
         };
     }
 
-    private static OptionalLong number(@Nullable Long first) {
+    private static OptionalLong firstSequence(@Nullable Long first) {
         return OptionalLong.of(Objects.requireNonNull(first));
     }
 
     /**
-     * What is larger than a segment, on the thread, which alone makes segments. Others may take the room meanwhile; so none
-     * is made before that is had.
+     * Appends a batch larger than a segment. This runs on the queue thread, because only that thread creates segments.
+     * Other producers may use up the capacity in the meantime, so it is checked again before a segment is created.
      */
-    private OptionalLong appendLarge(long sequence, List<byte[]> bodies, long bytes, long untilNanos) {
+    private OptionalLong appendLarge(long sequence, List<byte[]> bodies, long bytes, long deadlineNanos) {
         while (true) {
             lock.lock();
             try {
-                if (!hasRoom(sequence, bodies, bytes, untilNanos)) {
+                if (!ensureCapacity(sequence, bodies, bytes, deadlineNanos)) {
                     return OptionalLong.empty();
                 }
             } finally {
@@ -122,12 +130,12 @@ final class Appends {
     }
 
     /**
-     * Sees to it that elements fit into the queue's present segment and, unless the oldest go for them, into the queue;
-     * false if there was no room in time.
+     * Waits until the batch fits in the active segment and, unless the policy is DROP_OLDEST, in the queue. Returns
+     * false if no capacity became available.
      */
-    private boolean admit(long sequence, List<byte[]> bodies, long bytes, long untilNanos) {
+    private boolean admit(long sequence, List<byte[]> bodies, long bytes, long deadlineNanos) {
         long size = QueueCore.size(bodies);
-        while (hasRoom(sequence, bodies, bytes, untilNanos)) {
+        while (ensureCapacity(sequence, bodies, bytes, deadlineNanos)) {
             QueueCore queue = thread.open();
             if (queue.store().isFull(size)) {
                 callUnlocked(q -> {
@@ -137,7 +145,7 @@ final class Appends {
                     return null;
                 });
             } else if (queue.store().mustWait(size)) {
-                fileRoom.awaitUninterruptibly();
+                preallocated.awaitUninterruptibly();
             } else {
                 return true;
             }
@@ -145,15 +153,15 @@ final class Appends {
         return false;
     }
 
-    /** Waits until there is room, unless the oldest go; false if there was none in time. */
-    private boolean hasRoom(long sequence, List<byte[]> bodies, long bytes, long untilNanos) {
+    /** Waits for capacity as the policy requires. Returns false if none became available. */
+    private boolean ensureCapacity(long sequence, List<byte[]> bodies, long bytes, long deadlineNanos) {
         while (true) {
             QueueCore queue = thread.open();
             queue.checkNumber(sequence, bodies.size());
             if (queue.fits(bodies.size(), bytes) || options.whenFull() == WhenFull.DROP_OLDEST) {
                 return true;
             }
-            if (options.whenFull() == WhenFull.REJECT || !awaitRoom(untilNanos)) {
+            if (options.whenFull() == WhenFull.REJECT || !awaitNotFull(deadlineNanos)) {
                 return false;
             }
         }
@@ -168,20 +176,20 @@ final class Appends {
         }
     }
 
-    private boolean awaitRoom(long untilNanos) {
-        long left = untilNanos == Long.MAX_VALUE ? Long.MAX_VALUE : untilNanos - System.nanoTime();
-        if (left <= 0) {
+    private boolean awaitNotFull(long deadlineNanos) {
+        long remainingNanos = deadlineNanos == Long.MAX_VALUE ? Long.MAX_VALUE : deadlineNanos - System.nanoTime();
+        if (remainingNanos <= 0) {
             return false;
         }
-        blocked++;
+        blockedProducers++;
         try {
-            room.awaitNanos(left);
+            notFull.awaitNanos(remainingNanos);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new QueueFullException("interrupted while waiting for room in the queue in " + root);
+            throw new QueueFullException("interrupted while waiting for space in the queue in " + root);
         } finally {
-            blocked--;
+            blockedProducers--;
         }
     }
 }

@@ -7,8 +7,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the changes of a queue where its durability wants them: elements to disk before the cursor that consumes them, and
- * a proof of them all behind the last one when there is a pause.
+ * Persists the changes to a queue according to its durability setting. Elements reach the disk before the cursor that
+ * consumes them. When the queue goes idle, a trailing record is appended as proof that all elements were synced.
  */
 final class Commits {
     private static final long SEAL_AFTER_NANOS = 1_000_000_000L;
@@ -23,7 +23,7 @@ final class Commits {
     private boolean cursorUnsynced;
     private boolean unsynced;
     private boolean unsealed;
-    private boolean syncAsked;
+    private boolean syncRequested;
     private long unsyncedSince;
     private long changedNanos;
 
@@ -35,25 +35,26 @@ final class Commits {
         this.reclaiming = reclaiming;
     }
 
-    /** An element is in the store. */
     void appended() {
         appended = true;
     }
 
-    /** The cursor has changed. */
     void consumed() {
         consumed = true;
     }
 
-    /** Whether {@link #start} has nothing to do later on; after the next change it has to be called once to know when. */
+    /**
+     * Returns whether {@link #start} has no work scheduled. If so, it must be called after the next change to compute a
+     * new deadline.
+     */
     boolean isSettled() {
         boolean idle = options.durability() == Durability.INTERVAL
-                ? !unsynced // a seal that is due does not bring the next fsync about
+                ? !unsynced // a pending seal does not schedule the next fsync
                 : nextTaskNanos() == Long.MAX_VALUE;
         return !appended && !consumed && idle;
     }
 
-    /** Whether the queue's thread had better be woken now: to make room in a file, for an fsync, or to give space back. */
+    /** Returns whether the queue thread should be woken now to preallocate, fsync or reclaim space. */
     boolean wantHelp() {
         return store.unsynced().hasSurplus()
                 || store.wantsRoom()
@@ -61,8 +62,9 @@ final class Commits {
     }
 
     /**
-     * What needs an fsync. {@link #perform} may run while others append and consume, but not beside another sync; with
-     * durability OS, {@link #writeCursor} not beside them either, as they write it.
+     * A pending fsync. {@link #perform} may run concurrently with appends and polls, but not with another sync. With
+     * durability OS, callers write the cursor file themselves, so {@link #writeCursor} must not run concurrently with
+     * them.
      */
     final class Sync {
         private final QueueStore.@Nullable Fsync elements;
@@ -75,7 +77,7 @@ final class Commits {
             this.state = state;
             this.seals = seals;
             this.reclaims = state != null && reclaiming.begin();
-            unsealed &= !seals; // what comes during the fsync needs another one
+            unsealed &= !seals; // elements appended during the fsync need another seal
         }
 
         void perform() throws IOException {
@@ -83,7 +85,7 @@ final class Commits {
             writeCursor();
         }
 
-        /** Before {@link #writeCursor}, which says what of them is consumed. */
+        /** Must precede {@link #writeCursor}, because the cursor may refer to these elements. */
         void syncElements() {
             if (elements != null) {
                 elements.perform();
@@ -92,13 +94,14 @@ final class Commits {
 
         void writeCursor() throws IOException {
             if (state != null) {
-                boolean newer = options.durability() == Durability.OS && cursorUnsynced; // a killed process loses none
+                // Write the latest cursor, so that a killed process loses nothing.
+                boolean newer = options.durability() == Durability.OS && cursorUnsynced;
                 cursorFile.write(newer ? cursor.encode() : state);
             }
         }
     }
 
-    /** Takes notice of changes, writes them, and says what needs an fsync now; null for nothing. */
+    /** Writes the pending changes and returns the fsync that is now due, or null if there is none. */
     @Nullable
     Sync start(long nowNanos) throws IOException {
         if (appended || consumed) {
@@ -116,16 +119,17 @@ final class Commits {
                 return startSync(false);
             }
         }
-        if (syncAsked) {
-            syncAsked = false;
+        if (syncRequested) {
+            syncRequested = false;
             return startSync(false);
         }
         long due = nextTaskNanos();
         if (reclaiming.isDue() && options.durability() == Durability.OS) {
-            return startSync(false); // files go only when the cursor behind them is durable
+            return startSync(false); // segments are deleted only once the cursor past them is durable
         }
         if (due != Long.MAX_VALUE && due - nowNanos <= 0) {
-            QueueStore.Fsync oldest = store.unsynced().oldest(); // one at a time: it ends when somebody goes on
+            // Sync one segment at a time, so that new activity can interrupt the work.
+            QueueStore.Fsync oldest = store.unsynced().oldest();
             return oldest != null
                     ? new Sync(oldest, null, false)
                     : startSync(unsealed && nowNanos - changedNanos >= SEAL_AFTER_NANOS);
@@ -133,7 +137,7 @@ final class Commits {
         return null;
     }
 
-    /** Brings changes as far as a call must that is not durable when it returns. */
+    /** Hands pending changes to the operating system without an fsync. */
     void write() throws IOException {
         store.write();
         if (consumed && options.durability() == Durability.OS) {
@@ -143,26 +147,26 @@ final class Commits {
         }
     }
 
-    /** When {@link #start} has something to do without a change; {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #start} next has work without a new change, or {@link Long#MAX_VALUE} if never. */
     long nextTaskNanos() {
         long seal = unsealed ? changedNanos + SEAL_AFTER_NANOS : Long.MAX_VALUE;
-        boolean waits = unsynced && options.durability() == Durability.INTERVAL;
-        return waits ? Math.min(seal, unsyncedSince + options.interval().toNanos()) : seal;
+        boolean intervalPending = unsynced && options.durability() == Durability.INTERVAL;
+        return intervalPending ? Math.min(seal, unsyncedSince + options.interval().toNanos()) : seal;
     }
 
-    /** The next {@link #start} makes everything durable. */
+    /** Makes the next {@link #start} sync everything. */
     void askSync() {
-        syncAsked = true;
+        syncRequested = true;
     }
 
-    /** An fsync of full segments; null if none of them needs it now. */
+    /** Returns a background fsync of a full segment, or null if none is needed. */
     @Nullable
     Sync startWriteBack() {
-        QueueStore.Fsync surplus = store.unsynced().surplus();
-        return surplus == null ? null : new Sync(surplus, null, false);
+        QueueStore.Fsync excess = store.unsynced().surplus();
+        return excess == null ? null : new Sync(excess, null, false);
     }
 
-    /** Writes everything, for a {@link Sync} that makes it durable. */
+    /** Writes all changes and returns the {@link Sync} that makes them durable. */
     Sync startSync() throws IOException {
         return startSync(false);
     }
@@ -178,7 +182,7 @@ final class Commits {
         return new Sync(store.startFsync(), state, seals);
     }
 
-    /** After {@link Sync#perform}. */
+    /** Completes a sync after {@link Sync#perform}. */
     void finish(Sync sync) throws IOException {
         if (sync.elements != null) {
             store.finish(sync.elements);
@@ -191,12 +195,12 @@ final class Commits {
         }
     }
 
-    /** Gives back what a cursor has passed that is durable. */
+    /** Reclaims the space of the elements that a durable cursor has consumed. */
     void reclaim(Cursor durable) throws IOException {
-        cursorUnsynced |= reclaiming.run(durable); // the next sync goes on
+        cursorUnsynced |= reclaiming.run(durable); // continue in the next sync
     }
 
-    /** Adds the proof of the last elements, if it is missing. After everything is durable. */
+    /** Appends the proof for the last elements if it is missing. All elements must already be durable. */
     void seal() throws IOException {
         if (unsealed) {
             store.seal();

@@ -5,22 +5,24 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What of a queue is consumed: all before the head, and ranges behind it. A value for one slot of the cursor file. */
+/**
+ * Tracks the consumed elements of a queue: everything before the head, plus ranges released out of order after it. The
+ * encoded form fits in one slot of the cursor file.
+ */
 final class Cursor {
-    /** Most ranges released out of order that a slot has room for. */
+    /** Maximum number of released ranges that fit in a slot. */
     static final int MAX_RANGES = 4000;
 
     static final int SLOT = 64 << 10;
-    private static final int FIXED = Long.BYTES + Integer.BYTES;
+    private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
     private long head = 1;
-    private final TreeMap<Long, Long> ranges = new TreeMap<>(); // first to last, never touching each other
+    private final TreeMap<Long, Long> ranges = new TreeMap<>(); // first -> last; ranges are never adjacent
 
     long head() {
         return head;
     }
 
-    /** How many ranges are released behind the head. */
     int ranges() {
         return ranges.size();
     }
@@ -30,14 +32,14 @@ final class Cursor {
         return sequence < head || (range != null && sequence <= range.getValue());
     }
 
-    /** Marks an element that is not consumed. */
+    /** Marks an unconsumed element as consumed. */
     void consume(long sequence) {
         Map.Entry<Long, Long> before = ranges.floorEntry(sequence);
         Map.Entry<Long, Long> after = ranges.higherEntry(sequence);
         boolean joinsBefore = before != null && before.getValue() == sequence - 1;
         boolean joinsAfter = after != null && after.getKey() == sequence + 1;
         if (sequence != head && !joinsBefore && !joinsAfter && ranges.size() >= MAX_RANGES) {
-            throw new IllegalStateException("more than " + MAX_RANGES + " gaps: release from the head on");
+            throw new IllegalStateException("more than " + MAX_RANGES + " gaps in the queue: release elements at the head first");
         }
         long first = joinsBefore ? before.getKey() : sequence;
         long last = joinsAfter ? after.getValue() : sequence;
@@ -52,7 +54,7 @@ final class Cursor {
         }
     }
 
-    /** Moves the head: there is nothing below that is not consumed. */
+    /** Advances the head. All elements below the new head count as consumed. */
     void advance(long toHead) {
         if (toHead <= head) {
             return;
@@ -66,18 +68,18 @@ final class Cursor {
         }
     }
 
-    /** Whether elements between two sequences were released behind the head. */
+    /** Returns whether a released range overlaps {@code [first, last]}. */
     boolean hasRanges(long first, long last) {
         Map.Entry<Long, Long> range = ranges.floorEntry(last);
         return range != null && range.getValue() >= first;
     }
 
-    /** Whether an element between two sequences may be consumed. */
+    /** Returns whether any element in {@code [first, last]} may have been consumed. */
     boolean touches(long first, long last) {
         return first < head || hasRanges(first, last);
     }
 
-    /** Forgets marks from a sequence on: there are no such elements. Returns whether there were any. */
+    /** Discards the released ranges from the given sequence onwards. Returns whether there were any. */
     boolean cut(long fromSequence) {
         Map.Entry<Long, Long> last = ranges.lastEntry();
         if (last == null || last.getValue() < fromSequence) {
@@ -92,7 +94,7 @@ final class Cursor {
     }
 
     byte[] encode() {
-        ByteBuffer out = ByteBuffer.allocate(FIXED + ranges.size() * 2 * Long.BYTES);
+        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + ranges.size() * 2 * Long.BYTES);
         out.putLong(head).putInt(ranges.size());
         ranges.forEach((first, last) -> out.putLong(first).putLong(last));
         return out.array();

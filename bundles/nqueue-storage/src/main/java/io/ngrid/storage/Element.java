@@ -3,8 +3,8 @@ package io.ngrid.storage;
 /**
  * An element of an {@link NQueue}.
  *
- * @param sequence its number, from 1, rising
- * @param time when it was appended, in milliseconds since 1970, by this machine's clock
- * @param body its bytes
+ * @param sequence the sequence number; sequence numbers start at 1 and increase
+ * @param time the local wall-clock time of the append, in milliseconds since the Unix epoch
+ * @param body the payload
  */
 public record Element(long sequence, long time, byte[] body) {}

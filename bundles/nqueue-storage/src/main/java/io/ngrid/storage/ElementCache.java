@@ -4,47 +4,48 @@ import io.ngrid.storage.file.Records;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last elements of a queue, by rising sequence, gaps allowed. When they take more than a bound, as records, the oldest
- * go; the last one stays.
+ * A ring buffer of the most recent elements of a queue, ordered by sequence, which may have gaps. When their total
+ * record size exceeds the limit, the oldest are evicted. The newest element is always kept.
  */
 final class ElementCache {
     private final long maxBytes;
     private long[] sequences = new long[64];
-    private Element[] elements = new Element[64]; // null where one was removed, but never the first
+    private Element[] elements = new Element[64]; // null for removed elements; never null at the head
     private int head;
-    private int count; // of slots
-    private int removed; // of those
+    private int count; // slots in use
+    private int removed; // slots in use whose element was removed
     private long bytes;
-    private long evicted;
+    private long lastEvicted;
 
-    /** @param last sequence before the first to come */
+    /**
+     * @param last the sequence that precedes the first element to be added
+     */
     ElementCache(long maxBytes, long last) {
         this.maxBytes = maxBytes;
-        this.evicted = last;
+        this.lastEvicted = last;
     }
 
-    /** Whether all elements from a sequence on are here, as far as they were not removed. */
+    /** Returns whether no element at or after the given sequence has been evicted. */
     boolean covers(long fromSequence) {
-        return fromSequence > evicted;
+        return fromSequence > lastEvicted;
     }
 
-    /** Adds an element behind all others. */
     void add(Element element) {
         if (count == elements.length) {
-            makeRoom();
+            compactOrGrow();
         }
         int slot = slot(count++);
         sequences[slot] = element.sequence();
         elements[slot] = element;
         bytes += size(element);
         while (bytes > maxBytes && count > 1) {
-            evicted = sequences[head];
+            lastEvicted = sequences[head];
             drop(0);
             trim();
         }
     }
 
-    /** The first element from a sequence on. */
+    /** Returns the first element at or after the given sequence. */
     @Nullable
     Element ceiling(long sequence) {
         for (int i = lowerBound(sequence); i < count; i++) {
@@ -70,13 +71,13 @@ final class ElementCache {
         }
     }
 
-    /** Removes all elements from a sequence on; what comes next may have these sequences again. */
+    /** Removes all elements from the given sequence onwards. Their sequences may be reused. */
     void cut(long fromSequence) {
         while (count > 0 && sequences[slot(count - 1)] >= fromSequence) {
             drop(--count);
             removed--;
         }
-        evicted = Math.min(evicted, fromSequence - 1);
+        lastEvicted = Math.min(lastEvicted, fromSequence - 1);
     }
 
     private void drop(int i) {
@@ -96,8 +97,11 @@ final class ElementCache {
         }
     }
 
-    /** Without what was removed, if that is much: else an old element that stays would keep a slot for every later one. */
-    private void makeRoom() {
+    /**
+     * Compacts the buffer, and grows it only if at least half the slots are live. Otherwise one old element would pin a
+     * slot for every later one.
+     */
+    private void compactOrGrow() {
         int length = removed > count / 2 ? elements.length : elements.length * 2;
         long[] newSequences = new long[length];
         Element[] newElements = new Element[length];
@@ -120,7 +124,10 @@ final class ElementCache {
         return elements.length;
     }
 
-    /** How many slots lie before the first one from a sequence on; the first is where it is when a queue is consumed. */
+    /**
+     * Returns the position of the first slot at or after the given sequence. The head is checked first, because that is
+     * the usual case when consuming.
+     */
     private int lowerBound(long sequence) {
         if (count == 0 || sequences[head] >= sequence) {
             return 0;
@@ -142,7 +149,7 @@ final class ElementCache {
         return (head + i) & (elements.length - 1);
     }
 
-    /** Also an empty element takes memory. */
+    /** Includes the record overhead, because empty elements use memory too. */
     private static long size(Element element) {
         return Records.size(element.body().length);
     }

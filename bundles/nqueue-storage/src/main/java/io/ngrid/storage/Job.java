@@ -6,26 +6,28 @@ import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A call that the thread of a queue runs for a caller. */
+/** A call that runs on the queue thread on behalf of a waiting caller. */
 final class Job<T> extends Waiter {
     private final QueueThread.Call<T> call;
     private @Nullable T result;
-    private @Nullable RuntimeException refusal;
+    private @Nullable RuntimeException rejection;
 
-    /** @param needsFsync whether the caller waits for an fsync with every durability */
+    /**
+     * @param needsFsync whether the caller waits for an fsync regardless of the durability setting
+     */
     Job(QueueThread.Call<T> call, boolean needsFsync) {
         super(needsFsync);
         this.call = call;
     }
 
-    /** The exceptions caught here have changed nothing, so only this caller sees them. */
+    /** The exceptions caught here leave the queue unchanged, so they fail only this call. */
     void run(QueueCore core, Disk disk) throws IOException {
         try {
             result = call.on(core);
         } catch (CorruptionException | IllegalStateException | IllegalArgumentException e) {
-            refusal = e;
+            rejection = e;
         } catch (RefusedException e) {
-            refusal = StorageFailures.unfinished(disk, "use the queue", e);
+            rejection = StorageFailures.unfinished(disk, "use the queue", e);
         }
     }
 
@@ -37,6 +39,6 @@ final class Job<T> extends Waiter {
 
     @Override
     void complete(@Nullable RuntimeException failure) {
-        super.complete(failure == null ? refusal : failure);
+        super.complete(failure == null ? rejection : failure);
     }
 }

@@ -20,24 +20,27 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A durable local FIFO of byte arrays. What a call did is durable when it returns, as far as the {@link NQueueOptions}
- * say; concurrent calls share an fsync. Memory is constant, however long the queue.
+ * A durable, local FIFO queue of byte arrays. By default a change is durable when the call returns, and concurrent
+ * calls share an fsync; {@link NQueueOptions} offers weaker guarantees. Memory use does not depend on the length of the
+ * queue.
  *
- * <p>Elements are numbered from 1. After a crash the queue holds what was durable, once and in order; a torn tail is cut;
- * rot anywhere else is a {@link CorruptionException} that names file and offset.
+ * <p>Sequence numbers start at 1. After a crash the queue holds every durable element exactly once and in order. A torn
+ * write at the tail is truncated. Damage anywhere else raises a {@link CorruptionException} that reports the file and
+ * offset.
  *
- * <p>Safe for any number of threads. A caller does no file I/O that an interrupt could harm [D4]; a call is not cut short
- * by one, but for the wait for room in a full queue, and leaves the flag set.
+ * <p>This class is thread-safe. Calling threads perform no interruptible file I/O [D4]. An interrupt aborts a call only
+ * while it waits for space in a full queue, and the interrupt status is always preserved.
  *
- * <p>A call that lacks disk space or file descriptors throws {@link UnfinishedException}, and the queue works again once the
- * shortage is over [D3]. A poll that fails so has removed nothing; an append may have been stored. After any other {@link
- * StorageException}, such as a failed fsync, every call throws and nothing is tried again [D1]: close the queue and reopen it.
+ * <p>A call that runs out of disk space or file descriptors throws {@link UnfinishedException}, and the queue recovers
+ * automatically once the resource is available again [D3]. A poll that fails this way has removed nothing; an append
+ * may or may not have been stored. Any other {@link StorageException}, such as a failed fsync, is fatal: nothing is
+ * retried and every later call throws [D1]. Close the queue and reopen it.
  */
 public final class NQueue implements AutoCloseable {
-    /** Most bytes of one element. */
+    /** Maximum size of an element, in bytes. */
     public static final int MAX_ELEMENT_BYTES = 64 << 20;
 
-    /** Highest sequence of an element: a file is named by one, with 18 digits at most. */
+    /** Maximum sequence number. Segment files are named after a sequence number of at most 18 digits. */
     public static final long MAX_SEQUENCE = 999_999_999_999_999_999L;
 
     private final NQueueOptions options;
@@ -51,29 +54,29 @@ public final class NQueue implements AutoCloseable {
     }
 
     /**
-     * Opens a queue, or makes one.
+     * Opens a queue, creating it if necessary.
      *
-     * @param directory its directory, made if missing; one queue a directory
+     * @param directory the queue's directory, created if missing; it cannot be shared with another queue
      * @param options the settings
-     * @return the queue
-     * @throws IOException if the directory cannot be made or written
-     * @throws ConfigurationException if another process or object has it open
+     * @return the open queue
+     * @throws IOException if the directory cannot be created or is not writable
+     * @throws ConfigurationException if the queue is already open, in this or another process
      * @throws CorruptionException if a file is corrupt
-     * @throws StorageException if reading or writing fails
+     * @throws StorageException if an I/O operation fails
      */
     public static NQueue open(Path directory, NQueueOptions options) throws IOException {
         return open(new NioDisk(directory), options);
     }
 
     /**
-     * Opens a queue, or makes one.
+     * Opens a queue on the given disk, creating it if necessary.
      *
-     * @param disk a disk of its own; closed with the queue
+     * @param disk a disk dedicated to this queue; closed when the queue is closed
      * @param options the settings
-     * @return the queue
-     * @throws ConfigurationException if it is open already
+     * @return the open queue
+     * @throws ConfigurationException if the queue is already open
      * @throws CorruptionException if a file is corrupt
-     * @throws StorageException if reading or writing fails
+     * @throws StorageException if an I/O operation fails
      */
     public static NQueue open(Disk disk, NQueueOptions options) {
         NQueue queue = new NQueue(disk, options);
@@ -82,12 +85,12 @@ public final class NQueue implements AutoCloseable {
     }
 
     /**
-     * Reads all of a queue that is not open, and changes nothing.
+     * Verifies every record of a closed queue without modifying its files.
      *
-     * @param directory its directory
-     * @return what was found
-     * @throws IOException if there is no such directory, or a file cannot be opened or read
-     * @throws ConfigurationException if it is open
+     * @param directory the queue's directory
+     * @return the verification report
+     * @throws IOException if the directory does not exist or a file cannot be read
+     * @throws ConfigurationException if the queue is open
      */
     public static QueueReport verify(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
@@ -97,12 +100,11 @@ public final class NQueue implements AutoCloseable {
     }
 
     /**
-     * Reads all of a queue that is not open, and changes nothing. To be called where nobody interrupts [D4].
+     * Verifies every record of a closed queue without modifying its files. The calling thread must not be interrupted
+     * [D4].
      *
-     * @param disk its disk; closed afterwards
-     * @return what was found
-     * @throws IOException if a file cannot be opened or read
-     * @throws ConfigurationException if it is open
+     * @param disk the queue's disk; closed by this method
+     * @throws ConfigurationException if the queue is open
      */
     static QueueReport verify(Disk disk) throws IOException {
         try (disk) {
@@ -116,60 +118,62 @@ public final class NQueue implements AutoCloseable {
     /**
      * Appends an element.
      *
-     * @param body the element; not to be changed from now on
-     * @return its sequence
-     * @throws QueueFullException if a bound leaves no room for it, and the options say REJECT; or this thread is interrupted
-     *     while it waits for room
-     * @throws IllegalArgumentException if it alone is larger than the bounds or {@link #MAX_ELEMENT_BYTES}
+     * @param body the element; the array must not be modified afterwards
+     * @return the element's sequence number
+     * @throws QueueFullException if the queue is full and the policy is {@code REJECT}, or if the thread is interrupted
+     *     while waiting for space
+     * @throws IllegalArgumentException if the element exceeds the queue's capacity or {@link #MAX_ELEMENT_BYTES}
      */
     public long append(byte[] body) {
-        return append(0, List.of(body), Long.MAX_VALUE).orElseThrow(this::full);
+        return append(0, List.of(body), Long.MAX_VALUE).orElseThrow(this::fullException);
     }
 
     /**
-     * Appends an element under a number of the caller's own. Numbers rise; gaps are as if consumed.
+     * Appends an element with a caller-assigned sequence number. Sequence numbers must increase; skipped numbers are
+     * treated as consumed.
      *
-     * @param sequence its sequence, higher than any before
-     * @param body the element; not to be changed from now on
-     * @throws QueueFullException as {@link #append(byte[])}
-     * @throws IllegalArgumentException if the sequence is not higher than all before, or above {@link #MAX_SEQUENCE}, or the
-     *     element alone is larger than the bounds
+     * @param sequence the sequence number, greater than all previous ones
+     * @param body the element; the array must not be modified afterwards
+     * @throws QueueFullException see {@link #append(byte[])}
+     * @throws IllegalArgumentException if the sequence number does not increase or exceeds {@link #MAX_SEQUENCE}, or if
+     *     the element exceeds the queue's capacity
      */
     public void append(long sequence, byte[] body) {
         if (sequence < 1) {
-            throw new IllegalArgumentException("sequence " + sequence + " is below 1");
+            throw new IllegalArgumentException("sequence " + sequence + " must be at least 1");
         }
-        append(sequence, List.of(body), Long.MAX_VALUE).orElseThrow(this::full);
+        append(sequence, List.of(body), Long.MAX_VALUE).orElseThrow(this::fullException);
     }
 
     /**
-     * Appends an element if there is room for it in time.
+     * Appends an element, waiting up to the given timeout for space.
      *
-     * @param body the element; not to be changed from now on
-     * @param timeout how long to wait for room, if the options say BLOCK; the wait for the disk is not counted; for ever if
-     *     it is longer than a long of nanoseconds
-     * @return its sequence; empty if there was no room
-     * @throws QueueFullException if this thread is interrupted while it waits for room
-     * @throws IllegalArgumentException if it alone is larger than the bounds or {@link #MAX_ELEMENT_BYTES}
+     * @param body the element; the array must not be modified afterwards
+     * @param timeout maximum time to wait for space when the policy is {@code BLOCK}, excluding disk I/O; a value above
+     *     {@link Long#MAX_VALUE} nanoseconds means no timeout
+     * @return the element's sequence number, or empty if the queue is still full
+     * @throws QueueFullException if the thread is interrupted while waiting for space
+     * @throws IllegalArgumentException if the element exceeds the queue's capacity or {@link #MAX_ELEMENT_BYTES}
      */
     public OptionalLong offer(byte[] body, Duration timeout) {
-        boolean forEver = timeout.compareTo(Duration.ofNanos(Long.MAX_VALUE)) >= 0;
-        return append(0, List.of(body), forEver ? Long.MAX_VALUE : timeout.isNegative() ? 0 : timeout.toNanos());
+        boolean unlimited = timeout.compareTo(Duration.ofNanos(Long.MAX_VALUE)) >= 0;
+        return append(0, List.of(body), unlimited ? Long.MAX_VALUE : timeout.isNegative() ? 0 : timeout.toNanos());
     }
 
     /**
-     * Appends elements, one behind the other. Durable together when this returns; a crash before may leave the first few.
+     * Appends a batch of elements with consecutive sequence numbers. They are committed together, but the batch is not
+     * atomic: a crash during the call may leave a prefix of it in the queue.
      *
      * @param bodies the elements, at least one
-     * @return the sequence of the first
-     * @throws QueueFullException as {@link #append(byte[])}, for all of them together
-     * @throws IllegalArgumentException if they are none, or together larger than the bounds
+     * @return the sequence number of the first element
+     * @throws QueueFullException as for {@link #append(byte[])}, applied to the whole batch
+     * @throws IllegalArgumentException if the batch is empty or exceeds the queue's capacity
      */
     public long appendAll(List<byte[]> bodies) {
         if (bodies.isEmpty()) {
-            throw new IllegalArgumentException("no elements");
+            throw new IllegalArgumentException("the batch must contain at least one element");
         }
-        return append(0, bodies, Long.MAX_VALUE).orElseThrow(this::full);
+        return append(0, bodies, Long.MAX_VALUE).orElseThrow(this::fullException);
     }
 
     private OptionalLong append(long sequence, List<byte[]> bodies, long waitNanos) {
@@ -177,37 +181,38 @@ public final class NQueue implements AutoCloseable {
         for (byte[] body : bodies) {
             if (body.length > MAX_ELEMENT_BYTES) {
                 throw new IllegalArgumentException(
-                        "an element of " + body.length + " bytes: at most " + MAX_ELEMENT_BYTES + " are allowed");
+                        "an element of " + body.length + " bytes exceeds the maximum of " + MAX_ELEMENT_BYTES + " bytes");
             }
             bytes += body.length;
         }
         if (bodies.size() > options.maxElements() || bytes > options.maxBytes()) {
             throw new IllegalArgumentException(bodies.size() + " elements of " + bytes
-                    + " bytes never fit: the queue in " + name + " holds at most " + options.maxElements()
+                    + " bytes exceed the capacity: the queue in " + name + " holds at most " + options.maxElements()
                     + " elements and " + options.maxBytes() + " bytes");
         }
         return thread.appends().append(sequence, bodies, bytes, waitNanos);
     }
 
-    private QueueFullException full() {
+    private QueueFullException fullException() {
         return new QueueFullException("the queue in " + name + " is full: it holds " + size() + " elements of "
-                + bytes() + " bytes, at most " + options.maxElements() + " and " + options.maxBytes());
+                + bytes() + " bytes; the limits are " + options.maxElements() + " elements and " + options.maxBytes() + " bytes");
     }
 
     /**
-     * Takes the first element.
+     * Removes and returns the head of the queue.
      *
-     * @return the element; empty if there is none
+     * @return the element, or empty if the queue is empty
      */
     public Optional<Element> poll() {
         return Optional.ofNullable(thread.poll());
     }
 
     /**
-     * Takes the first elements.
+     * Removes and returns up to {@code max} elements from the head of the queue.
      *
-     * @param max how many at most
-     * @return the elements; fewer also if one behind them cannot be read, as the next call will tell
+     * @param max maximum number of elements
+     * @return the elements in order; the batch ends early at an unreadable element, and the next call throws for that
+     *     element
      */
     public List<Element> poll(int max) {
         List<Element> polled = thread.call(core -> core.poll(max));
@@ -215,39 +220,40 @@ public final class NQueue implements AutoCloseable {
     }
 
     /**
-     * The first element; it stays.
+     * Returns the head of the queue without removing it.
      *
-     * @return the element; empty if there is none
+     * @return the element, or empty if the queue is empty
      */
     public Optional<Element> peek() {
         return Optional.ofNullable(thread.call(QueueCore::peek));
     }
 
     /**
-     * Reads an element; it stays.
+     * Reads an element without removing it.
      *
-     * @param sequence its sequence
-     * @return its body; empty if it is consumed, or there never was one
+     * @param sequence the element's sequence number
+     * @return the element's body, or empty if it has been consumed or never existed
      */
     public Optional<byte[]> read(long sequence) {
         return Optional.ofNullable(thread.call(core -> core.read(sequence)));
     }
 
     /**
-     * Takes an element wherever it is.
+     * Removes an element from any position in the queue.
      *
-     * @param sequence its sequence
-     * @return false if it is not there
-     * @throws IllegalStateException if that would leave more than {@value Cursor#MAX_RANGES} gaps
+     * @param sequence the element's sequence number
+     * @return false if the queue does not contain the element
+     * @throws IllegalStateException if the removal would leave more than {@value Cursor#MAX_RANGES} gaps in the queue
      */
     public boolean release(long sequence) {
         return Boolean.TRUE.equals(thread.call(core -> core.release(sequence)));
     }
 
     /**
-     * Drops elements from the end; durable when this returns. Their sequences are given again.
+     * Removes all elements from the given sequence number onwards. The truncation is durable when this method returns,
+     * and later appends reuse the sequence numbers.
      *
-     * @param fromSequence first to go
+     * @param fromSequence the first sequence number to remove
      */
     public void truncateTail(long fromSequence) {
         thread.call(core -> {
@@ -257,10 +263,10 @@ public final class NQueue implements AutoCloseable {
     }
 
     /**
-     * Goes over the elements; weakly consistent: those consumed or appended meanwhile may or may not be seen.
+     * Returns a weakly consistent iterator: it may or may not reflect concurrent appends and removals.
      *
-     * @param fromSequence where to begin
-     * @return the elements in their order
+     * @param fromSequence the sequence number to start at
+     * @return an iterator over the elements in sequence order
      */
     public Iterator<Element> iterate(long fromSequence) {
         return new Iterator<>() {
@@ -289,32 +295,33 @@ public final class NQueue implements AutoCloseable {
     }
 
     /**
-     * How many elements there are.
+     * Returns the length of the queue.
      *
-     * @return the number
+     * @return the number of unconsumed elements
      */
     public long size() {
         return thread.look(QueueCore::size);
     }
 
     /**
-     * How many bytes they are.
+     * Returns the payload size of the queue.
      *
-     * @return the sum of their lengths
+     * @return the total length of all unconsumed elements, in bytes
      */
     public long bytes() {
         return thread.look(QueueCore::bytes);
     }
 
-    /** Makes all that was done before durable, whatever the options. */
+    /** Makes all earlier changes durable, regardless of the configured durability. */
     public void sync() {
         thread.sync();
     }
 
     /**
-     * Makes all durable and closes the files. Calls under way end first; later ones throw IllegalStateException.
+     * Makes all changes durable and closes the queue. Calls in progress complete first; later calls throw
+     * {@link IllegalStateException}.
      *
-     * @throws StorageException if a write or fsync failed, now or before
+     * @throws StorageException if a write or fsync fails, or has failed earlier
      */
     @Override
     public void close() {

@@ -5,13 +5,13 @@ import java.time.Duration;
 /**
  * Settings of an {@link NQueue}.
  *
- * @param durability when a change is durable
- * @param interval for {@link Durability#INTERVAL}: how long a change may wait for its fsync
- * @param segmentBytes size of a segment file; a segment goes when all in it is consumed
- * @param cacheBytes how much of the queue's end, and again of its head, is kept in memory
- * @param maxElements most elements that wait; {@link #UNBOUNDED} for no bound
- * @param maxBytes most bytes of elements that wait; {@link #UNBOUNDED} for no bound
- * @param whenFull what an append does when a bound leaves no room for it
+ * @param durability when changes become durable
+ * @param interval maximum delay between a change and its fsync; used only with {@link Durability#INTERVAL}
+ * @param segmentBytes size of a segment file; a segment is deleted once all its elements are consumed
+ * @param cacheBytes size of each of the two in-memory caches, one for the head and one for the tail of the queue
+ * @param maxElements maximum number of queued elements, or {@link #UNBOUNDED}
+ * @param maxBytes maximum total size of the queued elements, or {@link #UNBOUNDED}
+ * @param whenFull how appends behave when the queue is full
  */
 public record NQueueOptions(
         Durability durability,
@@ -21,57 +21,60 @@ public record NQueueOptions(
         long maxElements,
         long maxBytes,
         WhenFull whenFull) {
-    /** No bound. */
+    /** Disables a capacity limit. */
     public static final long UNBOUNDED = Long.MAX_VALUE;
 
-    /** When a change is durable. */
+    /** Determines when a change becomes durable. */
     public enum Durability {
-        /** When the call returns. Calls under way at the same time share an fsync. */
+        /** Changes are durable when the call returns. Concurrent calls share an fsync. */
         FSYNC,
         /**
-         * An interval after the call returned, at most, or after {@link NQueue#sync}. Until then it may be in this process
-         * only: a killed one loses what a power cut would.
+         * Changes are durable at most one interval after the call returns, or after {@link NQueue#sync}. Until then
+         * they may exist only in process memory, so a killed process can lose as much as a power failure.
          */
         INTERVAL,
-        /** When the operating system sees fit, or after {@link NQueue#sync}. A killed process loses nothing. */
+        /**
+         * Changes are durable when the operating system writes them back, or after {@link NQueue#sync}. A killed
+         * process loses nothing.
+         */
         OS
     }
 
-    /** What an append does when a bound leaves no room for it. */
+    /** Determines how an append behaves when the queue is full. */
     public enum WhenFull {
-        /** It waits until there is room. */
+        /** Block until space is available. */
         BLOCK,
-        /** It throws {@link QueueFullException}. */
+        /** Throw {@link QueueFullException}. */
         REJECT,
-        /** The oldest elements go until there is room. */
+        /** Drop the oldest elements until the new ones fit. */
         DROP_OLDEST
     }
 
     /**
-     * Checks the settings.
+     * Validates the settings.
      *
-     * @throws IllegalArgumentException if one is not positive
+     * @throws IllegalArgumentException if the interval, a size or a limit is not positive
      */
     public NQueueOptions {
         if (interval.isNegative() || interval.isZero()) {
             throw new IllegalArgumentException("interval must be positive: " + interval);
         }
-        positive("segmentBytes", segmentBytes);
-        positive("cacheBytes", cacheBytes);
-        positive("maxElements", maxElements);
-        positive("maxBytes", maxBytes);
+        requirePositive("segmentBytes", segmentBytes);
+        requirePositive("cacheBytes", cacheBytes);
+        requirePositive("maxElements", maxElements);
+        requirePositive("maxBytes", maxBytes);
     }
 
-    private static void positive(String name, long value) {
+    private static void requirePositive(String name, long value) {
         if (value < 1) {
             throw new IllegalArgumentException(name + " must be positive: " + value);
         }
     }
 
     /**
-     * The defaults: segments of 16 MiB, caches of 4 MiB, fsync before a call returns, no bounds.
+     * Returns the defaults: an unbounded queue with 16 MiB segments, 4 MiB caches and {@link Durability#FSYNC}.
      *
-     * @return the settings
+     * @return the default settings
      */
     public static NQueueOptions defaults() {
         return new NQueueOptions(
@@ -79,20 +82,20 @@ public record NQueueOptions(
     }
 
     /**
-     * The same with another durability.
+     * Returns a copy with the given durability.
      *
-     * @param newDurability the durability
-     * @return the settings
+     * @param newDurability when changes become durable
+     * @return the modified settings
      */
     public NQueueOptions with(Durability newDurability) {
         return new NQueueOptions(newDurability, interval, segmentBytes, cacheBytes, maxElements, maxBytes, whenFull);
     }
 
     /**
-     * The same with {@link Durability#INTERVAL}.
+     * Returns a copy that uses {@link Durability#INTERVAL}.
      *
-     * @param newInterval how long a change may wait for its fsync
-     * @return the settings
+     * @param newInterval maximum delay between a change and its fsync
+     * @return the modified settings
      */
     public NQueueOptions withInterval(Duration newInterval) {
         return new NQueueOptions(
@@ -100,23 +103,23 @@ public record NQueueOptions(
     }
 
     /**
-     * The same with other sizes.
+     * Returns a copy with the given segment and cache sizes.
      *
      * @param newSegmentBytes size of a segment file
-     * @param newCacheBytes how much of the queue's end, and again of its head, is kept in memory
-     * @return the settings
+     * @param newCacheBytes size of each of the head and tail caches
+     * @return the modified settings
      */
     public NQueueOptions withSizes(long newSegmentBytes, long newCacheBytes) {
         return new NQueueOptions(durability, interval, newSegmentBytes, newCacheBytes, maxElements, maxBytes, whenFull);
     }
 
     /**
-     * The same with bounds.
+     * Returns a copy with the given capacity limits.
      *
-     * @param newMaxElements most elements that wait
-     * @param newMaxBytes most bytes of elements that wait
-     * @param newWhenFull what an append does when there is no room for it
-     * @return the settings
+     * @param newMaxElements maximum number of queued elements
+     * @param newMaxBytes maximum total size of the queued elements
+     * @param newWhenFull how appends behave when the queue is full
+     * @return the modified settings
      */
     public NQueueOptions withBounds(long newMaxElements, long newMaxBytes, WhenFull newWhenFull) {
         return new NQueueOptions(

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.osgi.service.component.annotations.Component;
 
-/** Makes disks and storages. */
+/** The file-based implementation of {@link StorageFactory}. */
 @Component
 public final class NqueueStorageFactory implements StorageFactory {
     @Override
@@ -37,7 +37,7 @@ public final class NqueueStorageFactory implements StorageFactory {
     public SavedState saved(Path directory, Consumer<String> reading) {
         if (!Files.isDirectory(directory)) {
             throw new IllegalArgumentException(directory + (Files.exists(directory) ? " is a file" : " does not exist")
-                    + ": name a backup, or the data directory of a node");
+                    + ": specify a backup or a node's data directory");
         }
         return SavedFiles.open(NioDisk.readOnly(directory), reading);
     }
@@ -49,7 +49,7 @@ public final class NqueueStorageFactory implements StorageFactory {
                     StorageOptions.of(identity.node(), Durability.FSYNC).queueSegmentBytes();
             NewDirectory.create(disk, identity, seed, segmentBytes, random);
         } catch (IOException e) {
-            throw new StorageException("cannot make the data directory " + directory + ": " + e.getMessage(), e);
+            throw new StorageException("cannot create the data directory " + directory + ": " + e.getMessage(), e);
         }
     }
 }

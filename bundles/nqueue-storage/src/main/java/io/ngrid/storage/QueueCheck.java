@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads every record of a queue and changes nothing. */
+/** Verifies every record of a queue without modifying its files. */
 final class QueueCheck {
     private final Disk disk;
     private final List<CorruptionException> problems = new ArrayList<>();
@@ -23,7 +23,7 @@ final class QueueCheck {
     private long bytes;
     private long tornBytes;
     private long nextBase = -1;
-    private boolean torn; // what lies behind goes with it
+    private boolean torn; // later segments are part of the torn tail
 
     QueueCheck(Disk disk) {
         this.disk = disk;
@@ -69,9 +69,9 @@ final class QueueCheck {
         for (long number : numbers) {
             try {
                 QueueSegment segment = QueueSegment.open(files, QueueCore.SEGMENTS, number, 0, 0);
-                QueueSegment before = opened.isEmpty() ? null : opened.get(opened.size() - 1);
-                if (before != null && before.rewritten() && segment.base() < before.end()) {
-                    segment.close(); // its rest is in the one before; the next open deletes it
+                QueueSegment previous = opened.isEmpty() ? null : opened.get(opened.size() - 1);
+                if (previous != null && previous.rewritten() && segment.base() < previous.end()) {
+                    segment.close(); // superseded by the preceding copy; deleted on the next open
                 } else {
                     opened.add(segment);
                 }
@@ -81,47 +81,47 @@ final class QueueCheck {
         }
     }
 
-    private void check(QueueSegment segment, List<QueueSegment> behind) throws IOException {
+    private void check(QueueSegment segment, List<QueueSegment> following) throws IOException {
         segments++;
         if (segments == 1 && segment.first() > cursor.head()) {
             throw new CorruptionException(
-                    segment.path(), 0, "it is the first, but elements from " + cursor.head() + " on are not consumed");
+                    segment.path(), 0, "earlier segments are missing: the first unconsumed element is " + cursor.head());
         }
         if (nextBase >= 0 && segment.base() != nextBase) {
             throw new CorruptionException(
-                    segment.path(), 0, "it begins at position " + segment.base() + ", not at " + nextBase);
+                    segment.path(), 0, "the segment starts at position " + segment.base() + ", expected " + nextBase);
         }
-        records(segment, behind);
+        checkRecords(segment, following);
         nextBase = segment.end();
     }
 
-    private void records(QueueSegment segment, List<QueueSegment> behind) throws IOException {
+    private void checkRecords(QueueSegment segment, List<QueueSegment> following) throws IOException {
         long size = segment.fileSize();
         Tail tail = segment.scan(size);
         count(segment);
         if (segment.readWhole()) {
             return;
         }
-        boolean mayBeTorn = behind.isEmpty() || behind.get(0).isAfterUnsynced();
+        boolean mayBeTorn = following.isEmpty() || following.get(0).isAfterUnsynced();
         if (!mayBeTorn) {
-            throw new CorruptionException(segment.path(), tail.offset(), "no valid record");
+            throw new CorruptionException(segment.path(), tail.offset(), "invalid record");
         }
-        List<QueueSegment> all = new ArrayList<>(behind);
+        List<QueueSegment> all = new ArrayList<>(following);
         all.add(segment);
         if (isProven(all, segment.base() + tail.offset() + 1)) {
             throw new CorruptionException(
-                    segment.path(), tail.offset(), "no valid record, but one behind it says that it was once on disk");
+                    segment.path(), tail.offset(), "invalid record, although a later record proves that it had been synced");
         }
         torn = true;
         if (!segment.reader(size, 1 << 20).onlyZeros(tail.offset())) {
             tornBytes += size - tail.offset();
         }
-        for (QueueSegment lost : behind) {
+        for (QueueSegment lost : following) {
             tornBytes += lost.fileSize();
         }
     }
 
-    /** Whether a record says that all before a position was on disk. */
+    /** Returns whether some record proves that everything before the position had been synced. */
     private static boolean isProven(List<QueueSegment> segments, long position) throws IOException {
         for (QueueSegment segment : segments) {
             if (segment.reader(segment.fileSize(), 1 << 20).findProof(SegmentHeader.BYTES, position - 1) >= 0) {
@@ -132,14 +132,14 @@ final class QueueCheck {
     }
 
     private void count(QueueSegment segment) throws IOException {
-        for (long at = segment.first(); at <= segment.last(); ) {
+        for (long sequence = segment.first(); sequence <= segment.last(); ) {
             List<Element> page = new ArrayList<>();
-            segment.range(at, 1 << 20, Element::new, page);
+            segment.range(sequence, 1 << 20, Element::new, page);
             page.stream().filter(e -> !cursor.isConsumed(e.sequence())).forEach(e -> {
                 elements++;
                 bytes += e.body().length;
             });
-            at = page.isEmpty() ? segment.last() + 1 : page.get(page.size() - 1).sequence() + 1;
+            sequence = page.isEmpty() ? segment.last() + 1 : page.get(page.size() - 1).sequence() + 1;
         }
     }
 }

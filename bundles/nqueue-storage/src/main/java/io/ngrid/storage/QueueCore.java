@@ -21,8 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link NQueue} without its threads: changes, then one {@link #commit} for them all. An element is on disk before
- * the cursor that consumes it, and a file goes only when the cursor behind it is durable.
+ * The single-threaded state of an {@link NQueue}. Changes accumulate until one {@link #commit} persists them all. An
+ * element reaches the disk before the cursor that consumes it, and a segment is deleted only after the cursor past it
+ * is durable.
  */
 final class QueueCore {
     static final String CURSOR = "cursor";
@@ -30,18 +31,18 @@ final class QueueCore {
     static final long MAGIC = 0x4e47_4355_5253_4f52L; // NGCURSOR
 
     /**
-     * With durability OS so many full segments are left to the system until there is a pause, or a sync: an fsync of each one at once
-     * would halve what can be appended in a while. A start after a kill reads them.
+     * With durability OS, up to this many full segments stay unsynced until the queue is idle or explicitly synced.
+     * Syncing each one immediately would halve the append throughput. Recovery after a kill scans these segments.
      */
-    private static final int KEPT_UNSYNCED = 64;
+    private static final int MAX_UNSYNCED_SEGMENTS = 64;
 
     private final NQueueOptions options;
     private final QueueStore store;
     private final SlotFile cursorFile;
     private final Cursor cursor;
-    private final Reclaiming reclaiming;
+    private final Reclaiming reclaimer;
     private final Commits commits;
-    private final Deque<Element> ahead = new ArrayDeque<>();
+    private final Deque<Element> readAhead = new ArrayDeque<>();
     private ElementCache tail;
     private long next;
     private long live;
@@ -49,7 +50,7 @@ final class QueueCore {
     private long truncations;
 
     private QueueCore(
-            Disk disk, NQueueOptions options, long seed, int keptUnsynced, SlotFile cursorFile, byte[] consumed) {
+            Disk disk, NQueueOptions options, long seed, int maxUnsyncedSegments, SlotFile cursorFile, byte[] consumed) {
         this.options = options;
         this.cursorFile = cursorFile;
         this.cursor = Cursor.decode(CURSOR, consumed);
@@ -60,14 +61,14 @@ final class QueueCore {
                 0,
                 seed,
                 options.segmentBytes(),
-                headroom(options.durability()),
-                keptUnsynced,
+                preallocation(options.durability()),
+                maxUnsyncedSegments,
                 ByteBuffer.allocate(RecordWriter.BUFFER));
-        this.reclaiming = new Reclaiming(store, cursor, options.cacheBytes());
-        this.commits = new Commits(options, store, cursor, cursorFile, reclaiming);
+        this.reclaimer = new Reclaiming(store, cursor, options.cacheBytes());
+        this.commits = new Commits(options, store, cursor, cursorFile, reclaimer);
     }
 
-    private static Preallocation.Use headroom(Durability durability) {
+    private static Preallocation.Use preallocation(Durability durability) {
         return switch (durability) {
             case FSYNC -> Preallocation.Use.FOR_FSYNCS;
             case OS -> Preallocation.Use.FOR_WRITES;
@@ -76,36 +77,44 @@ final class QueueCore {
     }
 
     static QueueCore open(Disk disk, NQueueOptions options, long seed) throws IOException {
-        return open(disk, options, seed, keptUnsynced(options));
+        return open(disk, options, seed, maxUnsyncedSegments(options));
     }
 
-    private static int keptUnsynced(NQueueOptions options) {
-        return options.durability() == Durability.OS ? KEPT_UNSYNCED : 0;
+    private static int maxUnsyncedSegments(NQueueOptions options) {
+        return options.durability() == Durability.OS ? MAX_UNSYNCED_SEGMENTS : 0;
     }
 
-    /** @param keptUnsynced how many full segments are left to the system before they get an fsync unasked */
-    static QueueCore open(Disk disk, NQueueOptions options, long seed, int keptUnsynced) throws IOException {
+    /**
+     * @param maxUnsyncedSegments number of full segments that may stay unsynced before a background fsync starts
+     */
+    static QueueCore open(Disk disk, NQueueOptions options, long seed, int maxUnsyncedSegments) throws IOException {
         if (!disk.exists(CURSOR)) {
-            if (!disk.list(SEGMENTS).isEmpty()) { // a cursor made up would bring consumed elements back
-                throw new CorruptionException(CURSOR, 0, "it is missing beside segments");
+            if (!disk.list(SEGMENTS).isEmpty()) { // a new cursor would resurrect consumed elements
+                throw new CorruptionException(CURSOR, 0, "the file is missing although segments exist");
             }
             SlotFile.create(disk, "", CURSOR, MAGIC, Cursor.SLOT, new Cursor().encode());
         }
         SlotFile file = SlotFile.open(disk, CURSOR, MAGIC, Cursor.SLOT);
-        return new QueueCore(disk, options, seed, keptUnsynced, file, file.value()).recovered(true);
+        return new QueueCore(disk, options, seed, maxUnsyncedSegments, file, file.value()).recovered(true);
     }
 
-    /** Closes the files after a shortage has interrupted a change. The fsyncs come first, or a writeback error could be lost. */
+    /**
+     * Closes the files after a resource shortage has interrupted a change. Syncs them first, or a writeback error could
+     * be lost.
+     */
     void suspend() throws IOException {
         store.forceFiles();
         cursorFile.force();
         closeFiles();
     }
 
-    /** Recovers a suspended queue from its files, with the last cursor whose write succeeded: a failed poll consumes nothing. */
+    /**
+     * Recovers a suspended queue from its files. Uses the last cursor that was written successfully, so a failed poll
+     * consumes nothing.
+     */
     QueueCore resume(Disk disk, long seed) throws IOException {
         SlotFile file = SlotFile.open(disk, CURSOR, MAGIC, Cursor.SLOT);
-        return new QueueCore(disk, options, seed, keptUnsynced(options), file, cursorFile.value()).recovered(false);
+        return new QueueCore(disk, options, seed, maxUnsyncedSegments(options), file, cursorFile.value()).recovered(false);
     }
 
     private QueueCore recovered(boolean fsyncMayHaveFailed) throws IOException {
@@ -128,31 +137,29 @@ final class QueueCore {
             throw new CorruptionException(
                     segments.get(0).path(),
                     0,
-                    "it is the first, but elements from " + cursor.head() + " on are not consumed");
+                    "earlier segments are missing: the first unconsumed element is " + cursor.head());
         }
         next = Math.max(store.lastSequence() + 1, cursor.head());
         tail = new ElementCache(options.cacheBytes(), next - 1);
         if (cursor.cut(next) || !Arrays.equals(cursor.encode(), cursorFile.value())) {
-            cursorFile.write(cursor.encode()); // durably, before these sequences are given again
+            cursorFile.write(cursor.encode()); // must be durable before these sequences are reused
         }
         for (QueueSegment segment : store.segments()) {
-            liveBytes += reclaiming.count(segment);
+            liveBytes += reclaimer.count(segment);
             live += segment.live();
         }
         commits.reclaim(cursor);
     }
 
-    /** What becomes of changes. */
     Commits commits() {
         return commits;
     }
 
-    /** The elements on disk. */
     QueueStore store() {
         return store;
     }
 
-    /** Bytes that they take in a file. */
+    /** Returns the on-disk size of the elements. */
     static long size(List<byte[]> bodies) {
         long bytes = 0;
         for (byte[] body : bodies) {
@@ -161,17 +168,17 @@ final class QueueCore {
         return bytes;
     }
 
-    /** No sequence lies between two segments, nor between the head and the first one. */
+    /** Starts a new segment. Segments cover the sequences without gaps, starting at the head. */
     void roll() throws IOException {
-        checkNumber(0, 1); // it names the file
+        checkNumber(0, 1); // the sequence becomes the file name
         List<QueueSegment> all = store.segments();
         store.roll(all.isEmpty() ? cursor.head() : store.lastSequence() + 1);
         if (!all.isEmpty()) {
-            reclaiming.sealed(all.get(all.size() - 1));
+            reclaimer.sealed(all.get(all.size() - 1));
         }
     }
 
-    /** Begins a segment for an append that has not changed anything yet. */
+    /** Starts a new segment before an append has changed anything, so that a shortage fails only that append. */
     void rollAhead() throws IOException {
         checkNumber(0, 1);
         store.finishSegment();
@@ -182,7 +189,6 @@ final class QueueCore {
         }
     }
 
-    /** Sequence of the next element. */
     long next() {
         return next;
     }
@@ -191,7 +197,7 @@ final class QueueCore {
         return append(next, timeMillis, body);
     }
 
-    /** Appends elements, the first under a sequence of its own, or 0 for the next one; returns the first's. */
+    /** Appends a batch starting at the given sequence, or at the next one if it is 0. Returns the first sequence. */
     long append(long sequence, List<byte[]> bodies) throws IOException {
         checkNumber(sequence, bodies.size());
         long now = System.currentTimeMillis();
@@ -203,20 +209,19 @@ final class QueueCore {
         return first;
     }
 
-    /** Refuses a sequence for the first of some elements, or 0 for the next one, if it is not higher than all before. */
+    /** Validates the sequence range of a batch. A sequence of 0 stands for the next one. */
     void checkNumber(long sequence, int count) {
         long first = sequence == 0 ? next : sequence;
         if (first < next) {
             throw new IllegalArgumentException(
-                    "sequence " + sequence + " is not higher than the last one, " + (next - 1));
+                    "sequence " + sequence + " must be greater than the last sequence, " + (next - 1));
         }
         if (first > NQueue.MAX_SEQUENCE - count + 1) {
             throw new IllegalArgumentException(
-                    count + " elements from sequence " + first + " on: the highest sequence is " + NQueue.MAX_SEQUENCE);
+                    count + " elements starting at sequence " + first + " would exceed the maximum sequence " + NQueue.MAX_SEQUENCE);
         }
     }
 
-    /** Appends an element under a sequence of its own, higher than all before. */
     long append(long sequence, long timeMillis, byte[] body) throws IOException {
         checkNumber(sequence, 1);
         if (store.isFull(Records.size(body.length))) {
@@ -231,12 +236,11 @@ final class QueueCore {
         return sequence;
     }
 
-    /** Whether {@link #peek} and {@link #poll} need no disk. */
+    /** Returns whether {@link #peek} and {@link #poll} can complete without disk I/O. */
     boolean headInMemory() {
         return live == 0 || first() != null;
     }
 
-    /** The first element that is not consumed. */
     @Nullable
     Element peek() throws IOException {
         if (live == 0) {
@@ -244,110 +248,111 @@ final class QueueCore {
         }
         Element first = first();
         if (first == null) {
-            load();
+            fillReadAhead();
             first = first();
         }
         if (first == null) {
-            throw new CorruptionException(SEGMENTS, 0, "element " + cursor.head() + " is not there");
+            throw new CorruptionException(SEGMENTS, 0, "element " + cursor.head() + " is missing");
         }
         return first;
     }
 
-    /** The first element, if it is in memory. */
+    /** Returns the head element if it is cached. */
     private @Nullable Element first() {
-        while (!ahead.isEmpty() && cursor.isConsumed(ahead.getFirst().sequence())) {
-            ahead.removeFirst();
+        while (!readAhead.isEmpty() && cursor.isConsumed(readAhead.getFirst().sequence())) {
+            readAhead.removeFirst();
         }
-        if (!ahead.isEmpty()) {
-            return ahead.getFirst();
+        if (!readAhead.isEmpty()) {
+            return readAhead.getFirst();
         }
         return tail.covers(cursor.head()) ? tail.ceiling(cursor.head()) : null;
     }
 
-    /** Reads the head of the queue into memory. */
-    private void load() throws IOException {
-        ahead.clear();
-        ahead.addAll(page(cursor.head()));
+    private void fillReadAhead() throws IOException {
+        readAhead.clear();
+        readAhead.addAll(page(cursor.head()));
     }
 
-    /** The first elements; what cannot be read ends them, unless it is the first. */
+    /**
+     * Removes up to {@code max} elements. An unreadable element ends the batch, or fails the call if it is the first.
+     */
     List<Element> poll(int max) throws IOException {
-        List<Element> taken = new ArrayList<>();
+        List<Element> polled = new ArrayList<>();
         try {
-            for (Element element; taken.size() < max && (element = poll()) != null; ) {
-                taken.add(element);
+            for (Element element; polled.size() < max && (element = poll()) != null; ) {
+                polled.add(element);
             }
         } catch (CorruptionException | RefusedException e) {
-            if (taken.isEmpty()) {
+            if (polled.isEmpty()) {
                 throw e;
             }
         }
-        return taken;
+        return polled;
     }
 
     @Nullable
     Element poll() throws IOException {
         Element element = peek();
         if (element != null) {
-            cursor.advance(element.sequence()); // what lies between is a gap
+            cursor.advance(element.sequence()); // skip any gap in the sequence
             consume(element.sequence(), element.body().length);
         }
         return element;
     }
 
-    /** Lets the oldest go until there is room for more elements; none of them if one that has to go cannot be read. */
+    /** Drops the oldest elements until the given batch fits. Drops nothing if one of them is unreadable. */
     void dropOldest(int count, long bytes) throws IOException {
         if (fits(count, bytes)) {
             return;
         }
         record Oldest(long sequence, int bytes) {}
         List<Oldest> oldest = new ArrayList<>();
-        long left = live;
-        long leftBytes = liveBytes;
-        peek(); // reads ahead
+        long remaining = live;
+        long remainingBytes = liveBytes;
+        peek(); // fills the read-ahead buffer
         long from = cursor.head();
-        Collection<Element> page = ahead;
-        while (!fits(left, leftBytes, count, bytes) && !tail.covers(from)) { // the rest is in memory
+        Collection<Element> page = readAhead;
+        while (!fits(remaining, remainingBytes, count, bytes) && !tail.covers(from)) { // the rest is cached
             page = page.isEmpty() ? page(from) : page;
             if (page.isEmpty()) {
-                throw new CorruptionException(SEGMENTS, 0, "element " + from + " is not there");
+                throw new CorruptionException(SEGMENTS, 0, "element " + from + " is missing");
             }
             for (Element element : page) {
                 from = element.sequence() + 1;
-                if (!cursor.isConsumed(element.sequence()) && !fits(left, leftBytes, count, bytes)) {
+                if (!cursor.isConsumed(element.sequence()) && !fits(remaining, remainingBytes, count, bytes)) {
                     oldest.add(new Oldest(element.sequence(), element.body().length));
-                    left--;
-                    leftBytes -= element.body().length;
+                    remaining--;
+                    remainingBytes -= element.body().length;
                 }
             }
             page = List.of();
         }
         for (Oldest element : oldest) {
-            cursor.advance(element.sequence); // what lies between is a gap
+            cursor.advance(element.sequence); // skip any gap in the sequence
             consume(element.sequence, element.bytes);
         }
         if (!fits(count, bytes)) {
-            cursor.advance(from); // and the rest from memory
+            cursor.advance(from); // continue in the tail cache
         }
         while (!fits(count, bytes)) {
             poll();
         }
     }
 
-    /** Whether it was there to be released. */
+    /** Returns false if the element is not in the queue. */
     boolean release(long sequence) throws IOException {
         byte[] body = read(sequence);
         if (body == null) {
             return false;
         }
         if (isFirst(sequence)) {
-            cursor.advance(sequence); // what lies between is a gap
+            cursor.advance(sequence); // skip any gap in the sequence
         }
         consume(sequence, body.length);
         return true;
     }
 
-    /** Whether an element that is not consumed is the first one, as far as those before can be read. */
+    /** Returns whether an unconsumed element is the head of the queue; false if an earlier element is corrupt. */
     private boolean isFirst(long sequence) throws IOException {
         try {
             Element first = sequence == cursor.head() ? null : peek();
@@ -359,7 +364,7 @@ final class QueueCore {
 
     private void consume(long sequence, int bytes) {
         cursor.consume(sequence);
-        reclaiming.consumed(sequence);
+        reclaimer.consumed(sequence);
         live--;
         liveBytes -= bytes;
         tail.remove(sequence);
@@ -382,7 +387,7 @@ final class QueueCore {
         }
     }
 
-    /** Some elements from a sequence on that are not consumed; empty at the end. */
+    /** Returns the next page of unconsumed elements, or an empty list at the end of the queue. */
     List<Element> page(long fromSequence) throws IOException {
         store.write();
         long from = Math.max(fromSequence, cursor.head());
@@ -406,47 +411,47 @@ final class QueueCore {
         }
     }
 
-    /** Drops elements from a sequence on, durably: first the elements, then what the cursor says of them. */
+    /** Durably removes the elements from the given sequence onwards: first from the segments, then from the cursor. */
     void truncateTail(long fromSequence) throws IOException {
         long from = Math.max(fromSequence, cursor.head());
         if (from >= next) {
             return;
         }
         store.force();
-        long gone = 0;
-        long goneBytes = 0;
+        long removed = 0;
+        long removedBytes = 0;
         for (List<Element> page = page(from); !page.isEmpty(); ) {
-            gone += page.size();
-            goneBytes += page.stream().mapToLong(e -> e.body().length).sum();
+            removed += page.size();
+            removedBytes += page.stream().mapToLong(e -> e.body().length).sum();
             page = page(page.get(page.size() - 1).sequence() + 1);
         }
         List<QueueSegment> before = store.segments();
         store.cut(from);
-        live -= gone;
-        liveBytes -= goneBytes;
+        live -= removed;
+        liveBytes -= removedBytes;
         cursor.cut(from);
         cursorFile.write(cursor.encode());
         truncations++;
         next = from;
         tail.cut(from);
-        ahead.clear();
+        readAhead.clear();
         recountLast(before);
     }
 
-    /** Counts the truncations, each of which has made all earlier changes durable. */
+    /** Returns the number of truncations so far. Each one makes all earlier changes durable. */
     long truncations() {
         return truncations;
     }
 
-    /** One that was cut, and read for it. */
+    /** Recounts the last segment if the truncation replaced it. */
     private void recountLast(List<QueueSegment> before) throws IOException {
         List<QueueSegment> segments = store.segments();
         if (!before.containsAll(segments)) {
-            reclaiming.count(segments.get(segments.size() - 1));
+            reclaimer.count(segments.get(segments.size() - 1));
         }
     }
 
-    /** Brings all changes where the durability wants them. */
+    /** Persists all changes as the durability setting requires. */
     void commit(long nowNanos) throws IOException {
         Commits.Sync sync = commits.start(nowNanos);
         if (sync != null) {
@@ -455,24 +460,22 @@ final class QueueCore {
         }
     }
 
-    /** Makes everything durable, the elements before the cursor that consumes them. */
+    /** Makes all changes durable, elements before the cursor. */
     void sync() throws IOException {
         Commits.Sync sync = commits.startSync();
         sync.perform();
         commits.finish(sync);
     }
 
-    /** Whether there is room for more elements. */
     boolean fits(int count, long bytes) {
         return fits(live, liveBytes, count, bytes);
     }
 
-    /** Whether there is room for more elements beside others. */
-    private boolean fits(long others, long othersBytes, int count, long bytes) {
-        return others + count <= options.maxElements() && othersBytes <= options.maxBytes() - bytes;
+    private boolean fits(long queued, long queuedBytes, int count, long bytes) {
+        return queued + count <= options.maxElements() && queuedBytes <= options.maxBytes() - bytes;
     }
 
-    /** Whether there is room for more elements once the first one has gone, which is in memory. */
+    /** Returns whether the batch would fit after dropping the head element. False if the head is not cached. */
     boolean fitsWithoutFirst(int count, long bytes) {
         Element first = first();
         return first != null && fits(live - 1, liveBytes - first.body().length, count, bytes);

@@ -1,13 +1,13 @@
 package io.ngrid.storage;
 
-/** A bound of an {@link NQueue} left no room for an append; nothing was appended. */
+/** Thrown when an append would exceed the capacity of an {@link NQueue}. Nothing has been appended. */
 public class QueueFullException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates the exception.
      *
-     * @param message which queue, what it holds, and its bounds
+     * @param message identifies the queue, its current size and its limits
      */
     public QueueFullException(String message) {
         super(message);

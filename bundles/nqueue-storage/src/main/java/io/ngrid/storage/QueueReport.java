@@ -4,24 +4,25 @@ import io.ngrid.spi.storage.CorruptionException;
 import java.util.List;
 
 /**
- * What {@link NQueue#verify} found.
+ * The result of {@link NQueue#verify}.
  *
- * @param segments segment files
- * @param elements elements in them that are not consumed
- * @param bytes sum of their lengths
- * @param tornBytes bytes at the end that a crash left half-written; the next open cuts them, they were never acknowledged
- * @param problems what is corrupt, each with file and offset; what lies behind it in its file was not looked at
+ * @param segments number of segment files
+ * @param elements number of unconsumed elements
+ * @param bytes total length of the unconsumed elements
+ * @param tornBytes size of the torn tail left by a crash; these bytes were never acknowledged and are truncated when
+ *     the queue is next opened
+ * @param problems the corruptions found, each with its file and offset; the rest of a corrupt file is not checked
  */
 public record QueueReport(int segments, long elements, long bytes, long tornBytes, List<CorruptionException> problems) {
-    /** Copies the list. */
+    /** Makes a defensive copy of the problems. */
     public QueueReport {
         problems = List.copyOf(problems);
     }
 
     /**
-     * Whether the queue can be opened and all in it read.
+     * Returns whether the queue can be opened and all its elements can be read.
      *
-     * @return true if nothing is corrupt
+     * @return true if no corruption was found
      */
     public boolean isSound() {
         return problems.isEmpty();

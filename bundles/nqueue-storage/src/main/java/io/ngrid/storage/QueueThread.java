@@ -20,12 +20,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of an {@link NQueue} and the lock that its callers share with it. Callers change what is in memory and
- * write, which an interrupt cannot harm; the thread does all other I/O [D4]. It makes the fsync of elements without the
- * lock, so that what comes meanwhile is ready to share the next one; that of the cursor too, but where callers write it.
+ * The I/O thread of an {@link NQueue} and the lock it shares with callers. Callers update in-memory state and write to
+ * files, which is safe from interrupts; this thread performs all other I/O [D4]. It syncs elements without holding the
+ * lock, so that concurrent changes can queue up for the next group commit. The same applies to the cursor, except with
+ * durability OS, where callers write it.
  *
- * <p>A shortage in the middle of a change suspends the queue [D3]: its memory may be ahead of its files, so the next call
- * recovers it from them. Any other failure ends it [D1].
+ * <p>A resource shortage in the middle of a change suspends the queue [D3]. Its in-memory state may then be ahead of
+ * its files, so the next call recovers from the files. Any other failure is fatal [D1].
  */
 final class QueueThread {
     static final String LOCK = "lock";
@@ -42,19 +43,19 @@ final class QueueThread {
     private final Waiter opened = new Waiter();
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition work = lock.newCondition();
+    private final Condition workAvailable = lock.newCondition();
     private final Appends appends;
 
     // Guarded by the lock.
     private final Deque<Job<?>> jobs = new ArrayDeque<>();
     private final List<Waiter> waiters = new ArrayList<>();
-    private final List<Waiter> resuming = new ArrayList<>();
+    private final List<Waiter> resumeWaiters = new ArrayList<>();
     private @Nullable QueueCore core;
-    private @Nullable RuntimeException end;
+    private @Nullable RuntimeException terminalError;
     private @Nullable UnfinishedException suspension;
     private boolean closing;
     private boolean awake = true;
-    private boolean wanted;
+    private boolean wakeRequested;
 
     QueueThread(Disk disk, NQueueOptions options) {
         this.disk = disk;
@@ -64,18 +65,17 @@ final class QueueThread {
         thread.setDaemon(true);
     }
 
-    /** How callers append. */
     Appends appends() {
         return appends;
     }
 
-    /** Opens the queue. */
+    /** Starts the thread and waits until it has opened the queue. */
     void start() {
         thread.start();
         opened.await();
     }
 
-    /** Does something on the thread; returns when it is as durable as the options say. */
+    /** Runs a call on the queue thread and waits until its changes have the configured durability. */
     <T> @Nullable T call(Call<T> call) {
         return submit(new Job<>(call, options.durability() == Durability.FSYNC));
     }
@@ -102,7 +102,7 @@ final class QueueThread {
         return job.result();
     }
 
-    /** Sees the queue as it is in memory. */
+    /** Reads in-memory state under the lock. */
     <T> T look(java.util.function.Function<QueueCore, T> call) {
         lock.lock();
         try {
@@ -112,7 +112,6 @@ final class QueueThread {
         }
     }
 
-    /** Takes the first element. */
     @Nullable
     Element poll() {
         Waiter waiter;
@@ -124,13 +123,13 @@ final class QueueThread {
                 element = null;
                 waiter = null;
             } else {
-                boolean settled = queue.commits().isSettled();
+                boolean wasIdle = queue.commits().isSettled();
                 try {
                     element = queue.poll();
                     if (element == null) {
                         return null;
                     }
-                    waiter = changed(queue, settled);
+                    waiter = changed(queue, wasIdle);
                 } catch (IOException | RuntimeException | Error e) {
                     throw fail(e);
                 }
@@ -147,7 +146,7 @@ final class QueueThread {
         return element;
     }
 
-    /** Makes all durable and closes the files. */
+    /** Makes all changes durable and closes the files. */
     void close() {
         lock.lock();
         try {
@@ -169,20 +168,24 @@ final class QueueThread {
         }
         lock.lock();
         try {
-            if (end instanceof StorageException failure) {
+            if (terminalError instanceof StorageException failure) {
                 throw new StorageException(
-                        String.valueOf(failure.getMessage()), failure); // a call may have thrown it already
+                        // wrapped, because a call may already have thrown this instance
+                        String.valueOf(failure.getMessage()), failure);
             }
         } finally {
             lock.unlock();
         }
     }
 
-    /** The queue, if it is open. Holds the lock, but releases it while a suspended queue resumes. */
+    /**
+     * Returns the queue, or throws if it is closed or has failed. Requires the lock, and releases it while a suspended
+     * queue resumes.
+     */
     QueueCore open() {
-        if (suspension != null && end == null && !closing) {
+        if (suspension != null && terminalError == null && !closing) {
             Waiter waiter = new Waiter();
-            resuming.add(waiter);
+            resumeWaiters.add(waiter);
             wake();
             lock.unlock();
             try {
@@ -199,8 +202,8 @@ final class QueueThread {
     }
 
     private void checkRunning() {
-        if (end != null) {
-            throw end;
+        if (terminalError != null) {
+            throw terminalError;
         }
         if (suspension != null) {
             throw suspension;
@@ -211,9 +214,9 @@ final class QueueThread {
         return new IllegalStateException("the queue in " + disk.root() + " is closed");
     }
 
-    /** After a change by a caller: brings it as far as it must be, or says whom to wait for. */
+    /** Persists a change made on a caller's thread. Returns the waiter to await, or null if no fsync is required. */
     @Nullable
-    Waiter changed(QueueCore queue, boolean wasSettled) throws IOException {
+    Waiter changed(QueueCore queue, boolean wasIdle) throws IOException {
         appends.roomInQueue();
         if (options.durability() == Durability.FSYNC) {
             Waiter waiter = new Waiter();
@@ -224,27 +227,27 @@ final class QueueThread {
         if (options.durability() == Durability.OS) {
             queue.commits().write();
         }
-        if (wasSettled || queue.commits().wantHelp()) {
+        if (wasIdle || queue.commits().wantHelp()) {
             wake();
         }
         return null;
     }
 
     private void wake() {
-        wanted = true;
+        wakeRequested = true;
         if (!awake) {
             awake = true;
-            work.signal();
+            workAvailable.signal();
         }
     }
 
-    /** A failure in the middle of a change suspends or ends the queue. Holds the lock. */
+    /** Suspends or terminates the queue after a failure in the middle of a change. Requires the lock. */
     RuntimeException fail(Throwable e) {
         StorageException failure = failure(e);
         if (failure instanceof UnfinishedException shortage) {
             suspension = shortage;
-        } else if (end == null) {
-            end = failure; // [D1]
+        } else if (terminalError == null) {
+            terminalError = failure; // [D1]
         }
         wake();
         return failure;
@@ -260,7 +263,7 @@ final class QueueThread {
         } catch (RuntimeException e) {
             opened.complete(e);
             return;
-        } catch (Error e) { // else its caller waits for ever
+        } catch (Error e) { // or the caller would wait forever
             opened.complete(failure(e));
             return;
         }
@@ -268,30 +271,33 @@ final class QueueThread {
         core = queue;
         lock.unlock();
         opened.complete(null);
-        List<Waiter> served = new ArrayList<>();
+        List<Waiter> batch = new ArrayList<>();
         RuntimeException reason = closed();
         try {
-            while (!stepOrResume(served)) {
-                served.forEach(waiter -> waiter.complete(null));
-                served.clear();
+            while (!stepOrResume(batch)) {
+                batch.forEach(waiter -> waiter.complete(null));
+                batch.clear();
             }
             queue().close();
             disk.close();
-            served.forEach(waiter -> waiter.complete(null));
-            served.clear();
+            batch.forEach(waiter -> waiter.complete(null));
+            batch.clear();
         } catch (Throwable e) {
             reason = failure(e);
         } finally {
-            end(reason, served);
+            terminate(reason, batch);
         }
     }
 
-    /** On the queue's thread, which alone replaces it. */
+    /** Needs no lock on the queue thread, which is the only writer of the field. */
     private QueueCore queue() {
         return Objects.requireNonNull(core);
     }
 
-    /** An {@link UnfinishedException} if the queue can resume. With INTERVAL that would silently drop acknowledged changes. */
+    /**
+     * Returns an {@link UnfinishedException} if the queue can resume. With INTERVAL it cannot, because resuming would
+     * silently drop acknowledged changes.
+     */
     private StorageException failure(Throwable e) {
         StorageException failure = e instanceof StorageException known
                 ? known
@@ -303,52 +309,52 @@ final class QueueThread {
                 : failure;
     }
 
-    /** Returns true if the queue is to be closed. */
-    private boolean stepOrResume(List<Waiter> served) throws IOException, InterruptedException {
+    /** Returns true if the queue should close. */
+    private boolean stepOrResume(List<Waiter> batch) throws IOException, InterruptedException {
         try {
-            return step(queue(), served);
+            return step(queue(), batch);
         } catch (IOException | UnfinishedException e) {
-            suspend(e, served);
+            suspend(e, batch);
             return resume();
         }
     }
 
-    private void suspend(Exception cause, List<Waiter> served) throws IOException {
+    private void suspend(Exception cause, List<Waiter> batch) throws IOException {
         RuntimeException shortage;
         lock.lock();
         try {
             shortage = fail(cause);
-            if (end != null) {
-                throw end;
+            if (terminalError != null) {
+                throw terminalError;
             }
-            takeWaiting(served);
+            drainPending(batch);
         } finally {
             lock.unlock();
         }
         queue().suspend();
-        served.forEach(waiter -> waiter.completeInShortage(shortage));
-        served.clear();
+        batch.forEach(waiter -> waiter.completeInShortage(shortage));
+        batch.clear();
     }
 
-    /** Tries to recover the queue whenever a caller asks for it; returns true if it is to be closed. */
+    /** Retries recovery whenever a caller needs the queue. Returns true if the queue should close. */
     private boolean resume() throws InterruptedException {
         while (true) {
-            boolean last;
+            boolean shouldClose;
             lock.lock();
             try {
-                while (resuming.isEmpty() && !closing) {
+                while (resumeWaiters.isEmpty() && !closing) {
                     awake = false;
-                    work.await();
+                    workAvailable.await();
                 }
-                last = closing;
+                shouldClose = closing;
             } finally {
                 lock.unlock();
             }
             try {
                 resumed(queue().resume(disk, new SecureRandom().nextLong()), null);
-                return last;
+                return shouldClose;
             } catch (IOException | UnfinishedException e) {
-                if (last || !(failure(e) instanceof UnfinishedException shortage)) {
+                if (shouldClose || !(failure(e) instanceof UnfinishedException shortage)) {
                     throw failure(e);
                 }
                 resumed(queue(), shortage);
@@ -361,8 +367,8 @@ final class QueueThread {
         try {
             core = queue;
             suspension = shortage;
-            resuming.forEach(waiter -> waiter.complete(shortage));
-            resuming.clear();
+            resumeWaiters.forEach(waiter -> waiter.complete(shortage));
+            resumeWaiters.clear();
         } finally {
             lock.unlock();
         }
@@ -370,7 +376,7 @@ final class QueueThread {
 
     private QueueCore openCore() throws IOException {
         if (!disk.lock(LOCK)) {
-            throw new ConfigurationException("queue directory " + disk.root() + " is in use: one queue a directory");
+            throw new ConfigurationException("queue directory " + disk.root() + " is in use: each queue needs its own directory");
         }
         boolean done = false;
         try {
@@ -384,62 +390,62 @@ final class QueueThread {
         }
     }
 
-    /** Serves whatever has queued up; true if the queue is to be closed. */
-    private boolean step(QueueCore queue, List<Waiter> served) throws IOException, InterruptedException {
+    /** Serves all pending calls. Returns true if the queue should close. */
+    private boolean step(QueueCore queue, List<Waiter> batch) throws IOException, InterruptedException {
         Commits.Sync sync;
-        Preallocation.Room fileRoomToMake;
-        boolean last;
+        Preallocation.Room preallocation;
+        boolean shouldClose;
         lock.lock();
         try {
             awaitWork(queue);
-            last = closing;
-            served.addAll(waiters);
+            shouldClose = closing;
+            batch.addAll(waiters);
             waiters.clear();
             for (Job<?> job = jobs.poll(); job != null; job = jobs.poll()) {
-                served.add(job);
-                runJob(job, queue, served);
+                batch.add(job);
+                runJob(job, queue, batch);
             }
             sync = queue.commits().start(System.nanoTime());
-            served.forEach(waiter -> waiter.written(false));
-            fileRoomToMake = queue.store().startRoom();
+            batch.forEach(waiter -> waiter.written(false));
+            preallocation = queue.store().startRoom();
             if (sync == null) {
                 sync = queue.commits().startWriteBack();
             }
             appends.roomInQueue();
         } catch (IOException | UnfinishedException e) {
-            throw fail(e); // under the lock, or a caller could commit the half-done change
+            throw fail(e); // under the lock, or a caller could commit the partial change
         } finally {
             lock.unlock();
         }
-        if (fileRoomToMake != null) {
-            fileRoomToMake.make();
+        if (preallocation != null) {
+            preallocation.make();
             lock.lock();
             try {
-                queue.store().finish(fileRoomToMake);
-                wanted |= queue.store().wantsRoom();
+                queue.store().finish(preallocation);
+                wakeRequested |= queue.store().wantsRoom();
                 appends.roomInFile();
             } finally {
                 lock.unlock();
             }
         }
         if (sync != null) {
-            perform(queue, sync, served);
+            perform(queue, sync, batch);
         }
-        return last;
+        return shouldClose;
     }
 
-    private void runJob(Job<?> job, QueueCore queue, List<Waiter> served) throws IOException {
+    private void runJob(Job<?> job, QueueCore queue, List<Waiter> batch) throws IOException {
         long truncations = queue.truncations();
         try {
             job.run(queue, disk);
         } finally {
             if (queue.truncations() != truncations) {
-                served.forEach(waiter -> waiter.written(true));
+                batch.forEach(waiter -> waiter.written(true));
             }
         }
     }
 
-    private void perform(QueueCore queue, Commits.Sync sync, List<Waiter> served) throws IOException {
+    private void perform(QueueCore queue, Commits.Sync sync, List<Waiter> batch) throws IOException {
         boolean callersWriteCursor = options.durability() == Durability.OS;
         sync.syncElements();
         if (!callersWriteCursor) {
@@ -448,10 +454,10 @@ final class QueueThread {
         lock.lock();
         try {
             if (callersWriteCursor) {
-                checkRunning(); // a caller may have failed meanwhile [D1]
+                checkRunning(); // a caller may have failed in the meantime [D1]
                 sync.writeCursor();
             }
-            served.forEach(waiter -> waiter.written(true));
+            batch.forEach(waiter -> waiter.written(true));
             if (suspension == null) {
                 queue.commits().finish(sync);
             }
@@ -463,40 +469,40 @@ final class QueueThread {
     }
 
     private void awaitWork(QueueCore queue) throws InterruptedException {
-        while (!wanted && end == null) {
+        while (!wakeRequested && terminalError == null) {
             long due = queue.commits().nextTaskNanos();
-            long left = due - System.nanoTime();
+            long remainingNanos = due - System.nanoTime();
             awake = false;
             if (due == Long.MAX_VALUE) {
-                work.await();
-            } else if (left <= 0 || work.awaitNanos(left) <= 0) {
-                wanted = true;
+                workAvailable.await();
+            } else if (remainingNanos <= 0 || workAvailable.awaitNanos(remainingNanos) <= 0) {
+                wakeRequested = true;
             }
         }
         awake = true;
-        wanted = false;
+        wakeRequested = false;
         checkRunning();
     }
 
-    private void takeWaiting(List<Waiter> served) {
-        served.addAll(jobs);
-        served.addAll(waiters);
+    private void drainPending(List<Waiter> batch) {
+        batch.addAll(jobs);
+        batch.addAll(waiters);
         jobs.clear();
         waiters.clear();
         appends.ended();
     }
 
-    private void end(RuntimeException reason, List<Waiter> served) {
+    private void terminate(RuntimeException reason, List<Waiter> batch) {
         lock.lock();
         try {
-            end = reason;
-            takeWaiting(served);
-            served.addAll(resuming);
-            resuming.clear();
+            terminalError = reason;
+            drainPending(batch);
+            batch.addAll(resumeWaiters);
+            resumeWaiters.clear();
         } finally {
             lock.unlock();
         }
-        served.forEach(waiter -> waiter.complete(reason));
+        batch.forEach(waiter -> waiter.complete(reason));
         if (reason instanceof StorageException) {
             try {
                 queue().closeFiles();

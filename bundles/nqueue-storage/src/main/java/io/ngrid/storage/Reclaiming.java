@@ -12,35 +12,35 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives back the space of elements that are consumed: deletes segments, and copies what is left of sparse ones. */
+/** Reclaims the space of consumed elements by deleting segments and compacting sparse ones. */
 final class Reclaiming {
     private static final Logger LOG = LoggerFactory.getLogger(Reclaiming.class);
 
     private final QueueStore store;
     private final Cursor cursor;
     private final long pageBytes;
-    private boolean due; // some files hold little or nothing that is live
+    private boolean due; // some segment is fully consumed or sparse
 
-    /** @param pageBytes how much of a segment is read at once */
+    /**
+     * @param pageBytes read size for scanning a segment
+     */
     Reclaiming(QueueStore store, Cursor cursor, long pageBytes) {
         this.store = store;
         this.cursor = cursor;
         this.pageBytes = pageBytes;
     }
 
-    /** Whether {@link #run} may have work. */
     boolean isDue() {
         return due;
     }
 
-    /** As {@link #isDue}; from now on only new changes make it due again. */
+    /** Returns and clears the {@link #isDue} flag. */
     boolean begin() {
-        boolean was = due;
+        boolean wasDue = due;
         due = false;
-        return was;
+        return wasDue;
     }
 
-    /** An element is consumed. */
     void consumed(long sequence) {
         QueueSegment segment = store.find(sequence);
         if (segment != null) {
@@ -48,15 +48,14 @@ final class Reclaiming {
         }
     }
 
-    /** A segment takes no more. */
     void sealed(QueueSegment segment) {
         due |= segment.isSparse();
     }
 
     /**
-     * Counts what is live in a segment; reads it only if some of it is consumed.
+     * Recounts the live elements of a segment. Reads the segment only if it is partly consumed.
      *
-     * @return the bytes of the live elements
+     * @return the total size of the live elements
      */
     long count(QueueSegment segment) throws IOException {
         long live = segment.count();
@@ -81,30 +80,31 @@ final class Reclaiming {
     }
 
     /**
-     * Deletes segments of which nothing is live, and copies the rest of one of which little is, as far as a cursor that is
-     * durable says. The last segment stays: it keeps the numbering.
+     * Deletes the segments that a durable cursor has fully consumed, and compacts one sparse segment. The last segment
+     * is always kept, because it records the next sequence number.
      *
-     * @return whether there is more, for the next cursor that is durable
+     * @return whether work remains for the next durable cursor
      */
     boolean run(Cursor durable) throws IOException {
         while (store.segments().size() > 1 && store.segments().get(0).last() < durable.head()) {
             try {
                 store.delete(store.segments().get(0));
             } catch (ShortageException e) {
-                LOG.debug("a consumed segment stays for now: {}", e.getMessage());
+                LOG.debug("cannot delete a consumed segment yet: {}", e.getMessage());
                 due = true;
                 return true;
             }
         }
-        QueueSegment sparse = sparse(durable);
-        boolean more = sparse != null && copy(sparse, durable) && sparse(durable) != null;
+        QueueSegment sparse = findSparse(durable);
+        boolean more = sparse != null && compact(sparse, durable) && findSparse(durable) != null;
         due |= more;
         return more;
     }
 
-    private @Nullable QueueSegment sparse(Cursor durable) {
+    private @Nullable QueueSegment findSparse(Cursor durable) {
         for (QueueSegment segment : store.segments()) {
-            boolean released = durable.hasRanges(segment.first(), segment.last()); // else it is about to be used up
+            // otherwise it is being consumed in order and will soon be deleted
+            boolean released = durable.hasRanges(segment.first(), segment.last());
             if (segment.isSparse() && released) {
                 return segment;
             }
@@ -112,15 +112,15 @@ final class Reclaiming {
         return null;
     }
 
-    /** Whether another one may be tried next. */
-    private boolean copy(QueueSegment sparse, Cursor durable) throws IOException {
+    /** Returns whether compaction may continue with another segment. */
+    private boolean compact(QueueSegment sparse, Cursor durable) throws IOException {
         QueueSegment copy;
         try {
             copy = store.sparse().copyInPlace(sparse, sequence -> !durable.isConsumed(sequence));
-        } catch (IOException e) { // it takes more space than it need
+        } catch (IOException e) { // harmless: the segment just keeps its space
             LOG.warn("event=copy_failed file={} reason=\"{}\"", sparse.path(), Printable.message(e.getMessage()));
             return false;
-        } catch (CorruptionException e) { // whoever wants one of its elements is told; nobody else
+        } catch (CorruptionException e) { // only readers of the damaged elements see the error
             LOG.warn("event=copy_failed file={} offset={} reason=\"{}\"", e.file(), e.offset(), e.detail());
             store.sparse().keepAsItIs(e.file());
             return true;

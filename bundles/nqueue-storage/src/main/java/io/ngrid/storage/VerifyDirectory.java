@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Verifies the data directory of a node that is not running, or a backup, and changes nothing: {@code java -cp ...
- * io.ngrid.storage.VerifyDirectory DIRECTORY}. The last line is {@code verify: OK ...}, {@code verify: CORRUPT ...} or
- * {@code verify: FAILED ...}; the exit code is 0 only with the first.
+ * Verifies a backup or the data directory of a stopped node without modifying it:
+ * {@code java -cp ... io.ngrid.storage.VerifyDirectory DIRECTORY}. The last line of output is {@code verify: OK ...},
+ * {@code verify: CORRUPT ...} or {@code verify: FAILED ...}. The exit code is 0 only for OK.
  */
 public final class VerifyDirectory {
     private static final List<String> COLUMNS = List.of("File", "Content", "Records", "Bytes", "Verdict", "Note");
@@ -29,15 +29,15 @@ public final class VerifyDirectory {
     private VerifyDirectory() {}
 
     /**
-     * Verifies a directory.
+     * Runs the verification.
      *
-     * @param arguments its path
+     * @param arguments the path of the directory
      */
     public static void main(String[] arguments) {
         System.exit(run(arguments, Boolean.getBoolean("ngrid.terminal"), System.out, System.err) ? 0 : 1);
     }
 
-    /** Returns whether the directory is sound. */
+    /** Returns true if the directory is intact. */
     static boolean run(String[] arguments, boolean onTerminal, PrintStream out, PrintStream err) {
         if (arguments.length != 1 || arguments[0].startsWith("-")) {
             out.println(
@@ -57,26 +57,26 @@ public final class VerifyDirectory {
         }
     }
 
-    private static StorageReport verify(Path directory, Consumer<String> reading) throws IOException {
+    private static StorageReport verify(Path directory, Consumer<String> onFile) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException(directory + (Files.exists(directory) ? " is a file" : " does not exist")
-                    + ": name the data directory of a node");
+                    + ": specify a node's data directory");
         }
         try (NioDisk disk = NioDisk.readOnly(directory)) {
             if (disk.exists(Manifest.NAME)) {
-                return new StorageReport(BackupCheck.files(disk, reading));
+                return new StorageReport(BackupCheck.files(disk, onFile));
             }
             if (!DirectoryCheck.isNodes(disk)) {
                 boolean isQueue = disk.exists(QueueCore.CURSOR);
-                throw new IOException(directory + " is no node's data directory: it holds neither "
+                throw new IOException(directory + " is not a node's data directory: it contains neither "
                         + IdentityFile.NAME + " nor " + NodeGroup.DIRECTORY
-                        + (isQueue ? "; it is an NQueue's, which NQueue.verify reads" : ""));
+                        + (isQueue ? "; it is an NQueue directory, so use NQueue.verify" : ""));
             }
             if (disk.exists(NodeStorage.LOCK) && !disk.lock(NodeStorage.LOCK)) {
                 throw new IOException(
-                        directory + " is in use: stop its node, or let it verify itself by" + " ngrid:log-verify");
+                        directory + " is in use: stop the node, or run ngrid:log-verify on it");
             }
-            return new DirectoryCheck(disk, reading).verifyOffline().report();
+            return new DirectoryCheck(disk, onFile).verifyOffline().report();
         }
     }
 
@@ -93,7 +93,7 @@ public final class VerifyDirectory {
         rows.forEach(row -> print(row, widths, out));
         if (report.corrupt() > 0) {
             boolean isBackup = report.files().get(0).file().equals(Manifest.NAME);
-            out.println(isBackup ? "Use another backup: this one is not restored." : StorageReport.WAYS_OUT);
+            out.println(isBackup ? "This backup cannot be restored. Use another one." : StorageReport.WAYS_OUT);
         }
         out.println(report.summary());
     }
@@ -119,28 +119,28 @@ public final class VerifyDirectory {
         out.println(line.toString().stripTrailing());
     }
 
-    /** One line, on a terminal only, that is written over. */
+    /** A single progress line that is overwritten in place. Shown only on a terminal. */
     private static final class Progress implements Consumer<String> {
         private static final String CLEAR = "\r\u001b[K";
 
-        private final boolean shown;
+        private final boolean enabled;
         private final PrintStream err;
 
-        Progress(boolean shown, PrintStream err) {
-            this.shown = shown;
+        Progress(boolean enabled, PrintStream err) {
+            this.enabled = enabled;
             this.err = err;
         }
 
         @Override
         public void accept(String file) {
-            if (shown) {
+            if (enabled) {
                 err.print(CLEAR + "reading " + Printable.of(file));
                 err.flush();
             }
         }
 
         void clear() {
-            if (shown) {
+            if (enabled) {
                 err.print(CLEAR);
                 err.flush();
             }

@@ -3,7 +3,7 @@ package io.ngrid.storage;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A call that waits for a queue's thread. An interrupt does not end the wait; the flag is set again afterwards. */
+/** A caller waiting for the queue thread. The wait is uninterruptible and preserves the interrupt status. */
 class Waiter {
     private final Thread caller = Thread.currentThread();
     private final boolean needsFsync;
@@ -19,12 +19,12 @@ class Waiter {
         this.needsFsync = needsFsync;
     }
 
-    /** Notes that the operating system has the call's changes, and whether they are durable. */
+    /** Records that the call's changes have reached the operating system, and whether they are durable. */
     void written(boolean durable) {
         committed |= durable || !needsFsync;
     }
 
-    /** A call that is committed succeeds anyway: the elements of a poll would be lost otherwise. */
+    /** Fails the call unless it is already committed. Failing a committed poll would lose its elements. */
     void completeInShortage(RuntimeException shortage) {
         complete(committed ? null : shortage);
     }

@@ -1,28 +1,23 @@
 /**
- * NQueue, a durable local queue, and the entry to the storage of a node; the packages below hold the parts of both.
+ * NQueue, a durable local queue, and the entry points to a node's storage.
+ *
+ * <p>Applications use {@link NQueue}, configured by {@link NQueueOptions}. {@link NqueueStorageFactory} opens a node's
+ * storage, and {@link VerifyDirectory} is the command-line verifier for a stopped node. The subpackages contain the
+ * file formats and stores that both share.
+ *
+ * <p>NQueue is implemented by these classes:
  *
  * <ul>
- *   <li>{@link NQueue}: the queue that callers use
- *   <li>{@link NQueueOptions}: its settings
- *   <li>{@link Element}: what it returns
- *   <li>{@link QueueFullException}: thrown when a bound leaves no room
- *   <li>{@link QueueReport}: what its verification found
- *   <li>{@link QueueThread}: its thread, and the lock that callers share with it
- *   <li>{@link Appends}: how callers append, and wait for room
- *   <li>{@link Waiter}: a call that waits for that thread
- *   <li>{@link Job}: one that the thread runs itself
- *   <li>{@link RefusedException}: a shortage that fails only one call
- *   <li>{@link QueueCore}: the queue without threads: changes, then one commit for them all
- *   <li>{@link Commits}: when changes are written and made durable
- *   <li>{@link Reclaiming}: gives back the space of consumed elements
- *   <li>{@link Cursor}: which elements are consumed
- *   <li>{@link ElementCache}: its last elements, in memory
- *   <li>{@link QueueCheck}: reads every record of a queue and changes nothing
- *   <li>{@link NqueueStorageFactory}: opens the storage of a node
- *   <li>{@link VerifyDirectory}: the command that verifies the directory of a stopped node
+ *   <li>{@link QueueThread} is the I/O thread. Callers wait for it as a {@link Waiter} or submit a {@link Job}.
+ *   <li>{@link Appends} is the append path, including backpressure.
+ *   <li>{@link QueueCore} holds the queue's state, including the {@link Cursor} of consumed elements and the
+ *       {@link ElementCache}.
+ *   <li>{@link Commits} decides when changes are written and synced.
+ *   <li>{@link Reclaiming} frees the space of consumed elements.
+ *   <li>{@link QueueCheck} verifies a closed queue.
  * </ul>
  *
- * <p>Numbers such as [D3] are the rules of docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage;

@@ -14,67 +14,67 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Compares the files of a backup with its manifest. */
+/** Verifies the files of a backup against its manifest. */
 public final class BackupCheck {
-    private static final int PIECE = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
     private static final String MANIFEST = "names the files";
 
     private BackupCheck() {}
 
     /**
-     * Reads the manifest and every file that it names.
+     * Verifies the manifest and every file it lists.
      *
-     * @param reading told each file before it is read; may throw to end it
-     * @return what was found, the manifest first; if that is damaged, nothing else
-     * @throws IllegalArgumentException if the manifest has a later format
+     * @param onFile called before each file is read; may throw to abort
+     * @return one result per file, starting with the manifest; only the manifest's result if it is corrupt
+     * @throws IllegalArgumentException if the manifest has a newer format
      */
-    public static List<FileCheck> files(Disk disk, Consumer<String> reading) throws IOException {
+    public static List<FileCheck> files(Disk disk, Consumer<String> onFile) throws IOException {
         Manifest manifest;
         try {
             manifest = Manifest.read(disk);
         } catch (CorruptionException e) {
             return List.of(new FileCheck(Manifest.NAME, MANIFEST, 0, 0, Verdict.CORRUPT, e.detail()));
         }
-        List<FileCheck> found = new ArrayList<>();
+        List<FileCheck> results = new ArrayList<>();
         String note = "entry " + manifest.position().epoch() + ":"
                 + manifest.position().index() + " of cluster " + manifest.cluster() + ", taken " + manifest.taken();
         int count = manifest.files().size();
-        found.add(new FileCheck(Manifest.NAME, MANIFEST, count, size(disk, Manifest.NAME), Verdict.OK, note));
+        results.add(new FileCheck(Manifest.NAME, MANIFEST, count, size(disk, Manifest.NAME), Verdict.OK, note));
         for (Map.Entry<String, String> file : manifest.files().entrySet()) {
-            reading.accept(file.getKey());
-            found.add(check(disk, file.getKey(), file.getValue()));
+            onFile.accept(file.getKey());
+            results.add(check(disk, file.getKey(), file.getValue()));
         }
-        return found;
+        return results;
     }
 
     private static FileCheck check(Disk disk, String name, String expected) throws IOException {
         String content = name.endsWith(".seg") ? "elements" : "checkpoint";
         if (!disk.exists(name)) {
             return new FileCheck(
-                    name, content, 0, 0, Verdict.CORRUPT, "it is missing, but " + Manifest.NAME + " names it");
+                    name, content, 0, 0, Verdict.CORRUPT, "the file is missing although " + Manifest.NAME + " lists it");
         }
         try (DiskFile file = disk.open(name, false)) {
             long size = file.size();
             MessageDigest digest = Manifest.digest();
-            ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE, size));
-            for (long at = 0; at < size; at += piece.position()) {
-                if (file.read(piece.clear(), at) <= 0) {
+            ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, size));
+            for (long offset = 0; offset < size; offset += chunk.position()) {
+                if (file.read(chunk.clear(), offset) <= 0) {
                     break;
                 }
-                digest.update(piece.array(), 0, piece.position());
+                digest.update(chunk.array(), 0, chunk.position());
             }
-            boolean same = Manifest.hex(digest).equals(expected);
+            boolean matches = Manifest.hex(digest).equals(expected);
             return new FileCheck(
                     name,
                     content,
                     1,
                     size,
-                    same ? Verdict.OK : Verdict.CORRUPT,
-                    same ? "" : "it was changed, or is not whole: its SHA-256 is not the one in " + Manifest.NAME);
+                    matches ? Verdict.OK : Verdict.CORRUPT,
+                    matches ? "" : "the file is modified or incomplete: its SHA-256 does not match " + Manifest.NAME);
         } catch (ShortageException e) {
-            throw e; // says nothing about the backup
+            throw e; // does not indicate a damaged backup
         } catch (IOException e) {
-            return new FileCheck(name, content, 0, 0, Verdict.CORRUPT, "it cannot be read: " + e.getMessage());
+            return new FileCheck(name, content, 0, 0, Verdict.CORRUPT, "the file cannot be read: " + e.getMessage());
         }
     }
 

@@ -26,12 +26,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Copies a pinned checkpoint and what it lists. Any failure leaves nothing behind; a crash leaves files without a manifest. */
+/**
+ * Copies a pinned checkpoint and its segments into a backup directory. A failure removes the partial backup; a crash
+ * leaves files without a manifest.
+ */
 public final class BackupWriter {
-    private static final int PIECE = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
-    /** So much may wait in the page cache: more would hold up the fsyncs of the node's log. */
-    private static final long FORCED_BYTES = 8L << 20;
+    /** Limits dirty data in the page cache, which would otherwise delay the fsyncs of the node's log. */
+    private static final long FSYNC_INTERVAL_BYTES = 8L << 20;
 
     private final PinnedSnapshot snapshot;
     private final BackupRequest order;
@@ -42,20 +45,19 @@ public final class BackupWriter {
         this.order = order;
     }
 
-    /** Makes the directory, and writes the backup. */
+    /** Creates the backup directory and writes the backup into it. */
     public static Backup write(PinnedSnapshot snapshot, Identity identity, BackupRequest order) {
         Path directory = order.directory();
         try {
             Files.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
-            throw new IllegalArgumentException(directory + " exists already: name a directory that does not", e);
+            throw new IllegalArgumentException(directory + " already exists: specify a new directory", e);
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException(
-                    "there is no directory " + directory.getParent() + " to put " + directory.getFileName()
-                            + " in: make it, or mount its disk",
+                    "cannot create " + directory.getFileName() + " because the directory " + directory.getParent() + " does not exist: create it, or mount its disk",
                     e);
         } catch (IOException e) {
-            throw new UnfinishedException("cannot make the directory " + directory + ": " + e, e);
+            throw new UnfinishedException("cannot create the directory " + directory + ": " + e, e);
         }
         try (NioDisk disk = new NioDisk(directory);
                 NioDisk parent = NioDisk.readOnly(directory.resolveSibling(""))) {
@@ -66,7 +68,7 @@ public final class BackupWriter {
         }
     }
 
-    /** The same on an empty disk. */
+    /** Writes the backup to an empty disk. */
     public static Backup write(Disk disk, PinnedSnapshot snapshot, Identity identity, BackupRequest order) {
         boolean done = false;
         try {
@@ -75,7 +77,7 @@ public final class BackupWriter {
             return backup;
         } catch (IOException e) {
             throw new UnfinishedException(
-                    "cannot write the backup " + disk.root() + ": " + e.getMessage() + "; nothing was left there", e);
+                    "cannot write the backup " + disk.root() + ": " + e.getMessage() + "; the partial backup was removed", e);
         } finally {
             if (!done) {
                 discard(disk);
@@ -87,7 +89,8 @@ public final class BackupWriter {
         try {
             Segments.deleteTree(disk, "");
         } catch (IOException | StorageException e) {
-            // what is left has no manifest, so that nobody takes it for a backup; the first failure is the one to tell
+            // The remaining files have no manifest, so they cannot be mistaken for a backup. Report the original
+            // failure.
         }
     }
 
@@ -97,7 +100,7 @@ public final class BackupWriter {
             throw new IOException("it needs " + mebibytes(snapshot.length()) + " MiB"
                     + (order.spareBytes() > 0
                             ? ", and " + mebibytes(order.spareBytes())
-                                    + " MiB have to be left for the node on the same disk"
+                                    + " MiB must stay free for the node on the same disk"
                             : "")
                     + ", but " + mebibytes(disk.usableBytes()) + " MiB are free");
         }
@@ -131,18 +134,18 @@ public final class BackupWriter {
         return new Backup(at, position, content);
     }
 
-    /** Returns the hash of what was written. */
+    /** Copies one file and returns its SHA-256. */
     private String copy(Disk disk, PinnedSnapshot.Part part, long position) throws IOException {
         MessageDigest digest = Manifest.digest();
         try (DiskFile file = disk.open(part.name(), true)) {
             long forced = 0;
             for (long at = 0; at < part.length(); ) {
-                byte[] piece = snapshot.read(position + at, PIECE);
-                file.write(new ByteBuffer[] {ByteBuffer.wrap(piece)}, at);
-                digest.update(piece);
-                at += piece.length;
-                copied += piece.length;
-                if (at - forced >= FORCED_BYTES) {
+                byte[] chunk = snapshot.read(position + at, CHUNK_BYTES);
+                file.write(new ByteBuffer[] {ByteBuffer.wrap(chunk)}, at);
+                digest.update(chunk);
+                at += chunk.length;
+                copied += chunk.length;
+                if (at - forced >= FSYNC_INTERVAL_BYTES) {
                     StorageFailures.force(file, part.name());
                     forced = at;
                 }

@@ -25,16 +25,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file {@code MANIFEST} of a backup, written last: without it a backup is not whole. It is text for people, and {@code
- * sha256sum -c MANIFEST} reads it too: what is not for that program stands behind {@code #}.
+ * The {@code MANIFEST} file of a backup. It is written last, so a backup without it is incomplete. The file is
+ * human-readable and also valid input for {@code sha256sum -c}, because all metadata lines start with {@code #}.
  *
- * @param identity the node that wrote the backup; its level is the one that readers need [U1]
- * @param cluster name of the cluster
- * @param position the last entry that the state has applied
- * @param taken when, for people
- * @param logTime the log time at which it was taken; 0 in backups of older versions
- * @param content what is in it, for people
- * @param files SHA-256 of each file, in hexadecimal digits, by its name
+ * @param identity the node that wrote the backup, with the feature level required to read it [U1]
+ * @param cluster the cluster name
+ * @param position the last entry applied to the state
+ * @param taken the time of the backup, for display only
+ * @param logTime the log time of the backup; 0 in backups from older versions
+ * @param content a summary of the queues and maps, for display only
+ * @param files the hexadecimal SHA-256 of each file, by file name
  */
 public record Manifest(
         Identity identity,
@@ -44,23 +44,22 @@ public record Manifest(
         long logTime,
         List<String> content,
         SortedMap<String, String> files) {
-    /** Name of the file. */
     public static final String NAME = "MANIFEST";
 
-    /** Rises when a reader of the present one would read something else than what was written. */
+    /** Increment this whenever existing readers would misinterpret the new format. */
     static final int FORMAT = 1;
 
-    private static final String FIRST = "# NGrid backup, format ";
-    private static final String END = "# end ";
+    private static final String HEADER_PREFIX = "# NGrid backup, format ";
+    private static final String FOOTER_PREFIX = "# end ";
     private static final Pattern KEY = Pattern.compile("# ([a-z.]+) = (.*)");
     private static final Pattern FILE = Pattern.compile("([0-9a-f]{64}) {2}([A-Za-z0-9._/-]+)");
-    private static final long LARGEST = 64L << 20;
+    private static final long MAX_BYTES = 64L << 20;
 
     static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
@@ -76,7 +75,7 @@ public record Manifest(
 
     String text() {
         ClusterId id = identity.cluster();
-        StringBuilder text = new StringBuilder(FIRST).append(FORMAT).append('\n');
+        StringBuilder text = new StringBuilder(HEADER_PREFIX).append(FORMAT).append('\n');
         Map<String, Object> keys = new TreeMap<>(Map.of(
                 "level",
                 identity.level(),
@@ -99,10 +98,10 @@ public record Manifest(
         content.forEach(line -> text.append("# ").append(line).append('\n'));
         files.forEach(
                 (name, hash) -> text.append(hash).append("  ").append(name).append('\n'));
-        return text + END + hashOf(text.toString()) + '\n';
+        return text + FOOTER_PREFIX + hashOf(text.toString()) + '\n';
     }
 
-    /** Makes the backup whole, durably. */
+    /** Writes and syncs the manifest, which completes the backup. */
     public void write(Disk disk) throws IOException {
         try (DiskFile file = disk.open(NAME, true)) {
             file.write(new ByteBuffer[] {ByteBuffer.wrap(text().getBytes(StandardCharsets.UTF_8))}, 0);
@@ -112,16 +111,16 @@ public record Manifest(
     }
 
     /**
-     * Reads it.
+     * Reads the manifest of a backup.
      *
-     * @throws CorruptionException if it is not as it was written
-     * @throws IllegalArgumentException if it has a later format
+     * @throws CorruptionException if it is truncated or modified
+     * @throws IllegalArgumentException if it has a newer format
      */
     public static Manifest read(Disk disk) throws IOException {
         String path = disk.root() + "/" + NAME;
         try (DiskFile file = disk.open(NAME, false)) {
             long size = file.size();
-            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(size, LARGEST));
+            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(size, MAX_BYTES));
             file.read(bytes, 0);
             return parse(path, new String(bytes.array(), StandardCharsets.UTF_8));
         }
@@ -130,17 +129,17 @@ public record Manifest(
     static Manifest parse(String path, String text) {
         List<String> lines = text.lines().toList();
         String first = lines.isEmpty() ? "" : lines.get(0);
-        if (!first.matches(FIRST + "[1-9][0-9]{0,5}")) {
-            throw new CorruptionException(path, 0, "it does not begin as that of a backup does");
+        if (!first.matches(HEADER_PREFIX + "[1-9][0-9]{0,5}")) {
+            throw new CorruptionException(path, 0, "the manifest header is missing or invalid");
         }
-        int format = Integer.parseInt(first.substring(FIRST.length()));
+        int format = Integer.parseInt(first.substring(HEADER_PREFIX.length()));
         if (format > FORMAT) {
             throw new IllegalArgumentException(path + " has format " + format + ", and this version of NGrid reads "
                     + FORMAT + ": use a newer version");
         }
-        int end = text.lastIndexOf(END);
-        if (end < 0 || !text.substring(end).equals(END + hashOf(text.substring(0, end)) + '\n')) {
-            throw new CorruptionException(path, Math.max(0, end), "it is cut short, or was changed");
+        int end = text.lastIndexOf(FOOTER_PREFIX);
+        if (end < 0 || !text.substring(end).equals(FOOTER_PREFIX + hashOf(text.substring(0, end)) + '\n')) {
+            throw new CorruptionException(path, Math.max(0, end), "the file is truncated or modified");
         }
         Map<String, String> keys = new HashMap<>();
         SortedMap<String, String> files = new TreeMap<>();
@@ -172,8 +171,8 @@ public record Manifest(
                     Long.parseLong(keys.getOrDefault("log.time", "0")),
                     content,
                     files);
-        } catch (RuntimeException e) { // its checksum is right: somebody wrote it so
-            throw new IllegalArgumentException(path + " lacks a key, or has a wrong value: " + e.getMessage(), e);
+        } catch (RuntimeException e) { // the checksum matches, so this is not corruption
+            throw new IllegalArgumentException(path + " has a missing key or an invalid value: " + e.getMessage(), e);
         }
     }
 }

@@ -1,13 +1,13 @@
 /**
- * Backups.
+ * Writing and verifying backups.
  *
  * <ul>
- *   <li>{@link BackupWriter}: writes a checkpoint and what it lists into a directory of its own
- *   <li>{@link Manifest}: the file that says what belongs to a backup
- *   <li>{@link BackupCheck}: compares a backup with its manifest
+ *   <li>{@link BackupWriter} copies a checkpoint and its segments into a new directory.
+ *   <li>{@link Manifest} lists the files of a backup and their checksums.
+ *   <li>{@link BackupCheck} verifies a backup against its manifest.
  * </ul>
  *
- * <p>Numbers such as [D3] are the rules of docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.backup;

@@ -37,21 +37,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bodies of queue elements: in memory until a checkpoint that holds them is published, in segments from then on.
+ * Stores the bodies of queue elements: in memory until a checkpoint that contains them is published, and in segments
+ * afterwards.
  *
- * <p>While an instant is open (frozen, not yet published), releases of what was live at it are put off: so the live counts
- * that its checkpoint lists, and the bodies that it writes, are those of the instant, and replay repeats the releases.
+ * <p>Between a freeze and the publication of its checkpoint, releases of bodies that were live at the freeze are
+ * deferred. The checkpoint therefore records the bodies and live counts as of the freeze, and log replay repeats the
+ * releases.
  *
- * <p>However many bodies a checkpoint lets go of, the event loop and readers wait for no lock [C2], and the apply lane gets
- * its turn between some of them and the next.
+ * <p>The event loop and readers never wait for a lock [C2], however many bodies a checkpoint releases. Releases are
+ * applied in batches so that the apply lane can run in between.
  */
 public final class BodyStore implements Bodies {
     private static final Logger LOG = LoggerFactory.getLogger(BodyStore.class);
-    private static final long FSYNC_EVERY = 1 << 20;
+    private static final long FSYNC_INTERVAL_BYTES = 1 << 20;
     private static final long SEED_STEP = 0x9e37_79b9_7f4a_7c15L;
 
-    /** Idle segment files that stay open, for all queues together. */
-    private static final int IDLE_FILES = 64;
+    /** Maximum number of idle segment files kept open, across all queues. */
+    private static final int MAX_IDLE_FILES = 64;
 
     private static final class Queue {
         final QueueStore store;
@@ -64,10 +66,10 @@ public final class BodyStore implements Bodies {
         }
     }
 
-    /** How many bodies are released under one hold of the lock. */
+    /** Maximum number of bodies released per lock acquisition. */
     static final int RELEASED_AT_ONCE = 1_000;
 
-    private record Released(long queue, long first, long last) {}
+    private record ReleasedRange(long queue, long first, long last) {}
 
     private final Disk disk;
     private final SegmentFiles files;
@@ -79,27 +81,29 @@ public final class BodyStore implements Bodies {
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
 
     private final AtomicLong memoryBytes = new AtomicLong();
-    private long withoutFsync; // checkpoint thread
+    private long unsyncedBytes; // checkpoint thread only
 
     // Guarded by this.
-    private @Nullable FrozenBounds open;
-    private final Deque<Released> putOff = new ArrayDeque<>();
+    private @Nullable FrozenBounds activeFreeze;
+    private final Deque<ReleasedRange> deferred = new ArrayDeque<>();
 
-    /** @param pins files that have to stay */
+    /**
+     * @param pins the files that must not be deleted
+     */
     public BodyStore(Disk disk, String directory, long seed, long segmentBytes, Pins pins) {
         this.disk = disk;
-        this.files = new SegmentFiles(disk, IDLE_FILES);
+        this.files = new SegmentFiles(disk, MAX_IDLE_FILES);
         this.pins = pins;
         this.directory = directory;
         this.seed = seed;
         this.segmentBytes = segmentBytes;
     }
 
-    /** Opens what a checkpoint lists, deletes the rest. Before anything else. */
+    /** Opens the segments listed in a checkpoint and deletes all others. Must be called first. */
     void restore(Map<Long, List<Listed>> listed) throws IOException {
         for (Map.Entry<Long, List<Listed>> entry : listed.entrySet()) {
             Queue queue = new Queue(store(entry.getKey()), memoryBytes);
-            queues.put(entry.getKey(), queue); // first, so that its files are closed after a failure
+            queues.put(entry.getKey(), queue); // register first, so that its files are closed on failure
             queue.store.restore(entry.getValue());
             queue.lastPut = queue.store.lastSequence();
         }
@@ -123,7 +127,7 @@ public final class BodyStore implements Bodies {
     public synchronized void put(long queue, long first, byte[] data, int[] bounds) {
         Queue to = queues.computeIfAbsent(queue, q -> new Queue(store(q), memoryBytes));
         if (first <= to.lastPut) {
-            throw new IllegalStateException("queue " + queue + ": body " + first + " behind " + to.lastPut);
+            throw new IllegalStateException("queue " + queue + ": body " + first + " is not after the last body " + to.lastPut);
         }
         to.lastPut = first + bounds.length - 2;
         to.memory.put(first, data, bounds);
@@ -131,23 +135,23 @@ public final class BodyStore implements Bodies {
 
     @Override
     public synchronized void release(long queue, long first, long last) {
-        FrozenBounds instant = open;
-        long bound = instant == null ? 0 : instant.bounds().getOrDefault(queue, 0L);
+        FrozenBounds frozen = activeFreeze;
+        long bound = frozen == null ? 0 : frozen.bounds().getOrDefault(queue, 0L);
         if (first <= bound) {
-            putOff(queue, first, Math.min(last, bound));
+            defer(queue, first, Math.min(last, bound));
         }
         if (last > bound) {
             releaseNow(queue, Math.max(first, bound + 1), last);
         }
     }
 
-    private void putOff(long queue, long first, long last) {
-        Released before = putOff.peekLast();
-        boolean goesOn = before != null && before.queue == queue && before.last + 1 == first;
-        if (goesOn) {
-            putOff.removeLast();
+    private void defer(long queue, long first, long last) {
+        ReleasedRange previous = deferred.peekLast();
+        boolean contiguous = previous != null && previous.queue == queue && previous.last + 1 == first;
+        if (contiguous) {
+            deferred.removeLast();
         }
-        putOff.add(new Released(queue, goesOn ? before.first : first, last));
+        deferred.add(new ReleasedRange(queue, contiguous ? previous.first : first, last));
     }
 
     @Override
@@ -175,7 +179,7 @@ public final class BodyStore implements Bodies {
             if (from != null) {
                 from.store.range(fromSequence, maxBytes, (sequence, time, body) -> found.put(sequence, body));
             }
-        } catch (IOException | StorageException e) { // whoever needs it will read it and say so
+        } catch (IOException | StorageException e) { // the regular read will report the error
             LOG.debug("queue {} cannot be read ahead: {}", queue, e.getMessage());
         }
         return found;
@@ -189,14 +193,14 @@ public final class BodyStore implements Bodies {
 
     @Override
     public synchronized FrozenBodies freeze(long index, long epoch, long time) {
-        if (open != null) { // one that was never published is given up
-            releaseAllPutOff(open);
+        if (activeFreeze != null) { // abandon the previous freeze, which was never published
+            releaseAllDeferred(activeFreeze);
         }
         Map<Long, Long> bounds = new TreeMap<>();
         queues.forEach((number, queue) -> bounds.put(number, queue.lastPut));
-        FrozenBounds instant = new FrozenBounds(index, epoch, time, bounds);
-        open = instant;
-        return instant;
+        FrozenBounds frozen = new FrozenBounds(index, epoch, time, bounds);
+        activeFreeze = frozen;
+        return frozen;
     }
 
     @Override
@@ -205,53 +209,57 @@ public final class BodyStore implements Bodies {
     }
 
     /**
-     * Writes every body live at an instant that is not on disk, durably; lists what its checkpoint needs. After an
-     * {@code IOException} nothing is written. Checkpoint thread only, as all below.
+     * Durably writes all bodies that were live at the freeze and are not yet on disk. Returns the segments that the
+     * checkpoint must list. An {@code IOException} rolls the writes back. This method and those below run on the
+     * checkpoint thread only.
      */
-    Map<Long, List<Listed>> write(FrozenBounds instant, LiveBodies live) throws IOException {
+    Map<Long, List<Listed>> write(FrozenBounds frozen, LiveBodies live) throws IOException {
         synchronized (this) {
-            if (open != instant) {
-                throw new IllegalStateException("instant " + instant.index() + " is not the one frozen last");
+            if (activeFreeze != frozen) {
+                throw new IllegalStateException("the freeze at index " + frozen.index() + " is not the latest");
             }
         }
-        Map<QueueStore, StoreMark> begun = new LinkedHashMap<>();
+        Map<QueueStore, StoreMark> marks = new LinkedHashMap<>();
         try {
-            for (Map.Entry<Long, Long> bound : instant.bounds().entrySet()) {
+            for (Map.Entry<Long, Long> bound : frozen.bounds().entrySet()) {
                 Queue queue = queues.get(bound.getKey());
                 long written = queue == null ? 0 : queue.store.lastSequence();
                 if (queue != null && written < bound.getValue()) {
-                    begun.put(queue.store, queue.store.mark());
+                    marks.put(queue.store, queue.store.mark());
                     queue.memory.read(
                             written,
                             bound.getValue(),
-                            (sequence, body) -> append(queue.store, sequence, instant, body));
+                            (sequence, body) -> append(queue.store, sequence, frozen, body));
                     queue.store.force();
                 }
             }
         } catch (IOException e) {
-            begun.forEach((store, mark) -> undo(store, mark, e));
+            marks.forEach((store, mark) -> undo(store, mark, e));
             throw e;
         }
         for (Map.Entry<Long, Queue> queue : queues.entrySet()) {
-            if (instant.bounds().containsKey(queue.getKey())) {
-                copyOn(instant, queue.getKey(), queue.getValue().store, live);
+            if (frozen.bounds().containsKey(queue.getKey())) {
+                compact(frozen, queue.getKey(), queue.getValue().store, live);
             }
         }
-        return list(instant);
+        return list(frozen);
     }
 
-    /** Much at a time would hold up the fsyncs of the log. */
-    private void append(QueueStore store, long sequence, FrozenBounds instant, byte[] body) throws IOException {
-        store.append(sequence, instant.time(), body);
-        withoutFsync += Records.size(body.length);
-        if (withoutFsync >= FSYNC_EVERY) {
+    /** Syncs periodically, because one large fsync would delay the fsyncs of the log. */
+    private void append(QueueStore store, long sequence, FrozenBounds frozen, byte[] body) throws IOException {
+        store.append(sequence, frozen.time(), body);
+        unsyncedBytes += Records.size(body.length);
+        if (unsyncedBytes >= FSYNC_INTERVAL_BYTES) {
             store.force();
-            withoutFsync = 0;
+            unsyncedBytes = 0;
         }
     }
 
-    /** One old element that stays shall not keep much: the old files go once a checkpoint that lists the copies counts. */
-    private void copyOn(FrozenBounds instant, long number, QueueStore store, LiveBodies live) {
+    /**
+     * Compacts sparse segments, so that one old element does not retain a lot of space. The originals are deleted once
+     * a checkpoint that lists the copies is published.
+     */
+    private void compact(FrozenBounds frozen, long number, QueueStore store, LiveBodies live) {
         if (store.segments().stream().noneMatch(QueueSegment::isSparse)) {
             return;
         }
@@ -261,42 +269,42 @@ public final class BodyStore implements Bodies {
                     sparse != null;
                     sparse = store.sparse().first(isLive)) {
                 Copied copied = store.sparse().copyBeside(sparse, isLive);
-                if (!replace(instant, store, copied)) {
+                if (!replace(frozen, store, copied)) {
                     store.sparse().drop(copied.copy());
                     throw new IllegalStateException("queue " + number + ": of " + copied.run() + " "
-                            + copied.copy().count() + " elements are live, or another instant was frozen meanwhile");
+                            + copied.copy().count() + " elements are live, or a concurrent freeze occurred");
                 }
             }
-        } catch (IOException e) { // no space [D3]: it takes more than it need
+        } catch (IOException e) { // out of space [D3]; the segments stay uncompacted
             LOG.warn("event=copy_failed queue={} reason=\"{}\"", number, Printable.message(e.getMessage()));
         }
     }
 
-    private synchronized boolean replace(FrozenBounds instant, QueueStore store, Copied copied) {
-        boolean same = open == instant && copied.isWhole(); // no release while an instant is open
-        if (same) {
+    private synchronized boolean replace(FrozenBounds frozen, QueueStore store, Copied copied) {
+        boolean valid = activeFreeze == frozen && copied.isWhole(); // releases are deferred while frozen
+        if (valid) {
             store.sparse().replace(copied);
         }
-        return same;
+        return valid;
     }
 
     private static void undo(QueueStore store, StoreMark mark, IOException cause) {
         try {
             store.rollBack(mark);
-        } catch (ShortageException e) { // the next checkpoint overwrites what is left, or the next start removes it
+        } catch (ShortageException e) { // the next checkpoint overwrites the remains, or the next startup removes them
             LOG.debug("a half-written checkpoint stays on disk: {}", e.getMessage());
         } catch (IOException e) {
             cause.addSuppressed(e);
-            throw new StorageException("cannot take back a half-written checkpoint: " + e.getMessage(), cause);
+            throw new StorageException("cannot roll back a half-written checkpoint: " + e.getMessage(), cause);
         }
     }
 
-    private synchronized Map<Long, List<Listed>> list(FrozenBounds instant) {
-        if (open != instant) { // releases were not put off all the time
-            throw new IllegalStateException("another instant was frozen while " + instant.index() + " was written");
+    private synchronized Map<Long, List<Listed>> list(FrozenBounds frozen) {
+        if (activeFreeze != frozen) { // some releases were not deferred
+            throw new IllegalStateException("a concurrent freeze occurred while writing checkpoint " + frozen.index());
         }
         Map<Long, List<Listed>> listed = new TreeMap<>();
-        for (Long number : instant.bounds().keySet()) {
+        for (Long number : frozen.bounds().keySet()) {
             Queue queue = queues.get(number);
             List<Listed> segments = queue == null
                     ? List.of()
@@ -311,16 +319,18 @@ public final class BodyStore implements Bodies {
         return listed;
     }
 
-    /** A checkpoint is published: drops from memory what it has on disk, and files that it does not list. */
-    void published(FrozenBounds instant, Map<Long, List<Listed>> listed) {
-        instant.bounds().forEach((number, bound) -> {
+    /**
+     * Called after a checkpoint is published. Evicts the bodies it persisted and deletes the segments it does not list.
+     */
+    void published(FrozenBounds frozen, Map<Long, List<Listed>> listed) {
+        frozen.bounds().forEach((number, bound) -> {
             Queue queue = queues.get(number);
             if (queue != null) {
                 queue.memory.remove(0, bound);
             }
         });
-        releaseAllPutOff(instant);
-        for (Long number : instant.bounds().keySet()) {
+        releaseAllDeferred(frozen);
+        for (Long number : frozen.bounds().keySet()) {
             Queue queue = queues.get(number);
             if (queue != null) {
                 deleteUnlisted(number, queue, listed.getOrDefault(number, List.of()));
@@ -341,26 +351,26 @@ public final class BodyStore implements Bodies {
                     queue.store.sparse().drop(segment);
                 }
             }
-            boolean gone;
+            boolean empty;
             synchronized (this) {
-                gone = queue.store.segments().isEmpty()
+                empty = queue.store.segments().isEmpty()
                         && queue.store.sparse().replaced().isEmpty()
                         && queue.memory.isEmpty();
-                if (gone) {
+                if (empty) {
                     queues.remove(number);
                 }
             }
-            if (gone) {
+            if (empty) {
                 disk.delete(Segments.path(directory, String.valueOf(number)));
             }
-        } catch (IOException e) { // the next start deletes it
+        } catch (IOException e) { // deleted at the next startup
             LOG.warn("event=release_failed queue={} reason=\"{}\"", number, Printable.message(e.getMessage()));
         }
     }
 
     public long diskBytes() {
         long bytes = 0;
-        for (Queue queue : queues.values()) { // no streams: the event loop calls this for every status
+        for (Queue queue : queues.values()) { // no streams: the event loop calls this for every status update
             for (QueueSegment segment : queue.store.segments()) {
                 bytes += segment.length();
             }
@@ -377,33 +387,33 @@ public final class BodyStore implements Bodies {
         }
     }
 
-    private void releaseAllPutOff(FrozenBounds instant) {
+    private void releaseAllDeferred(FrozenBounds frozen) {
         boolean more = true;
         while (more) {
-            more = releasePutOff(instant);
+            more = releasePutOff(frozen);
         }
     }
 
     /**
-     * Lets some releases happen that were put off, in their order, and ends the instant with the last one.
+     * Applies the next batch of deferred releases in order, and ends the freeze after the last one.
      *
-     * @return whether the instant is still open
+     * @return whether the freeze is still active
      */
-    synchronized boolean releasePutOff(FrozenBounds instant) {
-        if (open != instant) {
+    synchronized boolean releasePutOff(FrozenBounds frozen) {
+        if (activeFreeze != frozen) {
             return false;
         }
         long more = RELEASED_AT_ONCE;
         while (more > 0) {
-            Released next = putOff.poll();
+            ReleasedRange next = deferred.poll();
             if (next == null) {
-                open = null;
+                activeFreeze = null;
                 return false;
             }
             long last = Math.min(next.last, next.first + more - 1);
             releaseNow(next.queue, next.first, last);
             if (last < next.last) {
-                putOff.addFirst(new Released(next.queue, last + 1, next.last));
+                deferred.addFirst(new ReleasedRange(next.queue, last + 1, next.last));
             }
             more -= last - next.first + 1;
         }
@@ -413,7 +423,7 @@ public final class BodyStore implements Bodies {
     private void releaseNow(long number, long first, long last) {
         Queue queue = queues.get(number);
         long found = queue == null ? 0 : queue.memory.remove(first, last) + queue.store.release(first, last);
-        if (found < last - first + 1) { // those that a checkpoint has just written are in both
+        if (found < last - first + 1) { // bodies that were just checkpointed are counted twice
             throw new IllegalStateException(
                     "queue " + number + " does not have all bodies from " + first + " to " + last + " to release");
         }

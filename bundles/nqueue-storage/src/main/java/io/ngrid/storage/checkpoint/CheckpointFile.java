@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
 /**
- * A checkpoint: header, then in blocks the queue segments with their lengths and the state, then a footer with the number
- * of blocks and the file's length. Verified as a whole before anything of it is used.
+ * A checkpoint file: a header, checksummed blocks with the list of queue segments and the state, and a footer with the
+ * block count and file length. The whole file is verified before any of it is used.
  */
 public final class CheckpointFile {
     private static final long MAGIC = 0x4e47_4348_4543_4b32L; // NGCHECK2
@@ -47,7 +47,7 @@ public final class CheckpointFile {
         this.time = time;
     }
 
-    /** Writes a checkpoint, with an fsync of the file, not of its directory; returns its length. */
+    /** Writes and syncs a checkpoint file and returns its length. The caller must sync the directory. */
     static long write(
             Disk disk, String path, FrozenBounds at, Map<Long, List<QueueStore.Listed>> queues, StateWriter state)
             throws IOException {
@@ -72,10 +72,10 @@ public final class CheckpointFile {
         }
     }
 
-    /** Opens a checkpoint and verifies every byte of it. */
+    /** Opens a checkpoint and verifies all its checksums. */
     public static CheckpointFile open(Disk disk, String path) throws IOException {
         if (!disk.exists(path)) {
-            throw new CorruptionException(path, 0, "it is missing, but CURRENT names it");
+            throw new CorruptionException(path, 0, "the file is missing although CURRENT refers to it");
         }
         try (DiskFile file = disk.open(path, false)) {
             ByteBuffer header = read(file, path, 0, HEADER, MAGIC);
@@ -86,7 +86,7 @@ public final class CheckpointFile {
             long blocks = footer.getLong();
             if (footer.getLong() != file.size()
                     || new BlockInput(path, file, HEADER, end, checkpoint.index).verify() != blocks) {
-                throw new CorruptionException(path, end, "its length is not that of its footer");
+                throw new CorruptionException(path, end, "the file length does not match the footer");
             }
             checkpoint.blocks = blocks;
             return checkpoint;
@@ -95,10 +95,10 @@ public final class CheckpointFile {
 
     private static ByteBuffer read(DiskFile file, String path, long offset, int length, long magic) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
-        boolean whole = offset >= 0 && file.read(bytes, offset) == length;
+        boolean complete = offset >= 0 && file.read(bytes, offset) == length;
         int covered = length - Integer.BYTES;
-        if (!whole || bytes.getInt(covered) != Checksum.of(bytes.array(), 0, covered) || bytes.getLong(0) != magic) {
-            throw new CorruptionException(path, Math.max(0, offset), "its header or footer is not valid");
+        if (!complete || bytes.getInt(covered) != Checksum.of(bytes.array(), 0, covered) || bytes.getLong(0) != magic) {
+            throw new CorruptionException(path, Math.max(0, offset), "invalid header or footer");
         }
         return bytes.position(Long.BYTES);
     }
@@ -107,16 +107,16 @@ public final class CheckpointFile {
         return blocks;
     }
 
-    /** Refuses a log that does not go on from here [D2]. */
+    /** Checks that the log continues from this checkpoint [D2]. */
     public void checkLog(String directory, long firstIndex, long lastIndex, LongUnaryOperator epochAt) {
         if (lastIndex < index || firstIndex > index + 1) {
             throw new CorruptionException(
-                    directory, 0, "it holds " + firstIndex + ".." + lastIndex + ", but the checkpoint is at " + index);
+                    directory, 0, "the log holds entries " + firstIndex + ".." + lastIndex + ", but the checkpoint is at " + index);
         }
         long found = epochAt.applyAsLong(index);
         if (found != epoch) {
             throw new CorruptionException(
-                    directory, 0, "entry " + index + " is of epoch " + found + ", but the checkpoint's is of " + epoch);
+                    directory, 0, "entry " + index + " has epoch " + found + ", but the checkpoint has epoch " + epoch);
         }
     }
 
@@ -124,14 +124,14 @@ public final class CheckpointFile {
         return end + FOOTER;
     }
 
-    /** Queue segments that the state needs, by queue. */
+    /** Returns the segments that the state refers to, by queue. */
     public Map<Long, List<QueueStore.Listed>> queues() throws IOException {
         try (DataInputStream in = input()) {
             return readQueues(in);
         }
     }
 
-    /** The state; its file closes itself at the end. */
+    /** Returns a stream of the serialized state. It closes automatically at the end. */
     public DataInputStream state() throws IOException {
         DataInputStream in = input();
         try {

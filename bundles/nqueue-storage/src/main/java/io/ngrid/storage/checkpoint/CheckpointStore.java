@@ -22,24 +22,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checkpoints of a group, and the file {@code CURRENT} that names the one that counts. */
+/** Manages the checkpoints of a group and the {@code CURRENT} file that points to the active one. */
 public final class CheckpointStore implements Checkpoints {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointStore.class);
 
-    private record Written(FrozenBounds instant, Map<Long, List<Listed>> queues, long bytes) {}
+    private record Written(FrozenBounds frozen, Map<Long, List<Listed>> queues, long bytes) {}
 
     private final Disk disk;
     private final String group;
     private final int generation;
 
-    /** Whether there is something of a snapshot from before the start, of which nothing has come since. Checkpoint thread. */
-    private boolean unfinished;
+    /** Whether a partial snapshot from before this startup exists and has not been resumed. Checkpoint thread only. */
+    private boolean hasPartialSnapshot;
 
     private final SegmentedLog log;
     private final BodyStore bodies;
     private final Pins pins;
     private final AtomicLong index;
-    private final List<String> leftovers = new ArrayList<>();
+    private final List<String> obsoleteFiles = new ArrayList<>();
     private @Nullable CheckpointFile current;
     private @Nullable Written written;
     private @Nullable DataInputStream loading;
@@ -65,10 +65,10 @@ public final class CheckpointStore implements Checkpoints {
     }
 
     /**
-     * Opens the checkpoint that {@code CURRENT} names, restores the bodies that it lists, and deletes the rest.
+     * Opens the checkpoint that {@code CURRENT} points to, restores its bodies and deletes all other files.
      *
-     * @param current what {@code CURRENT} says, or null if there is none
-     * @param index is set to the checkpoint's index, now and at every publication
+     * @param current the content of {@code CURRENT}, or null if the file does not exist
+     * @param index receives the checkpoint index, now and on every publication
      */
     public static CheckpointStore open(
             Disk disk,
@@ -112,7 +112,7 @@ public final class CheckpointStore implements Checkpoints {
         }
         for (String found : disk.list(group)) {
             if (found.equals(Current.directory(generation + 1))) {
-                unfinished = true; // a snapshot that a peer may send the rest of
+                hasPartialSnapshot = true; // a peer may resume this snapshot transfer
             } else if (found.startsWith(Current.GENERATION)
                     && Segments.isNumbered(found)
                     && !found.equals(Current.directory(generation))) {
@@ -137,14 +137,14 @@ public final class CheckpointStore implements Checkpoints {
     }
 
     @Override
-    public long write(FrozenBodies instant, StateWriter state, LiveBodies live) {
+    public long write(FrozenBodies frozen, StateWriter state, LiveBodies live) {
         checkFailure();
-        FrozenBounds at = (FrozenBounds) instant;
+        FrozenBounds at = (FrozenBounds) frozen;
         if (at.index() < index.get()) {
-            throw new IllegalStateException("checkpoint at " + at.index() + " behind that at " + index.get());
+            throw new IllegalStateException("checkpoint at " + at.index() + " is older than the current one at " + index.get());
         }
         written = null;
-        if (at.index() == index.get()) { // nothing has changed; never touch the file that CURRENT names
+        if (at.index() == index.get()) { // nothing has changed; never overwrite the file that CURRENT points to
             return 0;
         }
         try {
@@ -154,7 +154,7 @@ public final class CheckpointStore implements Checkpoints {
             StorageFailures.forceDirectory(disk, directory());
             written = new Written(at, queues, size);
             return size + bodies.diskBytes() - before;
-        } catch (IOException e) { // [D3]: nothing is released; the next attempt begins anew
+        } catch (IOException e) { // [D3] nothing was released; the next attempt starts from scratch
             throw StorageFailures.unfinished(disk, "write checkpoint " + at.index(), e);
         } catch (StorageException e) {
             failure = e; // [D1]
@@ -181,9 +181,9 @@ public final class CheckpointStore implements Checkpoints {
         checkFailure();
         Written next = written;
         if (next == null) {
-            return; // the published one is this one
+            return; // already published
         }
-        FrozenBounds at = next.instant;
+        FrozenBounds at = next.frozen;
         if (log.flushedIndex() < at.index() || log.epochAt(at.index()) != at.epoch()) {
             throw new IllegalStateException("checkpoint " + at.epoch() + ":" + at.index()
                     + " is ahead of the log, flushed to " + log.flushedIndex());
@@ -195,7 +195,7 @@ public final class CheckpointStore implements Checkpoints {
             Current named = new Current(generation, at.index(), false);
             verified = CheckpointFile.open(disk, named.path(group));
             named.write(disk, group);
-        } catch (IOException e) { // [D3]: it may be tried again
+        } catch (IOException e) { // [D3] can be retried
             throw StorageFailures.unfinished(disk, "publish checkpoint " + at.index(), e);
         } catch (StorageException e) {
             failure = e; // [D1]
@@ -210,40 +210,40 @@ public final class CheckpointStore implements Checkpoints {
             failure = e; // [D1]
             throw e;
         }
-        dropUnfinished();
+        deletePartialSnapshot();
     }
 
-    /** Whoever pins now has the old one pinned before it goes, or gets the new one. */
+    /** Synchronized with {@link #pin}, which either pins the old checkpoint before its deletion or sees the new one. */
     private synchronized void release(
             FrozenBounds at, Written next, @Nullable CheckpointFile old, CheckpointFile verified) {
         current = verified;
         bodies.published(at, next.queues);
         if (old != null) {
-            leftovers.add(old.path);
+            obsoleteFiles.add(old.path);
         }
-        leftovers.removeIf(this::delete);
+        obsoleteFiles.removeIf(this::delete);
     }
 
-    /** It was not needed: the node has got on without it. */
-    private void dropUnfinished() {
-        if (unfinished) {
-            unfinished = false;
+    /** Deletes the partial snapshot, because the node has caught up without it. */
+    private void deletePartialSnapshot() {
+        if (hasPartialSnapshot) {
+            hasPartialSnapshot = false;
             try {
                 Segments.deleteTree(disk, Segments.path(group, Current.directory(generation + 1)));
-            } catch (IOException e) { // the next start has it again
+            } catch (IOException e) { // retried after the next startup
                 LOG.warn("event=cleanup_failed directory={} reason=\"{}\"", group, Printable.message(e.getMessage()));
             }
         }
     }
 
-    /** Returns false if it has to stay for now. */
+    /** Returns false if the file is pinned. */
     private boolean delete(String path) {
         if (pins.contains(path)) {
             return false;
         }
         try {
             disk.delete(path);
-        } catch (IOException e) { // the next start deletes it
+        } catch (IOException e) { // deleted at the next startup
             LOG.warn("event=cleanup_failed file={} reason=\"{}\"", path, Printable.message(e.getMessage()));
         }
         return true;
@@ -263,13 +263,13 @@ public final class CheckpointStore implements Checkpoints {
     public IncomingSnapshot receive(long snapshotIndex, long epoch, long length, StorageId source) {
         checkFailure();
         try {
-            unfinished = false;
-            ReceivedSnapshot begun =
+            hasPartialSnapshot = false;
+            ReceivedSnapshot incoming =
                     ReceivedSnapshot.begin(disk, group, generation + 1, snapshotIndex, epoch, length, source);
-            receiving = begun;
-            return begun;
+            receiving = incoming;
+            return incoming;
         } catch (IOException e) {
-            throw StorageFailures.unfinished(disk, "begin to receive snapshot " + snapshotIndex, e);
+            throw StorageFailures.unfinished(disk, "start receiving snapshot " + snapshotIndex, e);
         }
     }
 
@@ -287,14 +287,14 @@ public final class CheckpointStore implements Checkpoints {
     }
 
     /**
-     * Publishes no more: a file beside could not be made durable, and after a failed fsync the next one of their directory may
-     * succeed although changes are lost [D1].
+     * Stops publishing because a file in the same directory could not be synced. After a failed fsync, the next one may
+     * succeed although changes were lost [D1].
      */
     public void stop(StorageException cause) {
         failure = cause;
     }
 
-    /** Closes what an interrupted load or transfer has left open. */
+    /** Closes files left open by an interrupted load or snapshot transfer. */
     public void closeFiles() throws IOException {
         if (loading != null) {
             loading.close();

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the file {@code CURRENT} says: which checkpoint counts, and of which generation. All of a generation came from one
- * snapshot, or from the beginning.
+ * The content of the {@code CURRENT} file, which points to the active checkpoint. A generation holds the files that
+ * descend from one installed snapshot, or from the initial empty state.
  *
- * @param generation the generation
+ * @param generation the checkpoint's generation
  * @param index the checkpoint's index
- * @param restartsLog whether the log has to begin anew behind it, before anything else is done
+ * @param restartsLog whether recovery must first discard the log and restart it after the checkpoint
  */
 public record Current(int generation, long index, boolean restartsLog) {
     public static final String FILE = "CURRENT";
@@ -36,17 +36,17 @@ public record Current(int generation, long index, boolean restartsLog) {
         String content = new String(SmallFile.read(disk, path, MAGIC), StandardCharsets.UTF_8);
         Matcher matcher = CONTENT.matcher(content);
         if (!matcher.matches()) {
-            throw new CorruptionException(path, 0, "it says '" + content + "'");
+            throw new CorruptionException(path, 0, "invalid content '" + content + "'");
         }
         return new Current(
                 Integer.parseInt(matcher.group(1)), Long.parseLong(matcher.group(2)), matcher.group(3) != null);
     }
 
-    /** Without it the log has to hold all there ever was [D2]. */
+    /** Without {@code CURRENT}, the log must start at index 1 [D2]. */
     public static void mayBeMissing(String group, long firstIndexOfLog) {
         if (firstIndexOfLog > 1) {
             throw new CorruptionException(
-                    Segments.path(group, FILE), 0, "it is missing, but the log begins at " + firstIndexOfLog);
+                    Segments.path(group, FILE), 0, "the file is missing although the log starts at index " + firstIndexOfLog);
         }
     }
 
@@ -55,7 +55,7 @@ public record Current(int generation, long index, boolean restartsLog) {
         SmallFile.replace(disk, group, FILE, MAGIC, content.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Path of the checkpoint's file. */
+    /** Returns the path of the checkpoint file. */
     public String path(String group) {
         return Segments.path(group, directory(generation) + "/" + name(index));
     }
@@ -64,7 +64,7 @@ public record Current(int generation, long index, boolean restartsLog) {
         return GENERATION + generation;
     }
 
-    /** Directory of a generation's queues. */
+    /** Returns the directory that holds a generation's queue segments. */
     public static String bodies(String group, int generation) {
         return Segments.path(group, directory(generation)) + "/queues";
     }

@@ -4,11 +4,11 @@ import io.ngrid.spi.storage.FrozenBodies;
 import java.util.Map;
 
 /**
- * The bodies that were live at one index: by queue, all up to a bound that were not released.
+ * The bodies that were live at one log index: for each queue, all unreleased bodies up to a bound.
  *
- * @param index the index that the state had applied
- * @param epoch that entry's epoch
- * @param time its log time
- * @param bounds by queue, the last sequence that had been put
+ * @param index the last applied index
+ * @param epoch the epoch of that entry
+ * @param time the log time of that entry
+ * @param bounds the last stored sequence of each queue
  */
 record FrozenBounds(long index, long epoch, long time, Map<Long, Long> bounds) implements FrozenBodies {}

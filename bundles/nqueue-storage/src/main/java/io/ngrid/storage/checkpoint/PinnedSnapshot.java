@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A checkpoint and the queue segments that it lists. */
+/** A checkpoint and its queue segments, protected from deletion until closed. */
 public final class PinnedSnapshot implements Snapshot {
     private final Disk disk;
     private final Pins pins;
@@ -55,14 +55,14 @@ public final class PinnedSnapshot implements Snapshot {
     }
 
     /**
-     * A file of it.
+     * One file of the snapshot.
      *
-     * @param name its path below the directory of the generation
-     * @param length how much of it counts
+     * @param name the path relative to the generation directory
+     * @param length the number of leading bytes that belong to the snapshot
      */
     public record Part(String name, long length) {}
 
-    /** Its files, in the order in which {@link #read} has them. */
+    /** Returns the files in the order in which {@link #read} concatenates them. */
     public List<Part> parts() {
         int generation = bodies.lastIndexOf('/') + 1;
         List<Part> parts = new ArrayList<>();
@@ -107,7 +107,7 @@ public final class PinnedSnapshot implements Snapshot {
         try {
             ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(max, lengths.get(file) - offset));
             if (open(file).read(bytes, offset) < bytes.capacity()) {
-                throw new IOException("it ends before offset " + lengths.get(file));
+                throw new IOException("the file ends before offset " + lengths.get(file));
             }
             return bytes.array();
         } catch (IOException e) {
@@ -116,22 +116,22 @@ public final class PinnedSnapshot implements Snapshot {
     }
 
     @Override
-    public void verify(Consumer<String> reading) {
+    public void verify(Consumer<String> onFile) {
         try {
-            verify(disk, paths.get(0), bodies, reading);
+            verify(disk, paths.get(0), bodies, onFile);
         } catch (IOException e) {
-            throw StorageFailures.of(disk, "verify " + paths.get(0) + " and what it lists", e);
+            throw StorageFailures.of(disk, "verify " + paths.get(0) + " and its segments", e);
         }
     }
 
-    /** Reads a checkpoint and all bodies that it lists; returns it. */
-    public static CheckpointFile verify(Disk disk, String path, String bodies, Consumer<String> reading)
+    /** Verifies a checkpoint and all its segments, and returns the checkpoint. */
+    public static CheckpointFile verify(Disk disk, String path, String bodies, Consumer<String> onFile)
             throws IOException {
-        reading.accept(path);
+        onFile.accept(path);
         CheckpointFile checkpoint = CheckpointFile.open(disk, path);
         for (Map.Entry<Long, List<Listed>> queue : checkpoint.queues().entrySet()) {
             for (Listed segment : queue.getValue()) {
-                reading.accept(path(bodies, queue.getKey(), segment));
+                onFile.accept(path(bodies, queue.getKey(), segment));
                 QueueSegment.verify(
                         disk, Segments.path(bodies, String.valueOf(queue.getKey())), queue.getKey(), segment);
             }
@@ -140,21 +140,21 @@ public final class PinnedSnapshot implements Snapshot {
     }
 
     private DiskFile open(int file) throws IOException {
-        DiskFile present = open;
-        if (present == null || openFile != file) {
+        DiskFile current = open;
+        if (current == null || openFile != file) {
             closeFile();
-            present = disk.open(paths.get(file), false);
-            open = present;
+            current = disk.open(paths.get(file), false);
+            open = current;
             openFile = file;
         }
-        return present;
+        return current;
     }
 
     private void closeFile() throws IOException {
-        DiskFile present = open;
+        DiskFile current = open;
         open = null;
-        if (present != null) {
-            present.close();
+        if (current != null) {
+            current.close();
         }
     }
 

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Files that must not be deleted yet, because a peer is being sent them. Any thread. */
+/** Reference counts of files that must not be deleted while they are being sent to a peer. Thread-safe. */
 public final class Pins {
     private final Map<String, Integer> counts = new HashMap<>();
 

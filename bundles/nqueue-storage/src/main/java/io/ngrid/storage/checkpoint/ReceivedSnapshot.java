@@ -23,17 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A peer's checkpoint and its queue segments, on their way into a generation of their own. What an earlier attempt has left of
- * the same snapshot is kept: a file is begun only when the one before it is whole, verified and durable, so all but the last of
- * those that are there are.
+ * Receives a peer's checkpoint and queue segments into a new generation. An interrupted transfer of the same snapshot
+ * can be resumed: a file is created only after the previous one is complete, verified and durable, so only the last
+ * existing file can be partial.
  */
 public final class ReceivedSnapshot implements IncomingSnapshot {
-    /** Says whose checkpoint it is, while it is not installed. */
+    /** Name of the file that identifies the sender and the snapshot until it is installed. */
     static final String SOURCE = "source";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReceivedSnapshot.class);
 
-    /** A file to come; {@code segment} is null for the checkpoint. */
+    /** An expected file. {@code segment} is null for the checkpoint. */
     private record Part(
             String path, long length, long queue, @Nullable Listed segment) {}
 
@@ -57,28 +57,30 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         this.epoch = epoch;
     }
 
-    /** @param source whose checkpoint it is: a storage has one at most at an index */
+    /**
+     * @param source the sender's storage ID; a storage has at most one checkpoint per index
+     */
     static ReceivedSnapshot begin(
             Disk disk, String group, int generation, long index, long epoch, long length, StorageId source)
             throws IOException {
         byte[] name = (source + " " + epoch + ":" + index + " " + length).getBytes(StandardCharsets.UTF_8);
-        ReceivedSnapshot left = new ReceivedSnapshot(disk, group, generation, index, epoch);
-        if (left.resumes(name, length)) {
-            left.checkSpace();
-            return left;
+        ReceivedSnapshot previous = new ReceivedSnapshot(disk, group, generation, index, epoch);
+        if (previous.tryResume(name, length)) {
+            previous.checkSpace();
+            return previous;
         }
-        ReceivedSnapshot begun = new ReceivedSnapshot(disk, group, generation, index, epoch);
-        begun.parts.add(new Part(begun.current(false).path(group), length, 0, null));
-        Segments.deleteTree(disk, begun.directory());
-        begun.checkSpace();
+        ReceivedSnapshot fresh = new ReceivedSnapshot(disk, group, generation, index, epoch);
+        fresh.parts.add(new Part(fresh.current(false).path(group), length, 0, null));
+        Segments.deleteTree(disk, fresh.directory());
+        fresh.checkSpace();
         CheckpointStore.createDirectories(disk, group, generation);
-        begun.writeSource(name);
-        return begun;
+        fresh.writeSource(name);
+        return fresh;
     }
 
     /**
-     * Says at once what is missing, as far as it is known what is to come. The present state stays until the new one is whole: a
-     * start needs one of them.
+     * Fails fast if the files known so far will not fit on the disk. The current state is kept until the new one is
+     * complete, because a restart needs one of the two.
      */
     private void checkSpace() throws IOException {
         long needed = parts.subList(file, parts.size()).stream()
@@ -89,8 +91,8 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         if (needed > free) {
             throw new UnfinishedException(
                     "the snapshot at entry " + index + " needs " + ((needed >> 20) + 1)
-                            + " MiB more beside the present state, and the disk of " + disk.root() + " has "
-                            + (free >> 20) + " MiB free: make room there, or enlarge it",
+                            + " MiB in addition to the current state, but the disk of " + disk.root() + " has "
+                            + (free >> 20) + " MiB free: free up space or enlarge the disk",
                     null);
         }
     }
@@ -104,28 +106,28 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         StorageFailures.forceDirectory(disk, directory());
     }
 
-    /** Takes over what is left of an earlier attempt. Returns false if there is nothing of use. */
-    private boolean resumes(byte[] name, long length) throws IOException {
+    /** Resumes an earlier transfer. Returns false if none of its files can be reused. */
+    private boolean tryResume(byte[] name, long length) throws IOException {
         Part checkpoint = new Part(current(false).path(group), length, 0, null);
-        if (!holds(Segments.path(directory(), SOURCE), name) || !disk.exists(checkpoint.path)) {
+        if (!hasContent(Segments.path(directory(), SOURCE), name) || !disk.exists(checkpoint.path)) {
             return false;
         }
         parts.add(checkpoint);
         try {
             verify(checkpoint);
-            int there = 1;
-            while (there < parts.size() && disk.exists(parts.get(there).path)) {
-                there++;
+            int existing = 1;
+            while (existing < parts.size() && disk.exists(parts.get(existing).path)) {
+                existing++;
             }
-            for (int next = 1; next < there - 1; next++) {
+            for (int next = 1; next < existing - 1; next++) {
                 verify(parts.get(next));
             }
-            if (there < 2) {
+            if (existing < 2) {
                 return false;
             }
-            file = there - 1;
+            file = existing - 1;
         } catch (CorruptionException e) {
-            LOG.warn("event=unfinished_snapshot_damaged reason=\"{}\"; it is received anew", e.getMessage());
+            LOG.warn("event=unfinished_snapshot_damaged reason=\"{}\"; restarting the transfer", e.getMessage());
             return false;
         }
         disk.delete(parts.get(file).path);
@@ -134,7 +136,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         return true;
     }
 
-    private boolean holds(String path, byte[] expected) throws IOException {
+    private boolean hasContent(String path, byte[] expected) throws IOException {
         if (!disk.exists(path)) {
             return false;
         }
@@ -146,7 +148,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         }
     }
 
-    /** What {@code CURRENT} says once this counts. */
+    /** Returns the content that {@code CURRENT} must have to install this snapshot. */
     public Current current(boolean restartsLog) {
         return new Current(generation, index, restartsLog);
     }
@@ -178,7 +180,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     @Override
     public boolean write(byte[] bytes) {
         if (isWhole()) {
-            throw new IllegalArgumentException(bytes.length + " bytes behind the end");
+            throw new IllegalArgumentException(bytes.length + " bytes past the end of the snapshot");
         }
         Part part = parts.get(file);
         if (bytes.length > part.length - offset) {
@@ -208,13 +210,13 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         return isWhole();
     }
 
-    /** A file is whole: verifies it, and makes its name durable. */
+    /** Verifies a completed file and syncs its directory. */
     private void finish(Part part) throws IOException {
         verify(part);
         StorageFailures.forceDirectory(disk, part.segment == null ? directory() : queueDirectory(part.queue));
     }
 
-    /** Checks a whole file; the checkpoint says which others belong to it. */
+    /** Verifies a completed file. For the checkpoint, also registers the segments it lists. */
     private void verify(Part part) throws IOException {
         if (part.segment == null) {
             CheckpointFile checkpoint = CheckpointFile.open(disk, part.path);
@@ -222,7 +224,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
                 throw new CorruptionException(
                         part.path,
                         0,
-                        "it is of entry " + checkpoint.epoch + ":" + checkpoint.index + " and has " + checkpoint.size()
+                        "unexpected checkpoint: it is at entry " + checkpoint.epoch + ":" + checkpoint.index + " and has " + checkpoint.size()
                                 + " bytes");
             }
             expect(checkpoint.queues());
@@ -248,7 +250,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         try {
             closeFile();
             Segments.deleteTree(disk, directory());
-        } catch (IOException e) { // the next attempt, or the next start, deletes it
+        } catch (IOException e) { // deleted by the next transfer or at the next startup
             LOG.warn("event=cleanup_failed directory={} reason=\"{}\"", directory(), Printable.message(e.getMessage()));
         }
     }

@@ -17,20 +17,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** Writes a state as the checkpoint of a new data directory, with the bodies of all elements. */
+/** Writes a given state, including all element bodies, as the first checkpoint of a new data directory. */
 public final class SeededGeneration {
-    private static final int FIRST = 1;
+    private static final int FIRST_GENERATION = 1;
 
     private SeededGeneration() {}
 
     /**
-     * Writes it, durably.
+     * Writes and syncs the generation.
      *
-     * @return what {@code CURRENT} has to say: the log begins behind the checkpoint
+     * @return the content for {@code CURRENT}, which restarts the log after the checkpoint
      */
     public static Current write(Disk disk, String group, Seed seed, long segmentBytes, RandomGenerator random)
             throws IOException {
-        String bodies = Current.bodies(group, FIRST);
+        String bodies = Current.bodies(group, FIRST_GENERATION);
         disk.createDirectory(bodies);
         ByteBuffer buffer = ByteBuffer.allocate(RecordWriter.BUFFER);
         Map<Long, List<Listed>> listed = new TreeMap<>();
@@ -52,11 +52,11 @@ public final class SeededGeneration {
             }
         }
         StorageFailures.forceDirectory(disk, bodies);
-        Current current = new Current(FIRST, seed.position().index(), true);
-        FrozenBounds instant =
+        Current current = new Current(FIRST_GENERATION, seed.position().index(), true);
+        FrozenBounds frozen =
                 new FrozenBounds(seed.position().index(), seed.position().epoch(), seed.time(), Map.of());
-        CheckpointFile.write(disk, current.path(group), instant, listed, seed.state());
-        StorageFailures.forceDirectory(disk, Segments.path(group, Current.directory(FIRST)));
+        CheckpointFile.write(disk, current.path(group), frozen, listed, seed.state());
+        StorageFailures.forceDirectory(disk, Segments.path(group, Current.directory(FIRST_GENERATION)));
         StorageFailures.forceDirectory(disk, group);
         return current;
     }

@@ -8,14 +8,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bodies of one queue that wait in memory for a checkpoint. Those that came together stay in the array in which they came, which is
- * let go with the last of them. Readers wait for no lock [C2].
+ * The bodies of one queue that are held in memory until the next checkpoint. A batch shares the array it arrived in,
+ * which is freed with its last body. Reads are lock-free [C2].
  */
 final class WaitingBodies {
-    /** What bodies that came together take in memory besides their array. */
+    /** Estimated heap size of a batch, excluding its array. */
     static final int OVERHEAD = 100;
 
-    /** Hears of bodies. */
     interface Reader<E extends Exception> {
         void read(long sequence, byte[] body) throws E;
     }
@@ -24,23 +23,23 @@ final class WaitingBodies {
         final long first;
         final byte[] data;
         final int[] bounds;
-        private final boolean[] gone;
-        private int left;
+        private final boolean[] released;
+        private int remaining;
 
         Chunk(long first, byte[] data, int[] bounds) {
             this.first = first;
             this.data = data;
             this.bounds = bounds;
-            this.left = bounds.length - 1;
-            this.gone = new boolean[left];
+            this.remaining = bounds.length - 1;
+            this.released = new boolean[remaining];
         }
 
         long bytes() {
-            return OVERHEAD + data.length + 5L * gone.length;
+            return OVERHEAD + data.length + 5L * released.length;
         }
 
         boolean has(long sequence) {
-            return sequence - first < gone.length && !gone[(int) (sequence - first)];
+            return sequence - first < released.length && !released[(int) (sequence - first)];
         }
 
         byte[] get(long sequence) {
@@ -51,72 +50,74 @@ final class WaitingBodies {
         }
 
         long last() {
-            return first + gone.length - 1;
+            return first + released.length - 1;
         }
 
-        /** Lets those go that are there between two sequences, both included; returns how many. */
+        /** Removes the bodies in {@code [from, to]} and returns how many were present. */
         synchronized int remove(long from, long to) {
-            int before = left;
+            int before = remaining;
             int end = (int) (Math.min(to, last()) - first);
             for (int at = (int) (Math.max(from, first) - first); at <= end; at++) {
-                left -= gone[at] ? 0 : 1;
-                gone[at] = true;
+                remaining -= released[at] ? 0 : 1;
+                released[at] = true;
             }
-            return before - left;
+            return before - remaining;
         }
 
         synchronized boolean isEmpty() {
-            return left == 0;
+            return remaining == 0;
         }
     }
 
     private final ConcurrentNavigableMap<Long, Chunk> chunks = new ConcurrentSkipListMap<>();
     private final AtomicLong bytes;
 
-    /** @param bytes counts what the bodies take in memory */
+    /**
+     * @param bytes a shared counter of the heap used by bodies
+     */
     WaitingBodies(AtomicLong bytes) {
         this.bytes = bytes;
     }
 
-    /** Keeps bodies of elements in a row. */
+    /** Adds a batch of bodies with consecutive sequences. */
     void put(long first, byte[] data, int[] bounds) {
         Chunk chunk = new Chunk(first, data, bounds);
         chunks.put(first, chunk);
         bytes.addAndGet(chunk.bytes());
     }
 
-    private @Nullable Chunk of(long sequence) {
+    private @Nullable Chunk findChunk(long sequence) {
         Map.Entry<Long, Chunk> entry = chunks.floorEntry(sequence);
         return entry == null || !entry.getValue().has(sequence) ? null : entry.getValue();
     }
 
     boolean contains(long sequence) {
-        return of(sequence) != null;
+        return findChunk(sequence) != null;
     }
 
     byte @Nullable [] get(long sequence) {
-        Chunk chunk = of(sequence);
+        Chunk chunk = findChunk(sequence);
         return chunk == null ? null : chunk.get(sequence);
     }
 
-    /** Lets those go that are there between two sequences, both included; returns how many. */
+    /** Removes the bodies in {@code [from, to]} and returns how many were present. */
     long remove(long from, long to) {
         Map.Entry<Long, Chunk> at = chunks.floorEntry(from);
         long removed = 0;
         for (Chunk chunk :
                 chunks.subMap(at == null ? from : at.getKey(), true, to, true).values()) {
-            int some = chunk.remove(from, to);
-            removed += some;
-            if (some > 0
+            int count = chunk.remove(from, to);
+            removed += count;
+            if (count > 0
                     && chunk.isEmpty()
-                    && chunks.remove(chunk.first, chunk)) { // another thread may let go of its rest
+                    && chunks.remove(chunk.first, chunk)) { // another thread may remove the rest concurrently
                 bytes.addAndGet(-chunk.bytes());
             }
         }
         return removed;
     }
 
-    /** Reads those behind one sequence up to another, rising. */
+    /** Passes the bodies in {@code (after, last]} to the reader in ascending order. */
     <E extends Exception> void read(long after, long last, Reader<E> reader) throws E {
         for (Chunk chunk : chunks.headMap(last, true).values()) {
             long end = Math.min(last, chunk.last());

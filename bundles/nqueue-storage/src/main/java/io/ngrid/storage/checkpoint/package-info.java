@@ -1,19 +1,19 @@
 /**
- * Checkpoints of a node, the bodies that belong to them, and snapshots for other nodes.
+ * Checkpoints, the element bodies they refer to, and snapshot transfer.
  *
  * <ul>
- *   <li>{@link CheckpointStore}: writes, publishes and reads checkpoints
- *   <li>{@link CheckpointFile}: the file of one
- *   <li>{@link Current}: the file {@code CURRENT}: which checkpoint counts
- *   <li>{@link BodyStore}: bodies of queue elements, in memory and in segments
- *   <li>{@link SeededGeneration}: writes those of a new data directory
- *   <li>{@link FrozenBounds}: which bodies were live at one index
- *   <li>{@link PinnedSnapshot}: a checkpoint that a peer is being sent
- *   <li>{@link Pins}: files that must not be deleted meanwhile
- *   <li>{@link ReceivedSnapshot}: a checkpoint that a peer sends
+ *   <li>{@link CheckpointStore} writes, publishes and loads checkpoints.
+ *   <li>{@link CheckpointFile} defines the file format.
+ *   <li>{@link Current} is the {@code CURRENT} file, which points to the active checkpoint.
+ *   <li>{@link BodyStore} keeps element bodies in memory and in segments.
+ *   <li>{@link SeededGeneration} writes the first checkpoint of a new data directory.
+ *   <li>{@link FrozenBounds} records which bodies were live at an index.
+ *   <li>{@link PinnedSnapshot} is a checkpoint being sent to a peer.
+ *   <li>{@link Pins} protects its files from deletion.
+ *   <li>{@link ReceivedSnapshot} is a checkpoint being received from a peer.
  * </ul>
  *
- * <p>Numbers such as [D3] are the rules of docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.checkpoint;

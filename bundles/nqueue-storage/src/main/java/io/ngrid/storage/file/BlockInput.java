@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** Reads what {@link BlockOutput} wrote; a bad block is corruption. The end closes the file. */
+/** Reads the format of {@link BlockOutput} and reports an invalid block as corruption. Closes the file at the end. */
 public final class BlockInput extends InputStream {
     private final String path;
     private final DiskFile file;
@@ -45,7 +45,7 @@ public final class BlockInput extends InputStream {
         return n;
     }
 
-    /** Reads to the end; returns the number of blocks. */
+    /** Verifies all remaining blocks and returns the total number of blocks. */
     public long verify() throws IOException {
         while (next()) {
             position = filled;
@@ -76,7 +76,7 @@ public final class BlockInput extends InputStream {
         blocks++;
         position = 0;
         filled = length;
-        if (offset == end) { // a reader that knows its content never asks for more
+        if (offset == end) { // a reader that knows the content length never reads to EOF
             file.close();
         }
         return true;

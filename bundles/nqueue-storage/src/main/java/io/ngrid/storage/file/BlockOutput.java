@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** Writes a stream as blocks of 64 KiB: length, CRC32C seeded with file seed and block number, bytes. */
+/**
+ * Writes a stream as blocks of up to 64 KiB. Each block holds its length, a CRC32C seeded with the file seed and the
+ * block number, and the data.
+ */
 public final class BlockOutput extends OutputStream {
     static final int BLOCK = 64 << 10;
     public static final int HEADER = 8;
@@ -23,7 +26,7 @@ public final class BlockOutput extends OutputStream {
         this.seed = seed;
     }
 
-    /** Checksum of a block's bytes at their place: a block elsewhere or in another file does not pass. */
+    /** The checksum depends on the seed and block number, so a misplaced block fails verification. */
     static int crc(long seed, long number, byte[] bytes, int offset, int length) {
         return new Checksum(seed + number).begin().add(bytes, offset, length).value();
     }
@@ -50,7 +53,7 @@ public final class BlockOutput extends OutputStream {
         }
     }
 
-    /** Writes what is left; returns the offset behind it. */
+    /** Writes the last block and returns the offset after it. */
     public long finish() throws IOException {
         if (filled > 0) {
             writeBlock();

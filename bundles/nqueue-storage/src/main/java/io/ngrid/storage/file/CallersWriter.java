@@ -10,11 +10,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
-/** Writes to a file on callers' threads: an interrupt does no harm, where it would close a {@code FileChannel}. */
+/**
+ * Writes to a file from application threads. Unlike with a {@code FileChannel}, an interrupt does not close the file.
+ */
 interface CallersWriter extends Closeable {
     void write(byte[] bytes, int from, int count, long position) throws IOException;
 
-    /** By the system call, on the caller's thread. */
+    /** Writes directly on the calling thread. */
     final class ByFile implements CallersWriter {
         private final RandomAccessFile file;
 
@@ -34,7 +36,10 @@ interface CallersWriter extends Closeable {
         }
     }
 
-    /** By a thread of the JDK, for which the caller waits. For Windows, which cannot rename an open {@link RandomAccessFile}. */
+    /**
+     * Writes on a JDK thread while the caller waits. Used on Windows, which cannot rename an open
+     * {@link RandomAccessFile}.
+     */
     final class ByChannel implements CallersWriter {
         private final AsynchronousFileChannel channel;
 

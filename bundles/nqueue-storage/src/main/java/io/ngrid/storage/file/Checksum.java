@@ -3,7 +3,7 @@ package io.ngrid.storage.file;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** CRC32C over pieces, seeded, so that bytes copied from elsewhere do not pass. */
+/** An incremental CRC32C with a seed, so that bytes copied from another file fail verification. */
 public final class Checksum {
     private final CRC32C crc = new CRC32C();
     private final byte[] seed;

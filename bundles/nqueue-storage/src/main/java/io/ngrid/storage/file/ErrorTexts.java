@@ -23,8 +23,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes shortages by their error text. Java does not expose {@code errno}, only the result of {@code strerror}, which glibc
- * translates. This class reads the same message catalogs. Probing the resource instead would miss a shortage that has just ended.
+ * Recognizes resource shortages by their error message. Java does not expose {@code errno}, only the result of
+ * {@code strerror}, which glibc translates. This class reads the same message catalogs. Probing the resource instead
+ * would miss a shortage that has just ended.
  */
 final class ErrorTexts {
     private static final int CATALOG_MAGIC = 0x950412de;

@@ -36,21 +36,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real disk: file channels, owner-only rights, fsync. Only private, never-interrupted threads may call it [D4], but for
- * {@link DiskFile#write}: an interrupt closes a {@link FileChannel}, so writes go by a {@link CallersWriter}.
+ * A {@link Disk} backed by the file system, with owner-only permissions. An interrupt closes a {@link FileChannel}, so
+ * only internal threads that are never interrupted may call it [D4]. The exception is {@link DiskFile#write}, which
+ * uses a {@link CallersWriter}.
  *
- * <p>On Windows, which has no POSIX rights, directories have no fsync, and nothing is mapped.
+ * <p>Without POSIX permissions (on Windows), directories are not synced and files are not memory-mapped.
  */
 public final class NioDisk implements Disk {
     private static final Pattern PATH = Pattern.compile("[A-Za-z0-9._-]{1,128}(/[A-Za-z0-9._-]{1,128})*");
 
     /**
-     * Locks held here. A process that closes a file gives up all its locks of it (POSIX): so a file that is locked here is
-     * not opened once more, and one that turns out to be locked in this process stays open.
+     * The files locked through this class. Under POSIX, closing any descriptor of a file releases all of the process's
+     * locks on it. A locked file is therefore never opened a second time, and a channel that finds the file already
+     * locked in this process is never closed.
      */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
-    private static final List<FileChannel> KEPT = new CopyOnWriteArrayList<>();
+    private static final List<FileChannel> RETAINED_CHANNELS = new CopyOnWriteArrayList<>();
 
     private final Path root;
     private final boolean posix;
@@ -62,14 +64,16 @@ public final class NioDisk implements Disk {
     private @Nullable Path lockedFile;
 
     /**
-     * @param root made if missing
-     * @throws IOException if it cannot be made or written; the message says what to do
+     * @param root the root directory, created if missing
+     * @throws IOException if the directory cannot be created or is not writable
      */
     public NioDisk(Path root) throws IOException {
         this(root, isPosix(root));
     }
 
-    /** @param posix false to treat the file system as one of Windows */
+    /**
+     * @param posix false to behave as on Windows
+     */
     NioDisk(Path root, boolean posix) throws IOException {
         this(root, posix, false);
         try {
@@ -78,16 +82,15 @@ public final class NioDisk implements Disk {
             throw e;
         } catch (IOException e) {
             throw new IOException(
-                    "data directory " + this.root + " cannot be made (" + reason(e)
-                            + "): make it, or name another one, and give it to the user that runs this process",
+                    "data directory " + this.root + " cannot be created (" + reason(e) + "): create it or choose another one, and make it writable for the user that runs this process",
                     e);
         }
         if (!Files.isDirectory(this.root)) {
-            throw new IOException("data directory " + this.root + " is a file: name another one");
+            throw new IOException("data directory " + this.root + " is a file: specify a directory");
         }
         if (!Files.isWritable(this.root) || !Files.isReadable(this.root)) {
             throw new AccessDeniedException("data directory " + this.root
-                    + " cannot be written by this process: give it to the user that runs it");
+                    + " is not writable: grant access to the user that runs this process");
         }
     }
 
@@ -102,7 +105,7 @@ public final class NioDisk implements Disk {
         return root.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
-    /** A disk that makes and changes nothing: whatever would throws. Its lock is shared with those of other processes. */
+    /** Returns a disk that rejects all modifications. Its lock is shared, not exclusive. */
     public static NioDisk readOnly(Path root) {
         return new NioDisk(root, isPosix(root), true);
     }
@@ -126,10 +129,10 @@ public final class NioDisk implements Disk {
         Set<StandardOpenOption> options = create
                 ? Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE)
                 : Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
-        FileChannel channel = FileChannel.open(file, options, rights(create ? "rw-------" : null));
+        FileChannel channel = FileChannel.open(file, options, permissions(create ? "rw-------" : null));
         if (posix) {
-            // One descriptor serves writes and fsyncs. The first open was needed because a RandomAccessFile always
-            // creates a missing file, takes no permissions, and has no typed errors.
+            // One descriptor serves both writes and fsyncs. The first open is needed because RandomAccessFile always
+            // creates a missing file, cannot set permissions and has no typed errors.
             channel.close();
             RandomAccessFile shared = new RandomAccessFile(file.toFile(), "rw");
             return new NioFile(file, shared.getChannel(), new CallersWriter.ByFile(shared), true, shortages, openFiles);
@@ -194,7 +197,7 @@ public final class NioDisk implements Disk {
     private void createDirectories(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) { // early updates of JDK 17 reject a symbolic link to a directory
             try {
-                Files.createDirectories(directory, rights("rwx------"));
+                Files.createDirectories(directory, permissions("rwx------"));
             } catch (IOException e) {
                 throw shortages.ofOpen(e, directory);
             }
@@ -277,7 +280,7 @@ public final class NioDisk implements Disk {
     @Override
     public OpenDirectory openDirectory(String directory) throws IOException {
         if (!posix) {
-            return () -> {}; // a directory cannot be opened there, and its journal keeps the order of its entries
+            return () -> {}; // Windows cannot open a directory, and its journal keeps metadata changes in order
         }
         return new NioDirectory(resolve(directory));
     }
@@ -285,7 +288,7 @@ public final class NioDisk implements Disk {
     private final class NioDirectory implements OpenDirectory {
         private final Path path;
 
-        /** An interrupt does not close this kind of channel; the disk's constructor runs on the caller's thread. */
+        /** Not closed by interrupts, which matters because the disk's constructor runs on the caller's thread. */
         private final AsynchronousFileChannel channel;
 
         NioDirectory(Path path) throws IOException {
@@ -312,7 +315,10 @@ public final class NioDisk implements Disk {
         }
     }
 
-    /** With every directory above it that was not there yet, durably: else a power cut could take all that is in it. */
+    /**
+     * Creates a directory and its missing ancestors and syncs each parent. Otherwise a power failure could lose the
+     * whole tree.
+     */
     private void createDurably(Path directory) throws IOException {
         Path parent = directory.getParent();
         if (!posix || parent == null || Files.exists(directory)) {
@@ -350,17 +356,17 @@ public final class NioDisk implements Disk {
         FileChannel channel = readOnly
                 ? FileChannel.open(file, StandardOpenOption.READ)
                 : FileChannel.open(
-                        file, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE), rights("rw-------"));
+                        file, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE), permissions("rw-------"));
         FileLock lock = null;
         try {
             lock = channel.tryLock(0, Long.MAX_VALUE, readOnly);
-        } catch (OverlappingFileLockException e) { // held in this process under another class loader or path
-            KEPT.add(channel);
+        } catch (OverlappingFileLockException e) { // locked in this process through another class loader or path
+            RETAINED_CHANNELS.add(channel);
             return false;
         } finally {
             if (lock != null) {
                 lockChannel = channel;
-            } else if (!KEPT.contains(channel)) {
+            } else if (!RETAINED_CHANNELS.contains(channel)) {
                 channel.close();
             }
         }
@@ -405,7 +411,7 @@ public final class NioDisk implements Disk {
 
     private void checkWritable() throws IOException {
         if (readOnly) {
-            throw new AccessDeniedException(root + " is only read here");
+            throw new AccessDeniedException(root + " is opened read-only");
         }
     }
 
@@ -414,7 +420,7 @@ public final class NioDisk implements Disk {
             return root;
         }
         if (!isValid(path)) {
-            throw new IOException("path '" + path + "' is not allowed: names out of A-Z a-z 0-9 . _ - without '..'");
+            throw new IOException("path '" + path + "' is not allowed: names may contain only A-Z a-z 0-9 . _ - and no '..'");
         }
         return root.resolve(path);
     }
@@ -428,9 +434,9 @@ public final class NioDisk implements Disk {
                 + " was deleted, moved or replaced while in use: stop this process, then restore the directory");
     }
 
-    private FileAttribute<?>[] rights(@Nullable String rights) {
-        return posix && rights != null
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(rights))}
+    private FileAttribute<?>[] permissions(@Nullable String permissions) {
+        return posix && permissions != null
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))}
                 : new FileAttribute<?>[0];
     }
 

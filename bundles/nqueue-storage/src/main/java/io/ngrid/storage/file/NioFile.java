@@ -14,11 +14,13 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An open file of a {@link NioDisk}. It has all its descriptors from the start, so no operation fails for lack of one. */
+/**
+ * An open file of a {@link NioDisk}. All descriptors are acquired up front, so later operations cannot run out of them.
+ */
 final class NioFile implements DiskFile {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
 
-    /** A part of the file in memory. */
+    /** A memory-mapped region of the file. */
     private record Window(MappedByteBuffer bytes, long from) {}
 
     private final Path path;
@@ -32,12 +34,12 @@ final class NioFile implements DiskFile {
     private volatile @Nullable Window window;
     private volatile long knownSize;
 
-    /** True at first: the file may be new, or an earlier process may have left its length without an fsync. */
+    /** Initially true: the file may be new, or an earlier process may have changed its length without an fsync. */
     private volatile boolean sizeChanged = true;
 
     /**
-     * @param writer null for a file that is only read
-     * @param mappable false for those, and on Windows, where a mapped file cannot be truncated
+     * @param writer null for a read-only file
+     * @param mappable false for a read-only file, and on Windows, where a mapped file cannot be truncated
      */
     NioFile(
             Path path,
@@ -136,16 +138,16 @@ final class NioFile implements DiskFile {
         }
     }
 
-    /** Synchronized with {@link #cut} and {@link #close}: the writer and the channel share the file position. */
+    /** Synchronized with {@link #truncateTo} and {@link #close}: the writer and the channel share the file position. */
     private synchronized void write(byte[] bytes, int from, int count, long position) throws IOException {
         if (writer == null) {
-            throw new AccessDeniedException(path + " is only read here");
+            throw new AccessDeniedException(path + " is opened read-only");
         }
         checkOpen();
         try {
             writer.write(bytes, from, count, position);
         } catch (IOException e) {
-            sizeChanged = true; // a part may have been written
+            sizeChanged = true; // the write may have been partial
             throw shortages.ofWrite(e, path);
         }
     }
@@ -164,12 +166,12 @@ final class NioFile implements DiskFile {
         try {
             mapped.bytes.put((int) (position - mapped.from), bytes, from, n);
             return true;
-        } catch (InternalError e) { // the page could not be had
+        } catch (InternalError e) { // the page fault failed
             throw new IOException(path + ": a mapped write failed", e);
         }
     }
 
-    /** The zeros are in the file before it is mapped: a mapped write never needs a block that is not there. */
+    /** Fills the range with zeros before mapping it, so that a mapped write never has to allocate a block. */
     @Override
     public void prepare(long from, long to) throws IOException {
         checkOpen();
@@ -184,12 +186,12 @@ final class NioFile implements DiskFile {
             window = new Window(bytes, from);
             knownSize = Math.max(size, to);
             sizeChanged = true;
-        } catch (IOException e) { // no space, or no more maps: it goes without
-            cut(size);
+        } catch (IOException e) { // out of space or mappings: fall back to regular writes
+            truncateTo(size);
         }
     }
 
-    /** By the channel: others may write by the file meanwhile, and that has one position. */
+    /** Uses positional channel writes, because other threads may be using the shared file position. */
     private void fillWithZeros(long from, long to) throws IOException {
         ByteBuffer zeros = ZEROS.duplicate();
         for (long at = from; at < to; ) {
@@ -201,12 +203,12 @@ final class NioFile implements DiskFile {
     @Override
     public void truncate(long size) throws IOException {
         if (size < size()) {
-            window = null; // behind the end there is nothing to write to
-            cut(size);
+            window = null; // the mapping must not extend past the end of the file
+            truncateTo(size);
         }
     }
 
-    private synchronized void cut(long size) throws IOException {
+    private synchronized void truncateTo(long size) throws IOException {
         try {
             channel.truncate(size);
         } catch (IOException e) {
@@ -216,12 +218,12 @@ final class NioFile implements DiskFile {
         sizeChanged = true;
     }
 
-    /** Mapped pages are the page cache's, as what is written. */
+    /** Also covers mapped writes, which go to the same page cache. */
     @Override
     public void force() throws IOException {
-        boolean lengthToo = sizeChanged; // without a new length, content is all that needs the fsync
+        boolean includeMetadata = sizeChanged; // skip the metadata if the length is unchanged
         sizeChanged = false;
-        channel.force(lengthToo);
+        channel.force(includeMetadata);
         checkPresent();
     }
 

@@ -3,7 +3,10 @@ package io.ngrid.storage.file;
 import io.ngrid.spi.storage.Shortage;
 import java.io.IOException;
 
-/** A file on which nothing depends yet could not be made, for lack of space mostly [D3]. It is deleted; try again later. */
+/**
+ * A new file could not be created, usually for lack of space [D3]. Nothing depended on it yet and it has been deleted,
+ * so the operation can be retried.
+ */
 public final class NoSpaceException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +14,7 @@ public final class NoSpaceException extends IOException {
         super(cause.getMessage(), cause);
     }
 
-    /** Whether freeing space may help: false if descriptors or memory are missing. */
+    /** Returns whether freeing disk space may help; false for a shortage of descriptors or memory. */
     public boolean needsSpace() {
         Shortage shortage = Shortage.of(this);
         return shortage == null || shortage.isDiskFull();

@@ -2,7 +2,7 @@ package io.ngrid.storage.file;
 
 import java.util.Arrays;
 
-/** Sparse table of a segment: for some of its records, number (index or sequence) and offset. Any thread. */
+/** A sparse index from record number (log index or sequence) to offset in a segment. Thread-safe. */
 public final class OffsetIndex {
     private static final int STRIDE = 8 << 10;
 
@@ -10,7 +10,7 @@ public final class OffsetIndex {
     private long[] offsets = new long[16];
     private int count;
 
-    /** Notes a record if the last one noted is far enough before it. Numbers rise. */
+    /** Indexes a record if it is at least one stride after the last indexed one. Numbers must increase. */
     public synchronized void note(long number, long offset) {
         if (count > 0 && offset - offsets[count - 1] < STRIDE) {
             return;
@@ -23,14 +23,14 @@ public final class OffsetIndex {
         offsets[count++] = offset;
     }
 
-    /** Offset of the last record noted with at most this number, or else the default. */
-    public synchronized long floor(long number, long otherwise) {
+    /** Returns the offset of the last indexed record at or before the given number, or the default. */
+    public synchronized long floor(long number, long defaultOffset) {
         int found = Arrays.binarySearch(numbers, 0, count, number);
         int slot = found >= 0 ? found : -found - 2;
-        return slot < 0 ? otherwise : offsets[slot];
+        return slot < 0 ? defaultOffset : offsets[slot];
     }
 
-    /** Forgets records from a number on. */
+    /** Removes the entries from the given number onwards. */
     public synchronized void cut(long fromNumber) {
         while (count > 0 && numbers[count - 1] >= fromNumber) {
             count--;

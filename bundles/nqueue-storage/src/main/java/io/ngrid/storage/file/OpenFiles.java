@@ -11,9 +11,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The current names of a disk's open files, which tell its own renames and deletions from those of other programs. */
+/** Tracks the current paths of a disk's open files, to distinguish its own renames and deletions from external ones. */
 final class OpenFiles {
-    /** One open file. */
     static final class Entry {
         /** The identity of the file, if the file system has one. */
         final @Nullable Object key;
@@ -58,7 +57,7 @@ final class OpenFiles {
         return countByKey.containsKey(key);
     }
 
-    /** Takes the names from the files at or below a path, and returns them. */
+    /** Clears and returns the paths of the open files at or below the given path. */
     synchronized Map<Entry, Path> detach(Path path) {
         String name = path.toString();
         Map<Entry, Path> former = new HashMap<>();
@@ -77,7 +76,7 @@ final class OpenFiles {
         range.clear();
     }
 
-    /** Gives detached files the names that follow from their former ones. */
+    /** Assigns new paths to detached files, derived from their former paths. */
     synchronized void attach(Map<Entry, Path> former, UnaryOperator<Path> newName) {
         former.forEach((entry, name) -> attach(entry, newName.apply(name)));
     }

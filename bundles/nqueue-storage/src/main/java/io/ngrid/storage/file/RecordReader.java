@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Reads records of one file through a window. Only a record at the position that it names, with a valid checksum, counts,
- * as data or as proof.
+ * Reads the records of one file through a buffered window. A record is valid, as data or as proof of an fsync, only if
+ * its checksum matches and it is stored at the position given in its header.
  */
 public final class RecordReader {
     private static final int STEP = Records.ALIGNMENT;
@@ -20,7 +20,7 @@ public final class RecordReader {
     private ByteBuffer view;
     private long windowStart;
     private int windowLength;
-    private int at; // of the record last read, in the window
+    private int recordStart; // offset of the current record in the window
 
     public RecordReader(DiskFile file, long base, long end, long seed, int windowBytes) {
         this.file = file;
@@ -31,94 +31,94 @@ public final class RecordReader {
         this.view = ByteBuffer.wrap(window);
     }
 
-    /** Whether a valid record lies at an offset; if so, the getters speak of it. */
+    /** Reads the record at an offset and returns whether it is valid. If so, the accessors describe it. */
     public boolean read(long offset) throws IOException {
         if (offset < 0 || !load(offset, Records.HEADER)) {
             return false;
         }
-        int payload = view.getInt(at + 4);
-        if (view.getLong(at + 8) != base + offset || payload < 0) {
+        int payload = view.getInt(recordStart + 4);
+        if (view.getLong(recordStart + 8) != base + offset || payload < 0) {
             return false;
         }
         long size = Records.size(payload);
         if (size > end - offset || size > Integer.MAX_VALUE || !load(offset, (int) size)) {
             return false;
         }
-        return view.getInt(at)
+        return view.getInt(recordStart)
                 == checksum.begin()
-                        .add(window, at + Integer.BYTES, (int) size - Integer.BYTES)
+                        .add(window, recordStart + Integer.BYTES, (int) size - Integer.BYTES)
                         .value();
     }
 
     public int crc() {
-        return view.getInt(at);
+        return view.getInt(recordStart);
     }
 
     public long size() {
-        return Records.size(view.getInt(at + 4));
+        return Records.size(view.getInt(recordStart + 4));
     }
 
     public int payloadLength() {
-        return view.getInt(at + 4);
+        return view.getInt(recordStart + 4);
     }
 
     long position() {
-        return view.getLong(at + 8);
+        return view.getLong(recordStart + 8);
     }
 
     public long flushed() {
-        return view.getLong(at + 16);
+        return view.getLong(recordStart + 16);
     }
 
     public long epoch() {
-        return view.getLong(at + 24);
+        return view.getLong(recordStart + 24);
     }
 
     public long index() {
-        return view.getLong(at + 32);
+        return view.getLong(recordStart + 32);
     }
 
     public long time() {
-        return view.getLong(at + 40);
+        return view.getLong(recordStart + 40);
     }
 
     public int previousCrc() {
-        return view.getInt(at + 48);
+        return view.getInt(recordStart + 48);
     }
 
     public int kind() {
-        return view.getInt(at + 52);
+        return view.getInt(recordStart + 52);
     }
 
     public byte[] payload() {
-        return Arrays.copyOfRange(window, at + Records.HEADER, at + Records.HEADER + payloadLength());
+        return Arrays.copyOfRange(window, recordStart + Records.HEADER, recordStart + Records.HEADER + payloadLength());
     }
 
     /**
-     * Looks, from an offset on, for a record that proves that a place in the log was once on disk.
+     * Searches from an offset for a record that proves that {@code badPosition} had been synced.
      *
-     * @return offset of the proof, or -1 if there is none
+     * @return the offset of that record, or -1 if there is none
      */
     public long findProof(long from, long badPosition) throws IOException {
         for (long offset = roundUp(from); offset + Records.HEADER <= end; offset += STEP) {
             if (!load(offset, Records.HEADER)) {
                 return -1;
             }
-            if (view.getLong(at + 8) == base + offset && view.getLong(at + 16) > badPosition && read(offset)) {
+            if (view.getLong(recordStart + 8) == base + offset && view.getLong(recordStart + 16) > badPosition && read(offset)) {
                 return offset;
             }
         }
         return -1;
     }
 
-    /** The highest position up to which a record from an offset on says that all was on disk; 0 if none says so. */
+    /** Returns the highest synced position reported by any record from the given offset onwards, or 0. */
     public long highestProof(long from) throws IOException {
         long highest = 0;
         for (long offset = roundUp(from);
                 offset + Records.HEADER <= end && load(offset, Records.HEADER);
                 offset += STEP) {
-            long flushed = view.getLong(at + 16);
-            if (view.getLong(at + 8) == base + offset && flushed > highest && read(offset)) {
+            long flushed = view.getLong(recordStart + 16);
+            if (view.getLong(recordStart + 8) == base + offset && flushed > highest && read(offset)) {
                 highest = flushed;
             }
         }
@@ -126,8 +126,8 @@ public final class RecordReader {
     }
 
     /**
-     * Whether something from an offset on names its own position, as a record does, whole or torn; or the file ends too soon.
-     * Records of a file's earlier use name other positions.
+     * Returns whether the rest of the file contains a complete or torn record, or is shorter than expected. Stale
+     * records in a recycled file are ignored, because their positions do not match.
      */
     public boolean holdsRecord(long from) throws IOException {
         long offset = roundUp(from);
@@ -135,7 +135,7 @@ public final class RecordReader {
             if (!load(offset, Records.HEADER)) {
                 return true;
             }
-            if (view.getLong(at + 8) == base + offset) {
+            if (view.getLong(recordStart + 8) == base + offset) {
                 return true;
             }
             offset += STEP;
@@ -143,7 +143,7 @@ public final class RecordReader {
         return false;
     }
 
-    /** Whether there are only zeros from an offset to the end, and the file is that long. */
+    /** Returns whether the file has its expected length and contains only zeros from the given offset. */
     public boolean onlyZeros(long from) throws IOException {
         long offset = from;
         while (offset < end) {
@@ -152,7 +152,7 @@ public final class RecordReader {
                 return false;
             }
             for (int i = 0; i < n; i++) {
-                if (window[at + i] != 0) {
+                if (window[recordStart + i] != 0) {
                     return false;
                 }
             }
@@ -165,7 +165,7 @@ public final class RecordReader {
         return (offset + STEP - 1) / STEP * STEP;
     }
 
-    /** Brings bytes into the window; false if the file ends before. */
+    /** Loads a range into the window. Returns false if the file is too short. */
     private boolean load(long offset, int length) throws IOException {
         if (offset < windowStart || offset + length > windowStart + windowLength) {
             if (offset + length > end) {
@@ -179,7 +179,7 @@ public final class RecordReader {
             windowStart = offset;
             windowLength = file.read(ByteBuffer.wrap(window, 0, wanted), offset);
         }
-        at = (int) (offset - windowStart);
-        return length <= windowLength - at;
+        recordStart = (int) (offset - windowStart);
+        return length <= windowLength - recordStart;
     }
 }

@@ -4,14 +4,12 @@ import io.ngrid.spi.storage.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/**
- * Appends records to a file through a buffer; large payloads go by it.
- */
+/** Appends records to a file through a buffer. Large payloads bypass the buffer. */
 public final class RecordWriter {
-    /** A good size for the buffer. */
+    /** Recommended buffer size. */
     public static final int BUFFER = 256 << 10;
 
-    private static final int LARGE = 64 << 10;
+    private static final int LARGE_PAYLOAD_BYTES = 64 << 10;
     private static final byte[] PADDING = new byte[Records.ALIGNMENT];
 
     private final Checksum checksum;
@@ -31,10 +29,10 @@ public final class RecordWriter {
         this.previousCrc = previousCrc;
     }
 
-    /** Goes on in another file, or elsewhere in this one. The buffer must be empty. */
+    /** Continues at another offset, possibly in another file. The buffer must be empty. */
     public void moveTo(DiskFile newFile, long newBase, long newOffset, int newPreviousCrc) {
         if (buffer.position() > 0) {
-            throw new IllegalStateException(buffer.position() + " bytes are not written");
+            throw new IllegalStateException(buffer.position() + " bytes are still buffered");
         }
         file = newFile;
         base = newBase;
@@ -42,12 +40,12 @@ public final class RecordWriter {
         previousCrc = newPreviousCrc;
     }
 
-    /** Offset in the file of the next record. */
+    /** Returns the file offset of the next record. */
     public long offset() {
         return offset;
     }
 
-    /** Position in the log of the next record. */
+    /** Returns the log position of the next record. */
     public long position() {
         return base + offset;
     }
@@ -59,7 +57,7 @@ public final class RecordWriter {
     public void add(int kind, long epoch, long index, long time, long flushed, byte[] payload) throws IOException {
         int size = (int) Records.size(payload.length);
         int padding = size - Records.HEADER - payload.length;
-        if (payload.length >= LARGE || size > buffer.capacity()) {
+        if (payload.length >= LARGE_PAYLOAD_BYTES || size > buffer.capacity()) {
             addLarge(kind, epoch, index, time, flushed, payload, padding);
         } else {
             if (size > buffer.remaining()) {
@@ -95,7 +93,7 @@ public final class RecordWriter {
         out.putLong(epoch).putLong(index).putLong(time).putInt(previousCrc).putInt(kind);
     }
 
-    /** Hands what is buffered to the file. */
+    /** Writes the buffered records to the file. */
     public void drain() throws IOException {
         if (buffer.position() > 0) {
             long at = offset - buffer.position();

@@ -6,19 +6,19 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * First bytes of a segment; written, with an fsync, before the segment has its name, never changed.
+ * The immutable header of a segment. It is written and synced before the file gets its final name.
  *
- * @param owner whose segment it is: a queue's creation index, 0 for the log
- * @param seed random number, seed of its records' checksums; a log's is never sent
- * @param number number of the segment
- * @param base position in the log of the segment's first byte
- * @param size allocated size; of a queue's segment 0, or how many positions it stands for if it was rewritten, or
- *     {@link #AFTER_UNSYNCED}
+ * @param owner the creation index of the queue that owns the segment, or 0 for the log
+ * @param seed the random seed of the record checksums; the log's seed is never sent to peers
+ * @param number the segment number
+ * @param base the log position of the segment's first byte
+ * @param size for a log segment, the allocated size; for a queue segment, 0, {@link #AFTER_UNSYNCED}, or the number of
+ *     positions it covers if it is a compacted copy
  */
 public record SegmentHeader(long owner, long seed, long number, long base, long size) {
     public static final int BYTES = 64;
 
-    /** Size in a segment that was made when those before it were not all on disk: their footers do not prove it. */
+    /** Marks a segment created while earlier ones were unsynced, so their footers do not prove them complete. */
     public static final long AFTER_UNSYNCED = -1;
 
     private static final long MAGIC = 0x4e47_5345_474d_5431L; // NGSEGMT1

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Names and zeros: what all stores with numbered files need. */
+/** File naming, zero-filling and cleanup helpers shared by all segmented stores. */
 public final class Segments {
-    private static final int ZEROS = 1 << 20;
-    private static final byte[] ZERO = new byte[ZEROS];
+    private static final int CHUNK_BYTES = 1 << 20;
+    private static final byte[] ZEROS = new byte[CHUNK_BYTES];
     private static final Pattern NUMBERED =
             Pattern.compile("(gen-|checkpoint-|left-)?[0-9]+(-[0-9]+)?(\\.seg|\\.new)?");
 
@@ -32,7 +32,7 @@ public final class Segments {
         return String.format(Locale.ROOT, "%016d%s", number, suffix);
     }
 
-    /** Numbers of the files in a directory that have a suffix, rising. Other names are ignored. */
+    /** Returns the numbers of the files with the given suffix in ascending order. Other files are ignored. */
     public static List<Long> numbers(Disk disk, String directory, String suffix) throws IOException {
         List<Long> numbers = new ArrayList<>();
         for (String name : disk.list(directory)) {
@@ -45,40 +45,40 @@ public final class Segments {
         return numbers;
     }
 
-    /** Refuses a directory in which a file has a suffix, but no number that {@link #numbers} knows. */
+    /** Throws if a file has the given suffix but no valid segment number. */
     public static void checkNames(Disk disk, String directory, String suffix) throws IOException {
         for (String name : disk.list(directory)) {
             if (name.endsWith(suffix) && !name.matches("[0-9]{16,18}\\Q" + suffix + "\\E")) {
-                throw new CorruptionException(path(directory, name), 0, "its name is not that of a segment");
+                throw new CorruptionException(path(directory, name), 0, "invalid segment file name");
             }
         }
     }
 
     public static void fillWithZeros(DiskFile file, long from, long to) throws IOException {
-        for (long at = from; at < to; at += ZEROS) {
-            int n = (int) Math.min(ZEROS, to - at);
-            file.write(new ByteBuffer[] {ByteBuffer.wrap(ZERO, 0, n)}, at); // a read-only one would be copied
+        for (long offset = from; offset < to; offset += CHUNK_BYTES) {
+            int n = (int) Math.min(CHUNK_BYTES, to - offset);
+            file.write(new ByteBuffer[] {ByteBuffer.wrap(ZEROS, 0, n)}, offset); // a read-only buffer would be copied
         }
     }
 
     /**
-     * Writes again what a dead process wrote, which may lie in the page cache only. An fsync is not enough: if that process
-     * was told that one had failed, the operating system takes those pages for written, and will never write them by
-     * itself. Behind the end of the file zeros are written: a failed fsync has lost the length.
+     * Rewrites a range that a previous process wrote and that may exist only in the page cache. An fsync alone is not
+     * enough: after a failed fsync, the kernel marks the pages clean and never writes them back. Any part of the range
+     * past the end of the file is written as zeros, because a failed fsync can lose the file length.
      */
     public static void rewrite(DiskFile file, long from, long to) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate((int) Math.max(0, Math.min(ZEROS, to - from)));
-        for (long at = from; at < to; at += bytes.limit()) {
-            bytes.clear().limit((int) Math.min(bytes.capacity(), to - at));
-            file.read(bytes, at);
+        ByteBuffer bytes = ByteBuffer.allocate((int) Math.max(0, Math.min(CHUNK_BYTES, to - from)));
+        for (long offset = from; offset < to; offset += bytes.limit()) {
+            bytes.clear().limit((int) Math.min(bytes.capacity(), to - offset));
+            file.read(bytes, offset);
             while (bytes.hasRemaining()) {
                 bytes.put((byte) 0);
             }
-            file.write(new ByteBuffer[] {bytes.flip()}, at);
+            file.write(new ByteBuffer[] {bytes.flip()}, offset);
         }
     }
 
-    /** Deletes a directory and all in it, children first, with an fsync of each directory. Links are not followed. */
+    /** Deletes a directory tree bottom-up and syncs each directory. Does not follow symbolic links. */
     public static void deleteTree(Disk disk, String directory) throws IOException {
         disk.deleteInvalidNames(directory);
         List<String> names = disk.isLink(directory) ? List.of() : disk.list(directory);

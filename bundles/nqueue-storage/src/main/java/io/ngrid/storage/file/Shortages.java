@@ -11,7 +11,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Distinguishes shortages [D3] from other errors of a real file system. Never applied to the result of an fsync [D1]. */
+/** Distinguishes resource shortages [D3] from other file system errors. Never applied to fsync errors [D1]. */
 final class Shortages {
     private static final long NEARLY_FULL_BYTES = 1 << 20;
     private static final File NULL_DEVICE = new File("/dev/null");
@@ -59,7 +59,10 @@ final class Shortages {
                 : ofWrite(e, path);
     }
 
-    /** Probes are the fallback for translations that no catalog has, as on Windows. Errors with a type of their own need none. */
+    /**
+     * Probing is the fallback for translated messages that are in no catalog, as on Windows. Errors with a specific
+     * exception type need no probe.
+     */
     private static boolean mayBeTranslated(IOException e) {
         boolean untyped = e.getClass() == IOException.class
                 || e.getClass() == FileSystemException.class

@@ -10,9 +10,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value in two checksummed slots, changed in place. A write goes to the first slot, fsync, then to the second, fsync: a
- * torn write spoils one slot at most, and rot of one is repaired from the other. The highest valid slot counts; none is
- * corruption, never a default [D2].
+ * A value that is updated in place in two checksummed slots. A write updates and syncs the first slot, then the second.
+ * A torn write therefore damages at most one slot, and a corrupt slot is repaired from the other. The valid slot with
+ * the highest counter wins. If neither is valid, the file is corrupt; there is no default value [D2].
  */
 public final class SlotFile implements AutoCloseable {
     private static final int HEADER = 24; // magic, counter, length, CRC
@@ -35,7 +35,7 @@ public final class SlotFile implements AutoCloseable {
 
     private record Slot(long counter, byte[] value) {}
 
-    /** Makes the file, durably, in one step. */
+    /** Creates the file atomically and durably. */
     public static void create(Disk disk, String directory, String name, long magic, int slotBytes, byte[] value)
             throws IOException {
         String path = Segments.path(directory, name);
@@ -56,9 +56,8 @@ public final class SlotFile implements AutoCloseable {
         boolean opened = false;
         try {
             SlotFile slots = new SlotFile(path, magic, slotBytes, file, newest(file, path, magic, slotBytes));
-            // Whatever they look like: what a killed process wrote may not be on disk, nor what it failed to sync, of
-            // which the operating system may think that it is. The same bytes: where they are on disk, nothing can
-            // tear.
+            // Always rewrite both slots. A killed process may have left them unsynced, and after a failed fsync the
+            // kernel considers their pages clean. Rewriting identical bytes cannot tear a slot that is already on disk.
             slots.store(0, new Slot(slots.counter, slots.value));
             slots.writeSecond();
             opened = true;
@@ -70,7 +69,7 @@ public final class SlotFile implements AutoCloseable {
         }
     }
 
-    /** The value, without touching the file. */
+    /** Reads the value without modifying the file. */
     public static byte[] read(Disk disk, String path, long magic, int slotBytes) throws IOException {
         try (DiskFile file = existing(disk, path)) {
             return newest(file, path, magic, slotBytes).value;
@@ -78,8 +77,8 @@ public final class SlotFile implements AutoCloseable {
     }
 
     /**
-     * Replaces the older slot of a file that is not open, with one fsync. If that slot is damaged later, the previous value counts, so
-     * this suits only values that may safely go back.
+     * Overwrites the older slot of a closed file with a single fsync. If that slot is damaged later, the previous value
+     * is read, so use this only for values that may safely revert.
      */
     public static void replaceOlder(Disk disk, String path, long magic, int slotBytes, byte[] value)
             throws IOException {
@@ -96,7 +95,7 @@ public final class SlotFile implements AutoCloseable {
         return slot == null ? 0 : slot.counter;
     }
 
-    /** How many of the two slots are valid, without touching the file. */
+    /** Returns the number of valid slots without modifying the file. */
     public static int validSlots(Disk disk, String path, long magic, int slotBytes) throws IOException {
         try (DiskFile file = existing(disk, path)) {
             newest(file, path, magic, slotBytes);
@@ -110,7 +109,7 @@ public final class SlotFile implements AutoCloseable {
         try {
             return disk.open(path, false);
         } catch (NoSuchFileException e) {
-            throw new CorruptionException(path, 0, "it is missing");
+            throw new CorruptionException(path, 0, "the file is missing");
         }
     }
 
@@ -124,12 +123,12 @@ public final class SlotFile implements AutoCloseable {
         return java.util.Objects.requireNonNull(newest);
     }
 
-    /** The value of the last write that succeeded. */
+    /** Returns the value of the last successful write. */
     public byte[] value() {
         return value;
     }
 
-    /** Durable in both slots on return. After an exception the file must not be written again [D1]. */
+    /** Writes and syncs both slots. After an exception the file must not be written again [D1]. */
     public void write(byte[] newValue) throws IOException {
         Slot slot = new Slot(counter + 1, newValue);
         store(0, slot);
@@ -138,7 +137,7 @@ public final class SlotFile implements AutoCloseable {
         value = newValue;
     }
 
-    /** Durable in the first slot on return. {@link #writeSecond} has to follow before the next write. */
+    /** Writes and syncs the first slot. {@link #writeSecond} must be called before the next write. */
     public void writeFirst(byte[] newValue) throws IOException {
         Slot slot = new Slot(counter + 1, newValue);
         store(0, slot);
@@ -156,8 +155,8 @@ public final class SlotFile implements AutoCloseable {
     }
 
     /**
-     * Not durable, but with the operating system. Only the first slot is touched: the other one keeps what was last durable,
-     * should a power cut tear this write.
+     * Writes the first slot without an fsync. The second slot keeps the last durable value in case a power failure
+     * tears this write.
      */
     public void writeUnsynced(byte[] newValue) throws IOException {
         Slot slot = new Slot(counter + 1, newValue);
@@ -186,7 +185,7 @@ public final class SlotFile implements AutoCloseable {
             throw new IllegalArgumentException(
                     "value of " + slot.value.length + " bytes does not fit a slot of " + slotBytes);
         }
-        ByteBuffer bytes = ByteBuffer.allocate(HEADER + slot.value.length); // what is left of the slot does not count
+        ByteBuffer bytes = ByteBuffer.allocate(HEADER + slot.value.length); // the rest of the slot is ignored
         bytes.putLong(magic)
                 .putLong(slot.counter)
                 .putInt(slot.value.length)

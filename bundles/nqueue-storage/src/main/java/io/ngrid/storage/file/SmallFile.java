@@ -8,13 +8,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A small checksummed file that is replaced as a whole: written beside, fsync, renamed, fsync of the
- * directory.
- * An {@code IOException} leaves the old one.
+ * A small checksummed file that is replaced atomically: write a temporary file, sync it, rename it and sync the
+ * directory. An {@code IOException} leaves the old file in place.
  */
 public final class SmallFile {
     private static final int HEADER = 16; // magic, length, CRC over magic, length and body
-    private static final int LARGEST = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private SmallFile() {}
 
@@ -32,7 +31,7 @@ public final class SmallFile {
         StorageFailures.rename(disk, directory, temporary, path);
     }
 
-    /** Which of several layouts a file has. */
+    /** Returns whether the file starts with the given magic number. */
     public static boolean beginsWith(Disk disk, String path, long magic) throws IOException {
         try (DiskFile file = disk.open(path, false)) {
             ByteBuffer first = ByteBuffer.allocate(Long.BYTES);
@@ -43,17 +42,17 @@ public final class SmallFile {
     public static byte[] read(Disk disk, String path, long magic) throws IOException {
         try (DiskFile file = disk.open(path, false)) {
             long size = file.size();
-            if (size < HEADER || size > LARGEST) {
-                throw new CorruptionException(path, 0, "it is " + size + " bytes long");
+            if (size < HEADER || size > MAX_BYTES) {
+                throw new CorruptionException(path, 0, "invalid file length of " + size + " bytes");
             }
             byte[] bytes = new byte[(int) size];
             int read = file.read(ByteBuffer.wrap(bytes), 0);
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             if (read != size || buffer.getLong(0) != magic) {
-                throw new CorruptionException(path, 0, "it does not begin as such a file does");
+                throw new CorruptionException(path, 0, "invalid magic number");
             }
             if (buffer.getInt(8) != size - HEADER || buffer.getInt(12) != crc(bytes)) {
-                throw new CorruptionException(path, 8, "its checksum does not match");
+                throw new CorruptionException(path, 8, "checksum mismatch");
             }
             return Arrays.copyOfRange(bytes, HEADER, bytes.length);
         }

@@ -12,23 +12,24 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 
 /**
- * Tells two kinds of failure apart: an {@code IOException} may be lack of space [D3], after which an unfinished file is
- * deleted and the attempt repeated; a failed fsync never is [D1] and becomes a {@link StorageException} at once.
+ * Separates recoverable from fatal failures. An {@code IOException} may be a resource shortage [D3], after which the
+ * partial file is deleted and the operation retried. A failed fsync is never retried [D1] and immediately becomes a
+ * {@link StorageException}.
  */
 public final class StorageFailures {
     private StorageFailures() {}
 
     /** Returns an {@link UnfinishedException} for a shortage, and a fatal exception for any other error. */
-    public static StorageException of(Disk disk, String doing, IOException e) {
+    public static StorageException of(Disk disk, String operation, IOException e) {
         if (Shortage.of(e) != null) {
-            return unfinished(disk, doing, e);
+            return unfinished(disk, operation, e);
         }
-        return new StorageException("cannot " + doing + " in " + disk.root() + ": " + e.getMessage(), e);
+        return new StorageException("cannot " + operation + " in " + disk.root() + ": " + e.getMessage(), e);
     }
 
-    /** The attempt failed before it changed anything that counts; it may be repeated [D3]. */
-    public static UnfinishedException unfinished(Disk disk, String doing, IOException e) {
-        return new UnfinishedException("cannot " + doing + " in " + disk.root() + ": " + e.getMessage(), e);
+    /** Returns the exception for an operation that failed before any lasting change and can be retried [D3]. */
+    public static UnfinishedException unfinished(Disk disk, String operation, IOException e) {
+        return new UnfinishedException("cannot " + operation + " in " + disk.root() + ": " + e.getMessage(), e);
     }
 
     public static void force(DiskFile file, String path) {
@@ -39,21 +40,24 @@ public final class StorageFailures {
         }
     }
 
-    /** The refusal of a file that has stopped. Reopening the group ends it if the cause was a shortage. */
-    public static StorageException stopped(String what, Throwable earlier) {
+    /**
+     * Returns the exception for a component that stopped after an earlier failure. If that was a shortage, reopening
+     * the group recovers it.
+     */
+    public static StorageException stopped(String component, Throwable earlier) {
         return Shortage.of(earlier) == null
-                ? new StorageException(what + " has stopped after an earlier failure", earlier)
-                : new UnfinishedException(what + " must be reopened: " + earlier.getMessage(), earlier);
+                ? new StorageException(component + " has stopped after an earlier failure", earlier)
+                : new UnfinishedException(component + " must be reopened: " + earlier.getMessage(), earlier);
     }
 
-    /** Keeps a shortage from being treated as a missing or damaged file. */
-    public static void rethrowShortage(Disk disk, String doing, Exception e) {
+    /** Rethrows a shortage, so that it is not mistaken for a missing or damaged file. */
+    public static void rethrowShortage(Disk disk, String operation, Exception e) {
         if (e instanceof ShortageException shortage) {
-            throw unfinished(disk, doing, shortage);
+            throw unfinished(disk, operation, shortage);
         }
     }
 
-    /** Throws a {@link ShortageException} if the directory could not be opened, so that no fsync was attempted. */
+    /** Syncs a directory. Throws a {@link ShortageException} if it could not be opened and no fsync was attempted. */
     public static void forceDirectory(Disk disk, String directory) throws ShortageException {
         try {
             change(disk, directory, () -> {});
@@ -64,20 +68,23 @@ public final class StorageFailures {
         }
     }
 
-    /** Renames a file within a directory, durably. After an {@code IOException} the file has its old name. */
+    /** Durably renames a file within a directory. After an {@code IOException} the file has its old name. */
     public static void rename(Disk disk, String directory, String from, String to) throws IOException {
         change(disk, directory, () -> disk.rename(from, to));
     }
 
     /** A change to the entries of a directory. */
     public interface Change {
-        void make() throws IOException;
+        void apply() throws IOException;
     }
 
-    /** Changes a directory, durably. It is opened first, so no shortage comes between the change and its fsync. */
+    /**
+     * Applies a change to a directory and syncs it. The directory is opened first, so a shortage cannot separate the
+     * change from its fsync.
+     */
     public static void change(Disk disk, String directory, Change change) throws IOException {
         try (Disk.OpenDirectory open = disk.openDirectory(directory)) {
-            change.make();
+            change.apply();
             try {
                 open.force();
             } catch (IOException e) {
@@ -91,15 +98,17 @@ public final class StorageFailures {
                 "cannot fsync directory " + directory + " in " + disk.root() + ": " + e.getMessage(), e);
     }
 
-    /** Decodes what a file holds. A right checksum does not prove that NGrid wrote it. */
-    public static <T> T decode(String path, Callable<T> decoding) {
+    /**
+     * Runs a decoder and reports any failure as corruption. A valid checksum does not prove that NGrid wrote the file.
+     */
+    public static <T> T decode(String path, Callable<T> decoder) {
         try {
-            return decoding.call();
+            return decoder.call();
         } catch (CorruptionException e) {
             throw e;
         } catch (Exception e) {
-            String reason = e.getMessage() == null ? "it ends too early" : Printable.message(e.getMessage());
-            throw new CorruptionException(path, 0, "its checksum matches, but not its content: " + reason);
+            String reason = e.getMessage() == null ? "unexpected end of data" : Printable.message(e.getMessage());
+            throw new CorruptionException(path, 0, "the checksum matches, but the content is invalid: " + reason);
         }
     }
 }

@@ -1,29 +1,17 @@
 /**
- * Files and what is in them: used by all other packages of the storage.
+ * File access and the on-disk building blocks that all other storage packages use.
  *
  * <ul>
- *   <li>{@link NioDisk}: the real disk
- *   <li>{@link NioFile}: an open file of it
- *   <li>{@link OpenFiles}: the current names of those
- *   <li>{@link Shortages}: tells a shortage from other errors
- *   <li>{@link ErrorTexts}: the error texts of shortages, in the language of the process
- *   <li>{@link CallersWriter}: writes that an interrupt cannot harm
- *   <li>{@link Segments}: names of numbered files, and zeros
- *   <li>{@link SegmentHeader}: the first bytes of a segment
- *   <li>{@link Records}: the layout of a record
- *   <li>{@link RecordWriter}: appends records
- *   <li>{@link RecordReader}: reads and checks them
- *   <li>{@link OffsetIndex}: finds a record by its number
- *   <li>{@link BlockOutput}: writes a stream in checksummed blocks
- *   <li>{@link BlockInput}: reads it
- *   <li>{@link SmallFile}: a small file that is replaced as a whole
- *   <li>{@link SlotFile}: a value that is changed in place, in two slots
- *   <li>{@link Checksum}: CRC32C with a seed
- *   <li>{@link StorageFailures}: tells lack of space from a failed fsync
- *   <li>{@link NoSpaceException}: a new file could not be made
+ *   <li>{@link NioDisk} and {@link NioFile} implement the disk SPI on the file system.
+ *   <li>{@link Records} and {@link SegmentHeader} define the segment format. {@link RecordWriter} and
+ *       {@link RecordReader} write and read it, and {@link OffsetIndex} locates records.
+ *   <li>{@link BlockOutput} and {@link BlockInput} store a stream in checksummed blocks.
+ *   <li>{@link SmallFile} is replaced atomically; {@link SlotFile} is updated in place.
+ *   <li>{@link Shortages} and {@link StorageFailures} separate resource shortages, which can be retried, from fatal
+ *       errors such as a failed fsync.
  * </ul>
  *
- * <p>Numbers such as [D3] are the rules of docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.file;

@@ -3,7 +3,7 @@ package io.ngrid.storage.log;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Epochs of the log's entries, as runs of equal ones. The first run begins with the entry before the log's first. */
+/** A run-length encoding of the epochs of the log's entries. It starts at the entry before the log's first. */
 public final class EpochRuns {
     private record Run(long from, long epoch) {}
 
@@ -16,7 +16,7 @@ public final class EpochRuns {
     void add(long index, long epoch) {
         Run last = runs.get(runs.size() - 1);
         if (epoch < last.epoch || index < last.from) {
-            throw new IllegalStateException(epoch + ":" + index + " behind " + last.epoch + ":" + last.from);
+            throw new IllegalStateException(epoch + ":" + index + " cannot follow " + last.epoch + ":" + last.from);
         }
         if (epoch != last.epoch) {
             runs.add(new Run(index, epoch));
@@ -45,11 +45,11 @@ public final class EpochRuns {
 
     void forgetBefore(long baseIndex) {
         Run base = new Run(baseIndex, at(baseIndex));
-        int gone = 0;
-        while (gone < runs.size() && runs.get(gone).from <= baseIndex) {
-            gone++;
+        int obsolete = 0;
+        while (obsolete < runs.size() && runs.get(obsolete).from <= baseIndex) {
+            obsolete++;
         }
-        runs.subList(0, gone).clear();
+        runs.subList(0, obsolete).clear();
         runs.add(0, base);
     }
 }

@@ -17,28 +17,28 @@ import java.util.NavigableMap;
 import java.util.function.Consumer;
 
 /**
- * Follows the chain of a changelog's records to the first place that has none, and changes nothing. If a valid record
- * behind that place says that the place was once on disk, this is corruption; otherwise it is the end, and what lies
- * behind is the torn rest of writes that were never acknowledged [D2].
+ * Scans the log's chain of records up to the first invalid one, without modifying any file. If a later valid record
+ * proves that this position had been synced, the log is corrupt. Otherwise the log ends there, and the rest is a torn
+ * tail of writes that were never acknowledged [D2].
  */
 public final class LogChain {
     static final int WINDOW = 1 << 20;
 
-    private final Consumer<String> reading;
+    private final Consumer<String> onFile;
     private final List<Boolean> validHeaders = new ArrayList<>();
     private final List<Long> records = new ArrayList<>();
     private long limit = Long.MAX_VALUE;
 
-    /** All segments there are. */
+    /** All segment files in the directory. */
     public final List<LogSegment> files = new ArrayList<>();
 
-    /** Those in use, the last one being where the log ends. */
+    /** The segments that contain records. The log ends in the last one. */
     public final List<LogSegment> segments = new ArrayList<>();
 
-    /** Whether the last segment is left and the next one has no record yet. */
+    /** Whether the last segment ends with a ROLL record and the next one is still empty. */
     boolean rolled;
 
-    /** Where the next record goes in the last segment. */
+    /** The offset of the next record in the last segment. */
     public long offset;
 
     int previousCrc;
@@ -46,28 +46,30 @@ public final class LogChain {
     long lastEpoch;
     public EpochRuns runs = new EpochRuns(0, 0);
 
-    /** Whether nothing unproven ends the log. */
+    /** Whether every entry is followed by a seal. */
     boolean sealed;
 
-    /** Proven to be on disk. */
+    /** The position up to which the log is proven to be synced. */
     long flushed;
 
-    /** Whether there is no rest of a record behind the end in the last segment. */
+    /** Whether the last segment has no torn record after the end of the log. */
     public boolean isClean = true;
 
-    /** The same of all segments behind it. */
+    /** Whether the segments after the end of the log are free of records too. */
     public boolean isRestClean = true;
 
     public LogChain() {
         this(path -> {});
     }
 
-    /** @param reading told each segment before it is read */
-    public LogChain(Consumer<String> reading) {
-        this.reading = reading;
+    /**
+     * @param onFile called before each segment is read
+     */
+    public LogChain(Consumer<String> onFile) {
+        this.onFile = onFile;
     }
 
-    /** Opens all segments; {@link #close} closes them. */
+    /** Opens all segments. The caller must {@link #close} them. */
     public void open(Disk disk, String directory) throws IOException {
         NavigableMap<Long, String> paths = new SegmentNames(disk, directory).paths();
         if (paths.isEmpty()) {
@@ -77,14 +79,14 @@ public final class LogChain {
         for (Map.Entry<Long, String> path : paths.entrySet()) {
             if (path.getKey() != expected) {
                 String missing = Segments.path(directory, Segments.name(expected, LogFiles.SUFFIX));
-                throw new CorruptionException(missing, 0, "it is missing, but later segments are there");
+                throw new CorruptionException(missing, 0, "the file is missing although later segments exist");
             }
             openFile(disk, path.getValue(), expected);
             expected++;
         }
     }
 
-    /** Opens the segments of a log in use once more, to read them beside its writer. */
+    /** Reopens the segments of a live log, to read them concurrently with its writer. */
     public void open(Disk disk, List<LogSegment> inUse) throws IOException {
         for (LogSegment segment : inUse) {
             openFile(disk, segment.path, segment.header.number());
@@ -105,7 +107,7 @@ public final class LogChain {
         SegmentHeader header = SegmentHeader.read(file);
         if (files.isEmpty()) {
             if (header == null || header.number() != number) {
-                throw new CorruptionException(path, 0, "its header is not valid");
+                throw new CorruptionException(path, 0, "invalid segment header");
             }
             add(path, file, header, true);
             return;
@@ -132,38 +134,38 @@ public final class LogChain {
         }
     }
 
-    /** Index of the first entry, had it one. */
+    /** Returns the index of the first entry, or of the next one if the log is empty. */
     public long firstIndex() {
         return segments.get(0).firstIndex;
     }
 
-    /** Entries in a segment in use. */
+    /** Returns the number of entries in a segment. */
     public long records(LogSegment segment) {
         return records.get(files.indexOf(segment));
     }
 
-    /** Bytes of a segment that hold records, the header among them. */
+    /** Returns the used length of a segment, including its header. */
     public long length(LogSegment segment) {
         return segment == segments.get(segments.size() - 1) ? offset : segment.header.size();
     }
 
-    /** Segments behind the end. */
+    /** Returns the segments after the end of the log. */
     public List<LogSegment> rest() {
         return files.subList(segments.size(), files.size());
     }
 
-    /** Some entries that were found whole, from an index on; at least one. */
+    /** Returns at least one verified entry, starting at the given index. */
     public List<LogEntry> entries(long fromIndex, int maxBytes) throws IOException {
         return LogScan.entries(segments, fromIndex, lastIndex + 1, maxBytes, WINDOW);
     }
 
-    /** Finds the end, and decides between torn tail and corruption. */
+    /** Finds the end of the log, and distinguishes a torn tail from corruption. */
     public void follow() throws IOException {
         scan();
-        judge();
+        checkTail();
     }
 
-    /** Follows a log that is being written, as far as a position up to which it is known to be whole. */
+    /** Scans a live log up to a position that is known to be completely written. */
     void followTo(long position) throws IOException {
         limit = position;
         scan();
@@ -173,22 +175,22 @@ public final class LogChain {
             throw new CorruptionException(
                     bad.path,
                     rolled ? LogSegment.FIRST_RECORD : offset,
-                    "no valid record, but the log was written up to position " + position);
+                    "invalid record, although the log was written up to position " + position);
         }
     }
 
     private void scan() throws IOException {
         for (int i = 0; i < files.size(); i++) {
             LogSegment segment = files.get(i);
-            if (!validHeaders.get(i)) { // it had its fsync before the segment got its name
-                throw new CorruptionException(segment.path, 0, "its header is not valid");
+            if (!validHeaders.get(i)) { // the header is synced before the segment gets its final name
+                throw new CorruptionException(segment.path, 0, "invalid segment header");
             }
-            reading.accept(segment.path);
+            onFile.accept(segment.path);
             RecordReader reader = segment.reader(WINDOW);
             long before = lastIndex;
             long at = LogSegment.FIRST_RECORD;
-            boolean left = false;
-            while (!left
+            boolean endsWithRoll = false;
+            while (!endsWithRoll
                     && segment.header.base() + at < limit
                     && reader.read(at)
                     && follows(reader, segment, at, i == 0)) {
@@ -196,16 +198,16 @@ public final class LogChain {
                 previousCrc = reader.crc();
                 flushed = Math.max(flushed, reader.flushed());
                 sealed = reader.kind() == Records.SEAL || (sealed && reader.kind() >= Records.START);
-                left = reader.kind() == Records.ROLL;
+                endsWithRoll = reader.kind() == Records.ROLL;
                 at += reader.size();
             }
             if (at == LogSegment.FIRST_RECORD) {
                 if (i == 0) {
-                    throw new CorruptionException(segment.path, at, "its first record is not valid");
+                    throw new CorruptionException(segment.path, at, "invalid first record");
                 }
-                return; // left, and the next one not yet begun
+                return; // rolled, but the next segment is still empty
             }
-            rolled = left;
+            rolled = endsWithRoll;
             offset = at;
             segments.add(segment);
             records.add(lastIndex - before);
@@ -246,7 +248,7 @@ public final class LogChain {
         return true;
     }
 
-    private void judge() throws IOException {
+    private void checkTail() throws IOException {
         LogSegment end = segments.get(segments.size() - 1);
         LogSegment next = rest().isEmpty() ? null : rest().get(0);
         String badFile = rolled && next != null ? next.path : end.path;
@@ -261,24 +263,27 @@ public final class LogChain {
         }
     }
 
-    /** Whether there is something of a record. A proof is one, so an empty rest is read once only. */
+    /**
+     * Returns whether the range contains a complete or torn record, and throws if one proves corruption. Proofs are
+     * records, so an empty range is read only once.
+     */
     private static boolean holdsRecord(LogSegment segment, long from, long badPosition, String badFile, long badOffset)
             throws IOException {
         RecordReader reader = segment.reader(WINDOW);
         if (!reader.holdsRecord(from)) {
             return false;
         }
-        refuseProof(reader.findProof(from, badPosition), segment, badPosition, badFile, badOffset);
+        failIfProven(reader.findProof(from, badPosition), segment, badPosition, badFile, badOffset);
         return true;
     }
 
-    private static void refuseProof(long proof, LogSegment where, long badPosition, String badFile, long badOffset) {
+    private static void failIfProven(long proof, LogSegment where, long badPosition, String badFile, long badOffset) {
         if (proof >= 0) {
             throw new CorruptionException(
                     badFile,
                     badOffset,
-                    "no valid record, but the one at offset " + proof + " of " + where
-                            + " says that the log was once on disk beyond position " + badPosition);
+                    "invalid record, although the record at offset " + proof + " of " + where
+                            + " proves that the log had been synced past position " + badPosition);
         }
     }
 }

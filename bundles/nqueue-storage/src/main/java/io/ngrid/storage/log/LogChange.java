@@ -3,7 +3,7 @@ package io.ngrid.storage.log;
 import io.ngrid.storage.log.TailCache.Slot;
 import java.util.List;
 
-/** A change of the log that is staged, and not carried out yet. */
+/** A staged change to the log that has not been written yet. */
 sealed interface LogChange {
     record Append(long ticket, List<Slot> slots) implements LogChange {}
 

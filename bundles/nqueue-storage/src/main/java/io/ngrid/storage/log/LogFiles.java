@@ -21,45 +21,47 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes and deletes segment files of the changelog. A segment is filled with zeros under another name, with an fsync, and only
- * then gets its own; so a {@code .log} file always has a valid header and its whole size. One spare is made ahead, in
- * steps, so that no flush waits long for it. A segment that leaves the log is kept to be used again instead of zeros: its old
- * records name other positions, so none of them counts.
+ * Creates, recycles and deletes log segment files. A segment is zero-filled and synced under a temporary name and then
+ * renamed, so a {@code .log} file always has a valid header and its full size. One spare segment is preallocated
+ * incrementally, so that flushes do not wait long for it. Compacted segments are recycled without zero-filling: their
+ * stale records are ignored because the positions in them do not match.
  */
 public final class LogFiles {
     public static final String SUFFIX = ".log";
     static final String UNFINISHED = ".new";
-    private static final String LEFT = "left-";
+    private static final String RECYCLED_PREFIX = "left-";
 
-    /** So many segments leave the log together when a checkpoint takes long. */
-    private static final int MOST_LEFT = 3;
+    /** Maximum number of segments kept for recycling. A slow checkpoint can release this many together. */
+    private static final int MAX_RECYCLED = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogFiles.class);
     private static final int PAGE = 4096;
     private static final long MIN_STEP = 1 << 20;
-    private static final long FSYNC_EVERY = 8 << 20;
+    private static final long FSYNC_INTERVAL_BYTES = 8 << 20;
     private static final int STEPS_AFTER_FAILURE = 256;
 
-    /** Segments on a small disk are so many times smaller: they go sooner, and the spare takes less. */
-    private static final int SMALLER = 8;
+    /** Segments shrink by this factor on a nearly full disk, so they are released sooner and the spare is smaller. */
+    private static final int LOW_SPACE_DIVISOR = 8;
 
     private final Disk disk;
     private final String directory;
     private final long seed;
     private final long segmentBytes;
 
-    /** Every open segment, so that {@link #close} also finds those that a failed step has left behind. */
+    /** All open segment files, so that {@link #close} also closes those left by a failed operation. */
     private final Set<DiskFile> open = new HashSet<>();
 
-    private volatile boolean saving;
+    private volatile boolean lowSpace;
     private volatile @Nullable LogSegment spare;
     private @Nullable LogSegment unfinished;
-    private volatile List<LogSegment> left = List.of(); // by the log, to be used again
+    private volatile List<LogSegment> recycled = List.of();
     private long filled;
     private long forced;
-    private int skip;
+    private int stepsToSkip;
 
-    /** @param inUse the open segments of the log; {@link #close} closes them too */
+    /**
+     * @param inUse the log's open segments, which {@link #close} also closes
+     */
     LogFiles(
             Disk disk,
             String directory,
@@ -78,13 +80,13 @@ public final class LogFiles {
         }
     }
 
-    /** Makes some progress with the segment to follow another one. No space is no failure [D3]: it is tried again. */
+    /** Preallocates another part of the next segment. Lack of space is not fatal [D3] and is retried later. */
     void prepare(LogSegment current, long writtenBytes) {
         if (spare != null) {
             return;
         }
-        if (skip > 0) {
-            skip--;
+        if (stepsToSkip > 0) {
+            stepsToSkip--;
             return;
         }
         try {
@@ -94,15 +96,15 @@ public final class LogFiles {
                     "event=preallocation_failed directory={} reason=\"{}\"",
                     directory,
                     Printable.message(e.getMessage()));
-            skip = STEPS_AFTER_FAILURE;
+            stepsToSkip = STEPS_AFTER_FAILURE;
             abandon();
         }
     }
 
     /**
-     * The segment to follow another one, with room for a record of some size.
+     * Returns the next segment, large enough for a record of the given size.
      *
-     * @throws NoSpaceException if it could not be made; nothing has changed
+     * @throws NoSpaceException if the segment could not be created; the log is unchanged
      */
     LogSegment next(LogSegment current, long recordBytes) throws IOException {
         long needed = SegmentHeader.BYTES + 2L * Records.HEADER + recordBytes;
@@ -128,37 +130,37 @@ public final class LogFiles {
         return ready;
     }
 
-    /** Whether there is little space, so that less of it is to be taken ahead. Any thread. */
-    void save(boolean little) {
-        saving = little;
+    /** Enables or disables low-space mode, which preallocates less. Thread-safe. */
+    void save(boolean enabled) {
+        lowSpace = enabled;
     }
 
     boolean isSaving() {
-        return saving;
+        return lowSpace;
     }
 
-    /** Size of the next segment, unless a record needs a larger one. Any thread. */
+    /** Returns the size of the next segment, unless a record requires a larger one. Thread-safe. */
     long nextBytes() {
-        return saving ? (segmentBytes / SMALLER + PAGE - 1) / PAGE * PAGE : segmentBytes;
+        return lowSpace ? (segmentBytes / LOW_SPACE_DIVISOR + PAGE - 1) / PAGE * PAGE : segmentBytes;
     }
 
-    /** Deletes spares that take more than there is to spare now. */
+    /** In low-space mode, deletes an oversized spare and all recyclable segments. */
     void shrinkSpare() throws IOException {
-        if (!saving) {
+        if (!lowSpace) {
             return;
         }
-        LogSegment made = spare == null ? unfinished : spare;
-        if (made != null && made.header.size() > nextBytes()) {
+        LogSegment next = spare == null ? unfinished : spare;
+        if (next != null && next.header.size() > nextBytes()) {
             dropSpare();
         }
-        List<LogSegment> old = left;
-        left = List.of();
+        List<LogSegment> old = recycled;
+        recycled = List.of();
         for (LogSegment segment : old) {
             delete(segment);
         }
     }
 
-    /** Deletes the spare, ready or not. */
+    /** Deletes the spare segment, even if it is only partly allocated. */
     void dropSpare() throws IOException {
         if (unfinished != null) {
             abandon();
@@ -170,26 +172,26 @@ public final class LogFiles {
         }
     }
 
-    /** Takes a segment out of the log, durably, and keeps it if it can be used again. Nobody may read it any more. */
+    /** Durably removes a segment from the log and keeps its file for reuse if possible. It must have no readers. */
     void leave(LogSegment segment) throws IOException {
-        if (saving || left.size() == MOST_LEFT || segment.header.size() != segmentBytes) {
+        if (lowSpace || recycled.size() == MAX_RECYCLED || segment.header.size() != segmentBytes) {
             delete(segment);
             return;
         }
-        String kept = Segments.path(directory, LEFT + segment.header.number() + UNFINISHED);
+        String kept = Segments.path(directory, RECYCLED_PREFIX + segment.header.number() + UNFINISHED);
         StorageFailures.rename(disk, directory, segment.path, kept);
-        left = Stream.concat(left.stream(), Stream.of(new LogSegment(kept, segment.file, segment.header)))
+        recycled = Stream.concat(recycled.stream(), Stream.of(new LogSegment(kept, segment.file, segment.header)))
                 .toList();
     }
 
-    /** Deletes a segment, durably. */
+    /** Durably deletes a segment. */
     void delete(LogSegment segment) throws IOException {
         close(segment);
         disk.delete(segment.path);
         StorageFailures.forceDirectory(disk, directory);
     }
 
-    /** Cuts a segment, durably, and fills it with zeros again. */
+    /** Durably truncates a segment and refills it with zeros. */
     static void cut(LogSegment segment, long offset) throws IOException {
         segment.file.truncate(offset);
         StorageFailures.force(segment.file, segment.path);
@@ -204,7 +206,7 @@ public final class LogFiles {
     long spareBytes() {
         LogSegment ready = spare;
         return (ready == null ? 0 : ready.header.size())
-                + left.stream().mapToLong(segment -> segment.header.size()).sum();
+                + recycled.stream().mapToLong(segment -> segment.header.size()).sum();
     }
 
     void close() throws IOException {
@@ -220,43 +222,43 @@ public final class LogFiles {
     }
 
     /**
-     * Makes the first segment of a log, in one durable step; it begins with a {@code START} record. It is small: a cluster
-     * waits for it while it forms, on a busy disk a second for the whole size.
+     * Atomically creates the first segment of a log, containing a {@code START} record. The segment is small because
+     * cluster formation waits for it, and a full-size one can take a second on a busy disk.
      */
-    static void createFirst(Disk disk, String directory, long seed, long segmentBytes, LogPosition behind)
+    static void createFirst(Disk disk, String directory, long seed, long segmentBytes, LogPosition previous)
             throws IOException {
         LogFiles files = new LogFiles(disk, directory, seed, segmentBytes, List.of(), null);
         try {
-            files.writeFirst(behind);
+            files.writeFirst(previous);
         } finally {
             files.close();
         }
     }
 
-    private void writeFirst(LogPosition behind) throws IOException {
+    private void writeFirst(LogPosition previous) throws IOException {
         long size = (Math.min(segmentBytes, MIN_STEP) + PAGE - 1) / PAGE * PAGE;
         LogSegment first = begin(new SegmentHeader(0, seed, 1, 0, size));
         Segments.fillWithZeros(first.file, SegmentHeader.BYTES, size);
         RecordWriter writer =
                 new RecordWriter(ByteBuffer.allocate(Records.HEADER), seed, first.file, 0, LogSegment.FIRST_RECORD, 0);
-        writer.add(Records.START, behind.epoch(), behind.index(), 0, 0, new byte[0]);
+        writer.add(Records.START, previous.epoch(), previous.index(), 0, 0, new byte[0]);
         writer.drain();
         filled = size;
         finish(first);
     }
 
     private LogSegment begin(LogSegment current, long size) throws IOException {
-        LogSegment begun = unfinished;
-        if (begun == null) {
-            begun = begin(new SegmentHeader(0, seed, current.header.number() + 1, current.end(), size));
+        LogSegment segment = unfinished;
+        if (segment == null) {
+            segment = begin(new SegmentHeader(0, seed, current.header.number() + 1, current.end(), size));
         }
-        return begun;
+        return segment;
     }
 
     private LogSegment begin(SegmentHeader header) throws IOException {
-        if (!left.isEmpty() && left.get(0).header.size() == header.size()) {
-            LogSegment old = left.get(0);
-            left = List.copyOf(left.subList(1, left.size()));
+        if (!recycled.isEmpty() && recycled.get(0).header.size() == header.size()) {
+            LogSegment old = recycled.get(0);
+            recycled = List.copyOf(recycled.subList(1, recycled.size()));
             unfinished = new LogSegment(old.path, old.file, header);
             filled = header.size();
             forced = filled;
@@ -264,12 +266,12 @@ public final class LogFiles {
         }
         String path = Segments.path(directory, Segments.name(header.number(), UNFINISHED));
         disk.delete(path);
-        LogSegment begun = new LogSegment(path, disk.open(path, true), header);
-        open.add(begun.file);
-        unfinished = begun;
+        LogSegment segment = new LogSegment(path, disk.open(path, true), header);
+        open.add(segment.file);
+        unfinished = segment;
         filled = SegmentHeader.BYTES;
         forced = 0;
-        return begun;
+        return segment;
     }
 
     private void fill(LogSegment segment, long step) throws IOException {
@@ -278,7 +280,7 @@ public final class LogFiles {
         filled = to;
         if (filled == segment.header.size()) {
             finish(segment);
-        } else if (filled - forced >= FSYNC_EVERY) {
+        } else if (filled - forced >= FSYNC_INTERVAL_BYTES) {
             StorageFailures.force(segment.file, segment.path);
             forced = filled;
         }
@@ -294,14 +296,14 @@ public final class LogFiles {
     }
 
     private void abandon() {
-        LogSegment begun = unfinished;
+        LogSegment segment = unfinished;
         unfinished = null;
-        if (begun != null) {
+        if (segment != null) {
             try {
-                close(begun);
-                disk.delete(begun.path);
+                close(segment);
+                disk.delete(segment.path);
             } catch (IOException e) {
-                LOG.warn("event=cleanup_failed file={} reason=\"{}\"", begun.path, Printable.message(e.getMessage()));
+                LOG.warn("event=cleanup_failed file={} reason=\"{}\"", segment.path, Printable.message(e.getMessage()));
             }
         }
     }

@@ -16,103 +16,106 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out staged changes of the log, with one fsync for all entries, and seals the log when there is a pause. Entries for
- * which there is no space wait [D3]. Log-writer thread only, unless it says otherwise.
+ * Writes staged changes to the log with one fsync per batch, and seals the log when it is idle. If the disk is full,
+ * entries stay pending [D3]. Log-writer thread only, unless a method is marked otherwise.
  */
 final class LogFlush {
     private static final long SEAL_AFTER_NANOS = 1_000_000_000L;
-    private static final long NO_SPACE_PAUSE_NANOS = 500_000_000L;
+    private static final long STALL_RETRY_NANOS = 500_000_000L;
     private static final Logger LOG = LoggerFactory.getLogger(LogFlush.class);
 
-    /** An entry to write, and the ticket of the change that it belongs to. */
+    /** An entry to write, with the ticket of the change it belongs to. */
     record Waiting(long ticket, Slot slot) {}
 
     /**
-     * What became of the entries.
+     * The outcome of a flush.
      *
-     * @param written on disk now
-     * @param left without space, to be staged again
-     * @param droppedBytes length of those that were cut before they were written
+     * @param written the entries that were written
+     * @param remaining the entries that did not fit and must be staged again
+     * @param droppedBytes the size of the entries that were truncated before being written
      */
     record Result(List<Waiting> written, List<Waiting> left, long droppedBytes) {}
 
     private final String root;
     private final LogFiles files;
     private final LogWriter writer;
-    private final BooleanSupplier reserve;
+    private final BooleanSupplier releaseReserve;
     private final Object cutting = new Object();
-    private long cuts; // guarded by it
-    private int readers; // guarded by it
+    private long cuts; // guarded by truncationLock
+    private int readers; // guarded by truncationLock
     private long durableTicket;
-    private long carriedOutTicket; // beyond the durable one while entries wait for space
+    private long processedTicket; // ahead of durableTicket while the log is stalled
     private boolean sealed = true;
     private long sealDueNanos;
     private long retryNanos;
-    private boolean toldStalled;
+    private boolean stallLogged;
     private volatile boolean stalled;
     private volatile @Nullable Shortage shortage;
     private volatile long endPosition;
     private volatile FlushStats figures = new FlushStats(0, 0, 0, 0, 0);
 
     /**
-     * @param root where the disk is, for messages
-     * @param reserve makes room when there is none; false if it cannot
+     * @param root the disk's location, used in messages
+     * @param releaseReserve frees reserved space when the disk is full; returns false if there is none
      */
-    LogFlush(String root, LogFiles files, LogWriter writer, BooleanSupplier reserve) {
+    LogFlush(String root, LogFiles files, LogWriter writer, BooleanSupplier releaseReserve) {
         this.root = root;
         this.files = files;
         this.writer = writer;
-        this.reserve = reserve;
+        this.releaseReserve = releaseReserve;
         this.endPosition = writer.position();
     }
 
-    /** Held while files of the log go or get shorter, and while their reader opens them. Any thread. */
+    /** Returns the lock held while segments are deleted or truncated, and while a reader opens them. */
     Object cutting() {
         return cutting;
     }
 
-    /** How often the log was cut. Holds {@link #cutting}. */
+    /** Returns the number of truncations so far. Requires {@link #truncationLock}. */
     long cuts() {
         return cuts;
     }
 
-    /** Somebody begins, or ends, to read files of the log: until then none is used again. Holds {@link #cutting}. */
-    void reading(boolean begins) {
-        readers += begins ? 1 : -1;
+    /**
+     * Registers or unregisters a reader. No segment is recycled while one is registered. Requires
+     * {@link #truncationLock}.
+     */
+    void reading(boolean active) {
+        readers += active ? 1 : -1;
     }
 
-    /** Position behind the last record that is written. Any thread. */
+    /** Returns the position after the last written record. Thread-safe. */
     long endPosition() {
         return endPosition;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     FlushStats figures() {
         return figures;
     }
 
-    /** Whether entries wait for space. Any thread. */
+    /** Returns whether entries are waiting for disk space. Thread-safe. */
     boolean isStalled() {
         return stalled;
     }
 
-    /** Why entries wait, if they do. Any thread. */
+    /** Returns the cause of the stall, if any. Thread-safe. */
     @Nullable
     Shortage shortage() {
         return stalled ? shortage : null;
     }
 
-    /** Whether entries wait for space, and it is too early to try again. */
+    /** Returns whether the log is stalled and the next retry is not yet due. */
     boolean isWaiting(long nowNanos) {
         return stalled && nowNanos - retryNanos < 0;
     }
 
-    /** Up to this ticket everything is on disk. */
+    /** Returns the ticket up to which all changes are durable. */
     long durableTicket() {
         return durableTicket;
     }
 
-    /** When there is something to do without a change; {@link Long#MAX_VALUE} for never. */
+    /** Returns when the next retry or seal is due, or {@link Long#MAX_VALUE} if none is. */
     long nextNanos() {
         if (stalled) {
             return retryNanos;
@@ -121,39 +124,39 @@ final class LogFlush {
     }
 
     Result carryOut(List<LogChange> changes, long nowNanos) throws IOException {
-        List<Waiting> waiting = new ArrayList<>();
+        List<Waiting> pending = new ArrayList<>();
         long firstKept = 0;
-        long ticket = carriedOutTicket;
+        long ticket = processedTicket;
         long bytes = 0;
-        boolean cut = false;
+        boolean truncated = false;
         for (LogChange change : changes) {
             if (change instanceof LogChange.Append append) {
-                append.slots().forEach(slot -> waiting.add(new Waiting(append.ticket(), slot)));
+                append.slots().forEach(slot -> pending.add(new Waiting(append.ticket(), slot)));
                 bytes += append.slots().stream().mapToLong(s -> s.entry.size()).sum();
                 ticket = Math.max(ticket, append.ticket());
-            } else if (change instanceof LogChange.Cut gone) {
-                waiting.removeIf(next -> next.slot.entry.index() >= gone.fromIndex());
-                if (gone.fromIndex() <= writer.lastIndex()) {
-                    cut(gone.fromIndex());
-                    cut = true;
+            } else if (change instanceof LogChange.Cut truncation) {
+                pending.removeIf(next -> next.slot.entry.index() >= truncation.fromIndex());
+                if (truncation.fromIndex() <= writer.lastIndex()) {
+                    truncate(truncation.fromIndex());
+                    truncated = true;
                 }
-                ticket = gone.ticket();
+                ticket = truncation.ticket();
             } else if (change instanceof LogChange.Compact compact) {
                 firstKept = compact.firstIndex();
             }
         }
-        long droppedBytes = bytes - size(waiting);
+        long droppedBytes = bytes - size(pending);
         stalled = false;
-        int count = waiting.isEmpty() ? 0 : write(waiting, nowNanos);
-        if (count > 0 || cut) {
+        int count = pending.isEmpty() ? 0 : write(pending, nowNanos);
+        if (count > 0 || truncated) {
             sealed = false;
             sealDueNanos = nowNanos + SEAL_AFTER_NANOS;
         } else if (!stalled && !sealed && nowNanos - sealDueNanos >= 0) {
             seal(nowNanos);
         }
-        List<Waiting> written = waiting.subList(0, count);
-        List<Waiting> left = waiting.subList(count, waiting.size());
-        carriedOutTicket = ticket;
+        List<Waiting> written = pending.subList(0, count);
+        List<Waiting> left = pending.subList(count, pending.size());
+        processedTicket = ticket;
         durableTicket = left.isEmpty() ? ticket : left.get(0).ticket - 1;
         endPosition = writer.position();
         if (firstKept > 0) {
@@ -165,9 +168,9 @@ final class LogFlush {
         if (count > 0 && !stalled) {
             writer.prepare(size(written));
         }
-        if (toldStalled && !stalled) {
-            toldStalled = false;
-            LOG.info("event=space_found directory={}: the log goes on", root);
+        if (stallLogged && !stalled) {
+            stallLogged = false;
+            LOG.info("event=space_found directory={}: log writes have resumed", root);
         }
         return new Result(written, left, droppedBytes);
     }
@@ -176,7 +179,7 @@ final class LogFlush {
         return entries.stream().mapToLong(next -> next.slot.entry.size()).sum();
     }
 
-    private void cut(long fromIndex) throws IOException {
+    private void truncate(long fromIndex) throws IOException {
         synchronized (cutting) {
             cuts++;
             writer.cut(fromIndex);
@@ -184,27 +187,27 @@ final class LogFlush {
         }
     }
 
-    /** Returns how many were written; all of them, unless there is no space for another segment [D3]. */
-    private int write(List<Waiting> waiting, long nowNanos) throws IOException {
+    /** Returns the number of entries written: all of them, unless the next segment cannot be created [D3]. */
+    private int write(List<Waiting> pending, long nowNanos) throws IOException {
         long before = writer.position();
         int written = 0;
-        while (written < waiting.size() && append(waiting.get(written).slot.entry, nowNanos)) {
+        while (written < pending.size() && append(pending.get(written).slot.entry, nowNanos)) {
             written++;
         }
         if (written == 0) {
             return 0;
         }
         writer.write();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         writer.force();
-        long took = System.nanoTime() - begun;
+        long elapsedNanos = System.nanoTime() - startNanos;
         FlushStats f = figures;
         figures = new FlushStats(
                 f.forces() + 1,
                 f.entries() + written,
                 f.bytes() + writer.position() - before,
-                took,
-                Math.max(f.maxForceNanos(), took));
+                elapsedNanos,
+                Math.max(f.maxForceNanos(), elapsedNanos));
         return written;
     }
 
@@ -213,7 +216,7 @@ final class LogFlush {
             writer.append(entry);
             return true;
         } catch (NoSpaceException e) {
-            if (e.needsSpace() && reserve.getAsBoolean()) {
+            if (e.needsSpace() && releaseReserve.getAsBoolean()) {
                 return append(entry, nowNanos);
             }
             stall(e, nowNanos);
@@ -226,7 +229,7 @@ final class LogFlush {
             writer.seal();
             sealed = true;
         } catch (NoSpaceException e) {
-            if (e.needsSpace() && reserve.getAsBoolean()) { // a leader may refuse writes while its log is stalled
+            if (e.needsSpace() && releaseReserve.getAsBoolean()) { // a leader may reject writes while its log is stalled
                 seal(nowNanos);
             } else {
                 stall(e, nowNanos);
@@ -235,9 +238,9 @@ final class LogFlush {
     }
 
     /**
-     * When the log is closed. Without the seal it is as whole as after a crash.
+     * Seals the log on close. Without the seal the log is still consistent, as it is after a crash.
      *
-     * @throws StorageException if an fsync fails: the node must not reopen the log then [D1]
+     * @throws StorageException if an fsync fails, in which case the node must not reopen the log [D1]
      */
     void sealEnd() {
         if (sealed) {
@@ -252,16 +255,16 @@ final class LogFlush {
     }
 
     private void stall(NoSpaceException e, long nowNanos) {
-        if (!toldStalled) {
+        if (!stallLogged) {
             LOG.warn(
-                    "event={} directory={} reason=\"{}\": nothing more is acknowledged until the shortage ends",
+                    "event={} directory={} reason=\"{}\": no writes are acknowledged until the shortage ends",
                     e.needsSpace() ? "no_space" : "log_stalled",
                     root,
                     Printable.message(e.getMessage()));
         }
-        toldStalled = true;
+        stallLogged = true;
         shortage = Shortage.of(e);
         stalled = true;
-        retryNanos = nowNanos + NO_SPACE_PAUSE_NANOS;
+        retryNanos = nowNanos + STALL_RETRY_NANOS;
     }
 }

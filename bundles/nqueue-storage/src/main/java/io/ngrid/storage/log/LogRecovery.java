@@ -9,14 +9,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the end of a changelog after any crash, by its {@link LogChain}, and makes it as a writer wants it. */
+/** Recovers the log after a crash: finds its end with a {@link LogChain} and prepares the files for appending. */
 public final class LogRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
     private final Disk disk;
     private final String directory;
 
-    /** What was found. */
     final LogChain chain = new LogChain();
 
     @Nullable
@@ -37,7 +36,7 @@ public final class LogRecovery {
             recovery.chain.open(disk, directory);
             recovery.chain.follow();
             names.deleteObsolete();
-            recovery.settle();
+            recovery.repairTail();
             done = true;
             return recovery;
         } finally {
@@ -48,7 +47,7 @@ public final class LogRecovery {
     }
 
     private void prepare() throws IOException {
-        StorageFailures.forceDirectory(disk, directory); // a killed process may have left names in the page cache only
+        StorageFailures.forceDirectory(disk, directory); // a killed process may have left directory entries unsynced
         for (String name : disk.list(directory)) {
             if (name.endsWith(LogFiles.UNFINISHED) && Segments.isNumbered(name)) {
                 disk.delete(Segments.path(directory, name));
@@ -56,14 +55,14 @@ public final class LogRecovery {
         }
     }
 
-    private void settle() throws IOException {
-        List<LogSegment> rest = chain.rest();
-        if (chain.isClean && chain.isRestClean && rest.size() == 1) {
-            spare = rest.get(0);
+    private void repairTail() throws IOException {
+        List<LogSegment> trailing = chain.rest();
+        if (chain.isClean && chain.isRestClean && trailing.size() == 1) {
+            spare = trailing.get(0);
         } else {
-            for (int i = rest.size() - 1; i >= 0; i--) { // last first: any crash leaves a log without gaps
-                rest.get(i).file.close();
-                disk.delete(rest.get(i).path);
+            for (int i = trailing.size() - 1; i >= 0; i--) { // newest first, so that a crash leaves no gap
+                trailing.get(i).file.close();
+                disk.delete(trailing.get(i).path);
                 StorageFailures.forceDirectory(disk, directory);
             }
         }
@@ -75,7 +74,7 @@ public final class LogRecovery {
         rewriteUnproven();
     }
 
-    /** What is proven is on disk; nothing says so of the rest. */
+    /** Rewrites and syncs everything after the last position that is proven to be on disk. */
     private void rewriteUnproven() throws IOException {
         List<LogSegment> segments = chain.segments;
         long end = segments.get(segments.size() - 1).header.base() + chain.offset;

@@ -9,14 +9,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads entries of the log from disk, at their positions; each is checked again. */
+/** Reads log entries from disk and verifies their checksums. */
 final class LogScan {
     private LogScan() {}
 
-    /**
-     * @param fromIndex first entry
-     * @param endIndex behind the last entry allowed
-     */
+    /** Reads entries in {@code [fromIndex, endIndex)}, up to {@code maxBytes} but at least one. */
     static List<LogEntry> entries(
             List<LogSegment> segments, long fromIndex, long endIndex, int maxBytes, int windowBytes)
             throws IOException {
@@ -29,7 +26,7 @@ final class LogScan {
         long size = 0;
         while (next < endIndex) {
             if (!reader.read(offset)) {
-                throw new CorruptionException(segment.path, offset, "no valid record where entry " + next + " was");
+                throw new CorruptionException(segment.path, offset, "invalid record while reading entry " + next);
             }
             offset += reader.size();
             if (reader.kind() == Records.ROLL) {
@@ -46,7 +43,7 @@ final class LogScan {
                 next++;
             } else if (reader.kind() < Records.START && reader.index() > next) {
                 throw new CorruptionException(
-                        segment.path, offset, "entry " + reader.index() + " where " + next + " was");
+                        segment.path, offset, "found entry " + reader.index() + ", expected " + next);
             }
         }
         return found;

@@ -5,7 +5,7 @@ import io.ngrid.storage.file.OffsetIndex;
 import io.ngrid.storage.file.RecordReader;
 import io.ngrid.storage.file.SegmentHeader;
 
-/** A segment of the changelog, open. Its file and header never change; what it holds is the log writer's to say. */
+/** An open log segment. Its file and header are immutable; the log writer tracks how much of it is in use. */
 public final class LogSegment {
     /** Offset of the {@code START} record. */
     static final long FIRST_RECORD = SegmentHeader.BYTES;
@@ -15,7 +15,7 @@ public final class LogSegment {
     public final SegmentHeader header;
     final OffsetIndex offsets = new OffsetIndex();
 
-    /** Index of its first entry, had it one; fixed once the segment is in use. */
+    /** The index that its first entry has or will have. Constant once the segment is in use. */
     volatile long firstIndex;
 
     LogSegment(String path, DiskFile file, SegmentHeader header) {

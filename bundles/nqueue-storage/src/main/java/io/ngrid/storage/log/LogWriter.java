@@ -11,13 +11,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Brings changes of the log to disk. Log-writer thread only, {@link #segments} apart. */
+/** Writes log changes to disk. Log-writer thread only, unless a method is marked thread-safe. */
 final class LogWriter {
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
     private static final int WINDOW = 64 << 10;
 
     private final LogFiles files;
-    private final boolean forcing;
+    private final boolean syncEveryFlush;
     private final RecordWriter records;
     private final List<LogSegment> dirty = new ArrayList<>();
     private volatile List<LogSegment> segments;
@@ -26,32 +26,32 @@ final class LogWriter {
     private long lastEpoch;
     private long flushed;
 
-    LogWriter(LogFiles files, Durability durability, LogChain found) throws IOException {
+    LogWriter(LogFiles files, Durability durability, LogChain chain) throws IOException {
         this.files = files;
-        this.forcing = durability == Durability.FSYNC;
-        this.segments = List.copyOf(found.segments);
+        this.syncEveryFlush = durability == Durability.FSYNC;
+        this.segments = List.copyOf(chain.segments);
         this.current = segments.get(segments.size() - 1);
-        this.lastIndex = found.lastIndex;
-        this.lastEpoch = found.lastEpoch;
-        this.flushed = found.flushed;
+        this.lastIndex = chain.lastIndex;
+        this.lastEpoch = chain.lastEpoch;
+        this.flushed = chain.flushed;
         this.records = new RecordWriter(
                 ByteBuffer.allocate(RecordWriter.BUFFER),
                 current.header.seed(),
                 current.file,
                 current.header.base(),
-                found.offset,
-                found.previousCrc);
-        if (found.rolled) {
-            enter(files.next(current, 0));
+                chain.offset,
+                chain.previousCrc);
+        if (chain.rolled) {
+            startSegment(files.next(current, 0));
             write();
         }
-        if (!found.sealed) {
+        if (!chain.sealed) {
             seal();
         }
         forceAll();
     }
 
-    /** Segments in use, rising. Any thread. */
+    /** Returns the segments in use, oldest first. Thread-safe. */
     List<LogSegment> segments() {
         return segments;
     }
@@ -60,24 +60,24 @@ final class LogWriter {
         return lastIndex;
     }
 
-    /** Position behind the last record. */
+    /** Returns the position after the last record. */
     long position() {
         return records.position();
     }
 
     void append(LogEntry entry) throws IOException {
         if (entry.index() != lastIndex + 1) {
-            throw new IllegalStateException("entry " + entry + " behind " + lastIndex);
+            throw new IllegalStateException("entry " + entry + " cannot follow " + lastIndex);
         }
         byte[] payload = entry.payload();
-        makeRoom(Records.size(payload.length));
+        ensureSpace(Records.size(payload.length));
         current.offsets.note(entry.index(), records.offset());
         records.add(entry.kind().code(), entry.epoch(), entry.index(), entry.time(), flushed, payload);
         lastIndex = entry.index();
         lastEpoch = entry.epoch();
     }
 
-    /** Hands what is appended to the operating system. */
+    /** Hands the appended records to the operating system. */
     void write() throws IOException {
         records.drain();
         if (!dirty.contains(current)) {
@@ -85,9 +85,9 @@ final class LogWriter {
         }
     }
 
-    /** Makes what is written durable [R1]; only what had its fsync may be called flushed in later records. */
+    /** Syncs the written records [R1]. Later records may report as flushed only what has really been synced. */
     void force() throws IOException {
-        if (forcing) {
+        if (syncEveryFlush) {
             forceAll();
         } else {
             current.file.checkPresent();
@@ -95,42 +95,42 @@ final class LogWriter {
     }
 
     /**
-     * Makes a written entry durable, and all before it; segments that were left are so already. Any thread, but not for an
-     * entry that may be cut.
+     * Syncs the log up to a written entry; earlier segments are already synced. Thread-safe, provided that the entry
+     * cannot be truncated concurrently.
      */
     void forceUpTo(long index) {
-        if (!forcing) {
+        if (!syncEveryFlush) {
             LogSegment segment = segmentOf(segments, index);
             StorageFailures.force(segment.file, segment.path);
         }
     }
 
-    /** Appends a proof for all before it. */
+    /** Appends a record that proves all earlier ones were synced. */
     void seal() throws IOException {
-        makeRoom(Records.HEADER);
+        ensureSpace(Records.HEADER);
         write();
         forceAll();
-        records.add(Records.SEAL, lastEpoch, lastIndex, 0, flushed, NOTHING);
+        records.add(Records.SEAL, lastEpoch, lastIndex, 0, flushed, EMPTY);
         write();
         forceAll();
     }
 
     /**
-     * The last record: a proof for all before it. It is bounded in what it does: no segment is made for it, and it is not
-     * made durable, as a seal that a power cut takes is none. Where there is no room for a seal, there is for a {@code ROLL}.
+     * Appends the final seal on close, with bounded work. The record is not synced, since losing it is harmless. No
+     * segment is created either: if a seal does not fit, the space reserved for a {@code ROLL} is used.
      */
     void sealEnd() throws IOException {
         if (flushed < records.position()) { // with durability "os"
             forceAll();
         }
         boolean fits = records.offset() + 2L * Records.HEADER <= current.header.size();
-        records.add(fits ? Records.SEAL : Records.ROLL, lastEpoch, lastIndex, 0, flushed, NOTHING);
+        records.add(fits ? Records.SEAL : Records.ROLL, lastEpoch, lastIndex, 0, flushed, EMPTY);
         records.drain();
     }
 
     /**
-     * Cuts the tail [R3]: later segments go, last first, then this one is cut. Every state between is a shorter log or the
-     * old one.
+     * Truncates the tail [R3]. Deletes later segments, newest first, and then truncates the one that holds the entry,
+     * so every intermediate state is a prefix of the old log.
      */
     void cut(long fromIndex) throws IOException {
         files.dropSpare();
@@ -138,8 +138,8 @@ final class LogWriter {
         while (current != segment) {
             dirty.remove(current);
             files.delete(current);
-            List<LogSegment> left = segments.subList(0, segments.size() - 1);
-            segments = List.copyOf(left);
+            List<LogSegment> remaining = segments.subList(0, segments.size() - 1);
+            segments = List.copyOf(remaining);
             current = segments.get(segments.size() - 1);
         }
         long epoch = 0;
@@ -162,34 +162,34 @@ final class LogWriter {
     }
 
     /**
-     * Takes out the segments before the one that holds an entry, first first: any crash leaves a log without gaps.
+     * Removes the segments before the one that holds the given entry, oldest first so that a crash leaves no gap.
      *
-     * @param read whether somebody may be reading them, so that their files must not be used again
+     * @param hasReaders whether the segments may have readers, in which case they must not be recycled
      */
-    void compact(long firstIndex, boolean read) throws IOException {
+    void compact(long firstIndex, boolean hasReaders) throws IOException {
         if (segments.size() > 1 && segments.get(1).firstIndex <= firstIndex) {
-            forceAll(); // the segment that becomes the first has to have a first record
+            forceAll(); // the START record of the new first segment must be durable
         }
         while (segments.size() > 1 && segments.get(1).firstIndex <= firstIndex) {
-            LogSegment gone = segments.get(0);
+            LogSegment oldest = segments.get(0);
             segments = List.copyOf(segments.subList(1, segments.size()));
-            dirty.remove(gone);
-            if (read) {
-                files.delete(gone);
+            dirty.remove(oldest);
+            if (hasReaders) {
+                files.delete(oldest);
             } else {
-                files.leave(gone);
+                files.leave(oldest);
             }
         }
     }
 
-    /** Makes some progress with the next segment, so that no flush waits long for it. */
+    /** Preallocates part of the next segment once the current one is half full. */
     void prepare(long writtenBytes) {
         if (records.offset() > current.header.size() / 2) {
             files.prepare(current, writtenBytes);
         }
     }
 
-    /** The segment in which an entry lies, or would. */
+    /** Returns the segment that holds, or would hold, the given entry. */
     static LogSegment segmentOf(List<LogSegment> segments, long index) {
         int at = segments.size() - 1;
         while (at > 0 && segments.get(at).firstIndex > index) {
@@ -198,27 +198,27 @@ final class LogWriter {
         return segments.get(at);
     }
 
-    private void makeRoom(long size) throws IOException {
+    private void ensureSpace(long size) throws IOException {
         if (records.offset() + size + Records.HEADER <= current.header.size()) {
             return;
         }
-        LogSegment next = files.next(current, size); // without space nothing has changed [D3]
-        records.add(Records.ROLL, lastEpoch, lastIndex, 0, flushed, NOTHING);
+        LogSegment next = files.next(current, size); // first, so that a full disk changes nothing [D3]
+        records.add(Records.ROLL, lastEpoch, lastIndex, 0, flushed, EMPTY);
         write();
-        if (!forcing) {
-            forceAll(); // once a segment, so that the next one proves this one
+        if (!syncEveryFlush) {
+            forceAll(); // once per segment, so that the next segment proves this one
         }
-        enter(next);
+        startSegment(next);
     }
 
-    private void enter(LogSegment next) throws IOException {
+    private void startSegment(LogSegment next) throws IOException {
         next.firstIndex = lastIndex + 1;
         records.moveTo(next.file, next.header.base(), LogSegment.FIRST_RECORD, records.previousCrc());
-        records.add(Records.START, lastEpoch, lastIndex, 0, flushed, NOTHING);
+        records.add(Records.START, lastEpoch, lastIndex, 0, flushed, EMPTY);
         current = next;
-        List<LogSegment> more = new ArrayList<>(segments);
-        more.add(next);
-        segments = List.copyOf(more);
+        List<LogSegment> extended = new ArrayList<>(segments);
+        extended.add(next);
+        segments = List.copyOf(extended);
     }
 
     private void forceAll() throws IOException {

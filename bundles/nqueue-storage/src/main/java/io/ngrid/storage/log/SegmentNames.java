@@ -15,43 +15,46 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which file holds which segment of the log. Its name says so, with one exception. Versions up to feature level 4 could write a reused
- * segment to a new file with the segment's former name. The file with the right name then still has its former header.
+ * Maps segment numbers to files. Normally the file name is the number. However, versions up to feature level 4 could
+ * write a recycled segment to a new file under its former name, leaving the correctly named file with its former
+ * header.
  */
 final class SegmentNames {
     private final Disk disk;
     private final String directory;
     private final NavigableMap<Long, String> paths = new TreeMap<>();
 
-    /** Files with a former name whose segment has left the log. */
+    /** Misnamed files whose segment is no longer part of the log. */
     private final List<String> obsolete = new ArrayList<>();
 
-    /** Reads the directory, and changes nothing. */
+    /** Scans the directory without modifying it. */
     SegmentNames(Disk disk, String directory) throws IOException {
         this.disk = disk;
         this.directory = directory;
         List<Long> numbers = Segments.numbers(disk, directory, LogFiles.SUFFIX);
         numbers.forEach(number -> paths.put(number, path(number)));
-        for (long number : numbers) { // former names are lower than all others
+        for (long number : numbers) { // former names sort before all others
             SegmentHeader header = paths.size() == 1 ? null : header(path(number));
-            if (header == null || header.number() <= number || !place(number, header)) {
+            if (header == null || header.number() <= number || !resolve(number, header)) {
                 break;
             }
         }
     }
 
-    /** The files by the numbers of their segments. */
     NavigableMap<Long, String> paths() {
         return paths;
     }
 
-    /** False if the file may be the end of the log: then nothing explains its name, and it counts as corrupt. */
-    private boolean place(long former, SegmentHeader header) throws IOException {
+    /**
+     * Resolves a misnamed file. Returns false if it may be the end of the log; its name is then unexplained and the
+     * file is treated as corrupt.
+     */
+    private boolean resolve(long former, SegmentHeader header) throws IOException {
         String named = paths.get(header.number());
         SegmentHeader stale = named == null ? null : header(named);
         if (stale != null && stale.number() == former && stale.seed() == header.seed()) {
             paths.put(header.number(), path(former));
-        } else if (header.number() <= paths.lastKey() || !isBegun(path(former), header)) {
+        } else if (header.number() <= paths.lastKey() || !hasStartRecord(path(former), header)) {
             obsolete.add(path(former));
         } else {
             return false;
@@ -61,21 +64,21 @@ final class SegmentNames {
     }
 
     /**
-     * Gives each file the name of its segment. After a crash in between, the next start does the rest.
+     * Renames each misnamed file. If a crash interrupts this, the next startup continues.
      *
-     * @param renamed told the old and the new name; tools use this class without a logger
+     * @param renamed receives the old and new names; a callback, because tools use this class without a logger
      */
     void repair(BiConsumer<String, String> renamed) throws IOException {
         for (Map.Entry<Long, String> segment : paths.entrySet()) {
-            String right = path(segment.getKey());
-            if (!right.equals(segment.getValue())) {
-                replace(right, segment.getValue());
-                renamed.accept(segment.getValue(), right);
+            String correct = path(segment.getKey());
+            if (!correct.equals(segment.getValue())) {
+                replace(correct, segment.getValue());
+                renamed.accept(segment.getValue(), correct);
             }
         }
     }
 
-    /** Only when the log is known to be whole without them. */
+    /** Call only after the log has been verified to be complete without these files. */
     void deleteObsolete() throws IOException {
         for (String path : obsolete) {
             disk.delete(path);
@@ -83,20 +86,20 @@ final class SegmentNames {
         }
     }
 
-    private void replace(String right, String former) throws IOException {
+    private void replace(String correct, String former) throws IOException {
         try (DiskFile file = disk.open(former, false)) {
             SegmentHeader header = SegmentHeader.read(file);
             if (header == null) {
-                throw new IOException(former + " has changed during the start");
+                throw new IOException(former + " changed during startup");
             }
-            Segments.rewrite(file, 0, header.size()); // it has had neither zeros nor an fsync
+            Segments.rewrite(file, 0, header.size()); // it was never zero-filled or synced
             StorageFailures.force(file, former);
         }
-        disk.rename(former, right);
+        disk.rename(former, correct);
         StorageFailures.forceDirectory(disk, directory);
     }
 
-    private boolean isBegun(String path, SegmentHeader header) throws IOException {
+    private boolean hasStartRecord(String path, SegmentHeader header) throws IOException {
         try (DiskFile file = disk.open(path, false)) {
             return new LogSegment(path, file, header).reader(LogChain.WINDOW).read(LogSegment.FIRST_RECORD);
         }

@@ -20,11 +20,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changelog. What the event loop stages is in the tail cache at once, and stays there until it is on disk; entries
- * that left the cache are read at their positions.
+ * The durable change log. Entries staged by the event loop enter the tail cache immediately and stay there at least
+ * until they are written. Evicted entries are read from their segments.
  */
 public final class SegmentedLog implements ChangeLog {
-    private static final int READS = 10;
+    private static final int MAX_READ_ATTEMPTS = 10;
     private static final int READ_WINDOW = 256 << 10;
 
     private final Disk disk;
@@ -52,7 +52,7 @@ public final class SegmentedLog implements ChangeLog {
             LogChain found,
             long cacheBytes,
             LongSupplier checkpoint,
-            BooleanSupplier reserve) {
+            BooleanSupplier releaseReserve) {
         this.disk = disk;
         this.files = files;
         this.writer = writer;
@@ -62,20 +62,20 @@ public final class SegmentedLog implements ChangeLog {
         this.firstIndex = found.segments.get(0).firstIndex;
         this.last = new LogPosition(found.lastEpoch, found.lastIndex);
         this.flushedIndex = found.lastIndex;
-        this.flush = new LogFlush(disk.root(), files, writer, reserve);
+        this.flush = new LogFlush(disk.root(), files, writer, releaseReserve);
     }
 
-    /** Makes an empty log, durably, that begins behind an entry. */
-    public static void create(Disk disk, String directory, long seed, long segmentBytes, LogPosition behind)
+    /** Durably creates an empty log that starts after the given entry. */
+    public static void create(Disk disk, String directory, long seed, long segmentBytes, LogPosition previous)
             throws IOException {
-        LogFiles.createFirst(disk, directory, seed, segmentBytes, behind);
+        LogFiles.createFirst(disk, directory, seed, segmentBytes, previous);
     }
 
     /**
      * Opens and recovers a log.
      *
-     * @param checkpoint index of the published checkpoint: the log is not compacted beyond it
-     * @param reserve makes room when there is none; false if it cannot
+     * @param checkpoint supplies the index of the published checkpoint, which limits compaction
+     * @param releaseReserve frees reserved space when the disk is full; returns false if there is none
      */
     public static SegmentedLog open(
             Disk disk,
@@ -84,27 +84,27 @@ public final class SegmentedLog implements ChangeLog {
             long segmentBytes,
             long cacheBytes,
             LongSupplier checkpoint,
-            BooleanSupplier reserve)
+            BooleanSupplier releaseReserve)
             throws IOException {
         LogRecovery recovery = LogRecovery.run(disk, directory);
         LogChain found = recovery.chain;
         long seed = found.segments.get(0).header.seed();
         LogFiles files = new LogFiles(disk, directory, seed, segmentBytes, found.segments, recovery.spare);
         try {
-            LogWriter writer = begin(files, durability, found, reserve);
-            return new SegmentedLog(disk, files, writer, found, cacheBytes, checkpoint, reserve);
+            LogWriter writer = openWriter(files, durability, found, releaseReserve);
+            return new SegmentedLog(disk, files, writer, found, cacheBytes, checkpoint, releaseReserve);
         } catch (IOException | RuntimeException e) {
             files.close();
             throw e;
         }
     }
 
-    private static LogWriter begin(LogFiles files, Durability durability, LogChain found, BooleanSupplier reserve)
+    private static LogWriter openWriter(LogFiles files, Durability durability, LogChain found, BooleanSupplier releaseReserve)
             throws IOException {
         try {
             return new LogWriter(files, durability, found);
         } catch (NoSpaceException e) {
-            if (!e.needsSpace() || !reserve.getAsBoolean()) {
+            if (!e.needsSpace() || !releaseReserve.getAsBoolean()) {
                 throw e;
             }
             return new LogWriter(files, durability, found);
@@ -153,7 +153,7 @@ public final class SegmentedLog implements ChangeLog {
 
     @Override
     public synchronized void append(long ticket, List<LogEntry> entries) {
-        take(ticket);
+        advanceTicket(ticket);
         List<Slot> slots = new ArrayList<>(entries.size());
         for (LogEntry entry : entries) {
             if (entry.index() != last.index() + 1 || entry.epoch() < last.epoch()) {
@@ -169,10 +169,10 @@ public final class SegmentedLog implements ChangeLog {
 
     @Override
     public synchronized void truncate(long ticket, long fromIndex) {
-        take(ticket);
+        advanceTicket(ticket);
         if (fromIndex < firstIndex || fromIndex > last.index() + 1) {
             throw new IllegalStateException(
-                    "cut from " + fromIndex + " in a log of " + firstIndex + ".." + last.index());
+                    "cannot truncate from " + fromIndex + " in a log of " + firstIndex + ".." + last.index());
         }
         cache.cut(fromIndex);
         flushedIndex = Math.min(flushedIndex, fromIndex - 1);
@@ -183,7 +183,7 @@ public final class SegmentedLog implements ChangeLog {
 
     @Override
     public synchronized void compact(long index, long keepBytes) {
-        if (index > checkpointIndex.getAsLong()) { // what replaces it must be durable first
+        if (index > checkpointIndex.getAsLong()) { // the checkpoint that replaces the entries must be durable first
             throw new IllegalStateException(
                     "compaction to " + index + " beyond the checkpoint at " + checkpointIndex.getAsLong());
         }
@@ -205,7 +205,7 @@ public final class SegmentedLog implements ChangeLog {
 
     @Override
     public long flush(long nowNanos) {
-        refuseFailed();
+        checkNotFailed();
         if (flush.isWaiting(nowNanos)) {
             return flush.durableTicket();
         }
@@ -215,12 +215,13 @@ public final class SegmentedLog implements ChangeLog {
             staged = new ArrayList<>();
         }
         try {
-            settle(flush.carryOut(changes, nowNanos)); // last: nothing counts as flushed by a flush that fails [D1]
+            // Publish the result last, so that a failed flush marks nothing as flushed [D1].
+            complete(flush.carryOut(changes, nowNanos));
             return flush.durableTicket();
         } catch (IOException e) {
             failure = e;
             throw StorageFailures.of(disk, "write the log", e);
-        } catch (RuntimeException | Error e) { // what was staged is lost, whatever the reason
+        } catch (RuntimeException | Error e) { // the staged changes are lost, whatever the cause
             failure = e;
             throw e;
         }
@@ -236,19 +237,19 @@ public final class SegmentedLog implements ChangeLog {
         return flush.isStalled();
     }
 
-    /** Why the log is stalled; null if it is not, or if the cause is another error. Any thread. */
+    /** Returns the shortage that stalled the log, or null if there is no stall or it has another cause. Thread-safe. */
     public @Nullable Shortage shortage() {
         return flush.shortage();
     }
 
     /**
-     * Makes what is flushed up to an index durable, whatever the durability: a checkpoint must not be ahead of its log. Any
-     * thread.
+     * Syncs the flushed entries up to the given index regardless of the durability setting, because a checkpoint must
+     * not be ahead of its log. Thread-safe.
      *
-     * @throws StorageException if that fails; whatever it throws, the log is poisoned [D1]
+     * @throws StorageException if the fsync fails; any exception stops the log permanently [D1]
      */
     public void forceUpTo(long index) {
-        refuseFailed(); // a second fsync would succeed without what the first one has lost
+        checkNotFailed(); // a second fsync would succeed although the first one lost data
         try {
             writer.forceUpTo(index);
         } catch (RuntimeException | Error e) {
@@ -292,14 +293,14 @@ public final class SegmentedLog implements ChangeLog {
     }
 
     /**
-     * Whether there is little space on the disk [D3]: then {@link #compact} keeps nothing in any case, and the next segments are
-     * smaller. Any thread.
+     * Enables or disables low-space mode [D3], in which {@link #compact} retains nothing extra and new segments are
+     * smaller. Thread-safe.
      */
     public void save(boolean little) {
         files.save(little);
     }
 
-    /** Size of the next segment. Any thread. */
+    /** Returns the size of the next segment. Thread-safe. */
     public long nextSegmentBytes() {
         return files.nextBytes();
     }
@@ -309,27 +310,27 @@ public final class SegmentedLog implements ChangeLog {
         return flush.figures();
     }
 
-    /** What the log takes on disk. Any thread. */
+    /** Returns the log's disk usage. Thread-safe. */
     public long diskBytes() {
         return files.spareBytes()
                 + writer.segments().stream().mapToLong(s -> s.header.size()).sum();
     }
 
     /**
-     * Reads the log as far as it is known to be written. Any thread that nobody interrupts.
+     * Verifies the written part of the log. May run on any thread that is never interrupted.
      *
-     * @param reading told each segment before it is read
-     * @throws CorruptionException if it is corrupt
+     * @param onFile called before each segment is read
+     * @throws CorruptionException if the log is corrupt
      */
-    public LogChain read(Consumer<String> reading) throws IOException {
-        for (int attempt = 0; attempt < READS; attempt++) {
-            LogChain chain = new LogChain(reading);
-            long then = -1;
+    public LogChain read(Consumer<String> onFile) throws IOException {
+        for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
+            LogChain chain = new LogChain(onFile);
+            long truncationsBefore = -1;
             long end;
             try {
                 synchronized (flush.cutting()) {
                     flush.reading(true);
-                    then = flush.cuts();
+                    truncationsBefore = flush.cuts();
                     end = flush.endPosition();
                     chain.open(disk, writer.segments());
                 }
@@ -337,7 +338,7 @@ public final class SegmentedLog implements ChangeLog {
                 return chain;
             } catch (CorruptionException e) {
                 synchronized (flush.cutting()) {
-                    if (flush.cuts() == then) {
+                    if (flush.cuts() == truncationsBefore) {
                         throw e;
                     }
                 }
@@ -349,13 +350,16 @@ public final class SegmentedLog implements ChangeLog {
             }
         }
         throw new StorageException(
-                "the log in " + disk.root() + " was cut each time that it was read: try again", null);
+                "the log in " + disk.root() + " was truncated during every attempt to read it: try again", null);
     }
 
-    /** Closes the files, when no thread uses the log any more; what is written has its proof then, so that rot is found. */
+    /**
+     * Seals the log, so that later corruption of the last entries is detected, and closes the files. No other thread
+     * may be using the log.
+     */
     public void close() throws IOException {
         try {
-            if (failure == null) { // nothing is written to a log that has failed [D1]
+            if (failure == null) { // never write to a failed log [D1]
                 flush.sealEnd();
             }
         } finally {
@@ -367,21 +371,21 @@ public final class SegmentedLog implements ChangeLog {
         files.close();
     }
 
-    private void refuseFailed() {
+    private void checkNotFailed() {
         Throwable earlier = failure;
         if (earlier != null) {
             throw StorageFailures.stopped("the log", earlier);
         }
     }
 
-    private void take(long ticket) {
+    private void advanceTicket(long ticket) {
         if (ticket <= lastTicket) {
-            throw new IllegalStateException("ticket " + ticket + " behind " + lastTicket);
+            throw new IllegalStateException("ticket " + ticket + " is not greater than " + lastTicket);
         }
         lastTicket = ticket;
     }
 
-    private synchronized void settle(LogFlush.Result result) {
+    private synchronized void complete(LogFlush.Result result) {
         for (LogFlush.Waiting next : result.written()) {
             next.slot().written = true;
             stagedBytes -= next.slot().entry.size();
@@ -396,7 +400,8 @@ public final class SegmentedLog implements ChangeLog {
         long durable = writer.lastIndex();
         for (LogChange change : staged) {
             if (change instanceof LogChange.Cut cut) {
-                durable = Math.min(durable, cut.fromIndex() - 1); // what lies behind is on disk, but not in this log
+                // later entries are on disk but already truncated in memory
+                durable = Math.min(durable, cut.fromIndex() - 1);
             }
         }
         flushedIndex = durable;

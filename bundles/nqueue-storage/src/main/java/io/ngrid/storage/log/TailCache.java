@@ -4,12 +4,11 @@ import io.ngrid.spi.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The log's last entries: all that are not on disk, and of the others as many as the bound allows. */
+/** Caches the tail of the log: all unwritten entries, plus as many written ones as the size limit allows. */
 final class TailCache {
-    /** An entry in the cache. */
     static final class Slot {
         final LogEntry entry;
-        /** Bytes up to the end of it; only differences mean anything. */
+        /** Cumulative size up to and including this entry. Only differences are meaningful. */
         final long end;
 
         boolean written;
@@ -27,20 +26,22 @@ final class TailCache {
     private long first;
     private long bytes;
 
-    /** @param next index of the first entry to come */
+    /**
+     * @param next the index of the first entry to be added
+     */
     TailCache(long maxBytes, long next) {
         this.maxBytes = maxBytes;
         this.first = next;
     }
 
-    /** Index of the first entry here; all from it to the log's end are. */
+    /** Returns the first cached index. All later entries are cached too. */
     long first() {
         return first;
     }
 
     Slot add(LogEntry entry) {
         if (entry.index() != first + count) {
-            throw new IllegalStateException("entry " + entry.index() + " where " + (first + count) + " is next");
+            throw new IllegalStateException("got entry " + entry.index() + ", expected " + (first + count));
         }
         if (count == ring.length) {
             Slot[] larger = new Slot[count * 2];
@@ -56,12 +57,12 @@ final class TailCache {
         return slot;
     }
 
-    /** Bytes of the entries behind an index, which is not lower than that of the last one that left. */
+    /** Returns the size of the entries after an index, which must be at least {@code first() - 1}. */
     long bytesBehind(long index) {
-        int behind = (int) (index + 1 - first);
-        return behind >= count
+        int start = (int) (index + 1 - first);
+        return start >= count
                 ? 0
-                : at(count - 1).end - at(behind).end + at(behind).entry.size();
+                : at(count - 1).end - at(start).end + at(start).entry.size();
     }
 
     List<LogEntry> entries(long from, int maxSize) {
@@ -87,7 +88,7 @@ final class TailCache {
         first = Math.min(first, fromIndex);
     }
 
-    /** Drops the oldest while there are too many bytes; never one that is not written. */
+    /** Evicts the oldest entries while the cache is over its limit. Never evicts an unwritten entry. */
     void evict() {
         while (bytes > maxBytes && count > 0 && at(0).written) {
             dropFirst();
@@ -97,7 +98,7 @@ final class TailCache {
     void forgetBefore(long index) {
         while (count > 0 && first < index) {
             if (!at(0).written) {
-                throw new IllegalStateException("entry " + first + " is not on disk and cannot go");
+                throw new IllegalStateException("entry " + first + " cannot be discarded before it is written");
             }
             dropFirst();
         }

@@ -1,21 +1,18 @@
 /**
- * The changelog.
+ * The durable change log.
  *
  * <ul>
- *   <li>{@link SegmentedLog}: the changelog as a node uses it
- *   <li>{@link TailCache}: its last entries, in memory
- *   <li>{@link LogChange}: a change that is staged
- *   <li>{@link LogFlush}: carries out what is staged, on the log lane
- *   <li>{@link LogWriter}: appends, truncates and compacts on disk
- *   <li>{@link LogFiles}: makes and deletes its segment files
- *   <li>{@link LogSegment}: an open segment
- *   <li>{@link LogRecovery}: finds the end after a crash, and cuts what lies behind it
- *   <li>{@link LogChain}: follows the records, and tells the end from corruption
- *   <li>{@link LogScan}: reads entries that are no longer in memory
- *   <li>{@link EpochRuns}: which entry has which epoch
+ *   <li>{@link SegmentedLog} is the entry point. It stages each {@link LogChange} and keeps recent entries in a
+ *       {@link TailCache} and their epochs in {@link EpochRuns}.
+ *   <li>{@link LogFlush} processes the staged changes on the log lane.
+ *   <li>{@link LogWriter} appends, truncates and compacts on disk.
+ *   <li>{@link LogFiles} creates, recycles and deletes the {@link LogSegment} files.
+ *   <li>{@link LogRecovery} truncates a torn tail after a crash, using {@link LogChain} to distinguish it from
+ *       corruption.
+ *   <li>{@link LogScan} reads entries that are no longer cached.
  * </ul>
  *
- * <p>Numbers such as [D3] are the rules of docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.log;

@@ -9,7 +9,7 @@ import io.ngrid.storage.file.StorageFailures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The file {@code clock} [T2]. It is overwritten in place, so that it stays current on a full disk. */
+/** The {@code clock} file [T2]. It is overwritten in place, so that it can be updated on a full disk. */
 final class ClockFile {
     private static final String NAME = "clock";
     static final String PATH = Segments.path(NodeGroup.DIRECTORY, NAME);
@@ -28,7 +28,7 @@ final class ClockFile {
                             in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.get() != 0));
         } catch (IOException | CorruptionException e) {
             StorageFailures.rethrowShortage(disk, "read " + PATH, e);
-            return SavedClock.NONE; // safe: deadlines can only become later, and the next write repairs the file
+            return SavedClock.NONE; // safe: deadlines can only move later, and the next write repairs the file
         }
     }
 

@@ -31,65 +31,67 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a node keeps on disk, by the readers of recovery, and changes nothing. */
+/** Verifies a node's data directory without modifying it, using the same readers as recovery. */
 public final class DirectoryCheck {
     private static final String GROUP = NodeGroup.DIRECTORY;
     private static final Pattern DIRECTORIES = Pattern.compile(GROUP + "(/log|/gen-\\d+(/queues(/\\d+)?)?)?");
-    private static final Pattern GONE = Pattern.compile(GROUP + "/(gen-|log/).*");
+    private static final Pattern CLEANED_UP = Pattern.compile(GROUP + "/(gen-|log/).*");
     private static final Set<String> FIXED_NAMES = Set.of("log", "queues", "source");
-    private static final String NEXT_START = "the next start deletes it, or the next checkpoint";
+    private static final String NOTE_DELETED_LATER = "will be deleted at the next start or checkpoint";
 
-    private static final String NO_START = "no start looks at it";
+    private static final String NOTE_IGNORED = "ignored by the node";
 
-    /** Says that the node has gone on alone [M7]. */
+    /** Marks a node that was forced to continue without its quorum [M7]. */
     private static final String RECOVERED = "recovered";
 
-    private interface Reading {
+    private interface CheckStep {
         void run() throws IOException;
     }
 
-    private interface Counting {
+    private interface SlotCounter {
         int count() throws IOException;
     }
 
     private final Disk disk;
-    private final Consumer<String> reading;
-    private final List<FileCheck> found = new ArrayList<>();
+    private final Consumer<String> onFile;
+    private final List<FileCheck> results = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
 
-    /** @param reading told each file before it is read; may throw to end it */
-    public DirectoryCheck(Disk disk, Consumer<String> reading) {
+    /**
+     * @param onFile called before each file is read; may throw to abort
+     */
+    public DirectoryCheck(Disk disk, Consumer<String> onFile) {
         this.disk = disk;
-        this.reading = reading;
+        this.onFile = onFile;
     }
 
-    /** Whether there is anything of a node. */
+    /** Returns whether the directory contains any node data. */
     public static boolean isNodes(Disk disk) throws IOException {
         return disk.exists(IdentityFile.NAME) || disk.exists(GROUP);
     }
 
     public StorageReport report() {
-        return new StorageReport(found);
+        return new StorageReport(results);
     }
 
-    /** All of a directory that no node has open. */
+    /** Verifies every file of a directory that no node has open. */
     public DirectoryCheck verifyOffline() throws IOException {
         Identity identity = identity();
         if (!disk.exists(GROUP)) {
             if (identity != null && identity.cluster() != null) {
-                add(GROUP, "group", 0, 0, Verdict.CORRUPT, "it is missing, but the identity names a cluster");
+                add(GROUP, "group", 0, 0, Verdict.CORRUPT, "the directory is missing although the node belongs to a cluster");
             }
         } else if (identity == null || identity.cluster() != null) {
-            vote(() -> VoteFile.validSlots(disk, GROUP));
-            histories();
-            clock();
-            group();
+            checkVote(() -> VoteFile.validSlots(disk, GROUP));
+            checkHistories();
+            checkClock();
+            checkGroup();
         }
-        leftOvers("");
+        checkLeftovers("");
         return this;
     }
 
-    private void group() throws IOException {
+    private void checkGroup() throws IOException {
         Current[] current = new Current[1];
         boolean[] known = new boolean[1];
         check(Segments.path(GROUP, Current.FILE), "names the checkpoint", () -> {
@@ -98,7 +100,7 @@ public final class DirectoryCheck {
         });
         Current named = current[0];
         if (named != null && named.restartsLog()) {
-            checkpoint(named); // the log begins anew behind it: what there is does not count
+            checkpoint(named); // the log restarts after this checkpoint, so the existing one is irrelevant
             return;
         }
         LogChain log = log();
@@ -112,10 +114,10 @@ public final class DirectoryCheck {
         });
     }
 
-    /** All that another thread leaves alone while the node has the directory open, or is known to have written. */
+    /** Verifies the directory of a running node, skipping data that other threads may be modifying. */
     DirectoryCheck inUse(SegmentedLog log, VoteFile votes, CheckpointStore checkpoints) throws IOException {
         identity();
-        vote(votes::validSlots);
+        checkVote(votes::validSlots);
         PinnedSnapshot pinned = (PinnedSnapshot) checkpoints.pin();
         if (pinned != null) {
             try {
@@ -133,14 +135,14 @@ public final class DirectoryCheck {
         check(IdentityFile.NAME, "identity", () -> {
             identity[0] = IdentityFile.read(disk);
             if (identity[0] == null) {
-                throw new CorruptionException(IdentityFile.NAME, 0, "it is missing beside " + GROUP);
+                throw new CorruptionException(IdentityFile.NAME, 0, "the file is missing although " + GROUP + " exists");
             }
             ok(IdentityFile.NAME, "identity", 1, size(IdentityFile.NAME), "node " + identity[0].node());
         });
         return identity[0];
     }
 
-    private void vote(Counting validSlots) {
+    private void checkVote(SlotCounter validSlots) {
         String path = Segments.path(GROUP, VoteFile.NAME);
         check(path, "epoch and vote", () -> {
             int valid = validSlots.count();
@@ -151,23 +153,23 @@ public final class DirectoryCheck {
                     valid,
                     size(path),
                     both ? Verdict.OK : Verdict.TORN,
-                    both ? "" : "one of its two slots is not valid: the next start repairs it from the other");
+                    both ? "" : "one of the two slots is invalid and will be repaired at the next start");
         });
     }
 
-    private void histories() throws IOException {
+    private void checkHistories() throws IOException {
         String path = Segments.path(GROUP, HistoriesFile.NAME);
         if (disk.exists(path)) {
-            String content = "what is known of the voters' storages";
+            String content = "voters' storage histories";
             try {
                 ok(path, content, HistoriesFile.count(disk, GROUP), size(path), "");
             } catch (CorruptionException e) {
-                add(path, content, 0, size(path), Verdict.TORN, "it is damaged: the next start begins it anew");
+                add(path, content, 0, size(path), Verdict.TORN, "damaged; will be recreated at the next start");
             }
         }
     }
 
-    private void clock() throws IOException {
+    private void checkClock() throws IOException {
         if (disk.exists(ClockFile.PATH)) {
             long size = size(ClockFile.PATH);
             if (ClockFile.read(disk).equals(SavedClock.NONE)) {
@@ -177,7 +179,7 @@ public final class DirectoryCheck {
                         0,
                         size,
                         Verdict.TORN,
-                        "it is damaged: the node rewrites it after its next start");
+                        "damaged; will be rewritten after the next start");
             } else {
                 ok(ClockFile.PATH, "log time", 1, size, "");
             }
@@ -188,7 +190,7 @@ public final class DirectoryCheck {
         Current current = Current.read(disk, GROUP);
         if (current != null) {
             String path = Segments.path(GROUP, Current.FILE);
-            String restart = current.restartsLog() ? "; the next start begins the log anew behind it" : "";
+            String restart = current.restartsLog() ? "; the log will restart after it at the next start" : "";
             ok(path, "names the checkpoint", 1, size(path), current.path("") + restart);
         }
         return current;
@@ -215,31 +217,31 @@ public final class DirectoryCheck {
         check(path, "elements", () -> {
             String directory = Segments.path(bodies, String.valueOf(queue));
             QueueSegment.Content content = QueueSegment.verify(disk, directory, queue, listed);
-            String behind = content.behind() == 0
+            String note = content.behind() == 0
                     ? ""
-                    : content.behind() + " bytes behind offset " + listed.length() + " are younger than the checkpoint";
-            ok(path, "elements", content.elements(), listed.length(), behind);
+                    : content.behind() + " bytes after offset " + listed.length() + " were written after the checkpoint";
+            ok(path, "elements", content.elements(), listed.length(), note);
         });
     }
 
     private void log(SegmentedLog log) throws IOException {
         try {
-            followed(log.read(reading));
+            reportLog(log.read(onFile));
         } catch (CorruptionException e) {
             corrupt(e, "log");
         }
     }
 
-    /** The log of a directory that no node has open; null if it is corrupt. */
+    /** Verifies the log of a closed directory. Returns null if it is corrupt. */
     private @Nullable LogChain log() throws IOException {
-        LogChain chain = new LogChain(reading);
+        LogChain chain = new LogChain(onFile);
         try {
             chain.open(disk, NodeGroup.LOG);
             chain.follow();
-            followed(chain);
+            reportLog(chain);
             return chain;
         } catch (CorruptionException e) {
-            broken(chain, e);
+            reportCorruptLog(chain, e);
         } catch (IOException e) {
             unreadable(NodeGroup.LOG, "log", e);
         } finally {
@@ -248,7 +250,7 @@ public final class DirectoryCheck {
         return null;
     }
 
-    private void followed(LogChain chain) {
+    private void reportLog(LogChain chain) {
         for (LogSegment segment : chain.segments) {
             boolean torn = segment == chain.segments.get(chain.segments.size() - 1) && !chain.isClean;
             add(
@@ -258,14 +260,14 @@ public final class DirectoryCheck {
                     chain.length(segment),
                     torn ? Verdict.TORN : Verdict.OK,
                     torn
-                            ? "from offset " + chain.offset + ", which the next start cuts; entries to "
-                                    + chain.lastIndex + " are whole"
+                            ? "from offset " + chain.offset + ", to be truncated at the next start; entries up to "
+                                    + chain.lastIndex + " are intact"
                             : "");
         }
-        boolean prepared = chain.isClean && chain.isRestClean && chain.rest().size() == 1;
+        boolean preallocated = chain.isClean && chain.isRestClean && chain.rest().size() == 1;
         for (LogSegment segment : chain.rest()) {
-            if (prepared) {
-                ok(segment.path, "log, made ahead", 0, segment.header.size(), "");
+            if (preallocated) {
+                ok(segment.path, "log, preallocated", 0, segment.header.size(), "");
             } else {
                 add(
                         segment.path,
@@ -273,12 +275,12 @@ public final class DirectoryCheck {
                         0,
                         segment.header.size(),
                         Verdict.TORN,
-                        "behind the end of the log: " + NEXT_START);
+                        "after the end of the log: " + NOTE_DELETED_LATER);
             }
         }
     }
 
-    private void broken(LogChain chain, CorruptionException e) throws IOException {
+    private void reportCorruptLog(LogChain chain, CorruptionException e) throws IOException {
         boolean reached = false;
         for (LogSegment segment : chain.files) {
             if (segment.path.equals(e.file())) {
@@ -291,58 +293,58 @@ public final class DirectoryCheck {
         if (!reached) {
             corrupt(e, "log");
         }
-        for (String name : disk.list(NodeGroup.LOG)) { // nobody shall take these for left over
+        for (String name : disk.list(NodeGroup.LOG)) { // so that they are not reported as leftovers
             String path = Segments.path(NodeGroup.LOG, name);
             if (name.endsWith(LogFiles.SUFFIX) && !seen.contains(path)) {
-                add(path, "log", 0, 0, Verdict.UNREAD, "it lies behind the corruption");
+                add(path, "log", 0, 0, Verdict.UNREAD, "follows the corrupt segment");
             }
         }
     }
 
-    /** What nothing names. */
-    private void leftOvers(String directory) throws IOException {
+    /** Reports the files that nothing refers to. */
+    private void checkLeftovers(String directory) throws IOException {
         for (String name : disk.list(directory)) {
             String path = Segments.path(directory, name);
             try {
-                leftOver(path);
-            } catch (IOException e) { // as of lost+found
+                checkLeftover(path);
+            } catch (IOException e) { // for example lost+found
                 StorageFailures.rethrowShortage(disk, "verify " + path, e);
                 if (isDeletedAtStart(path) && !disk.isLink(path)) {
-                    throw e; // the next start could not delete it
+                    throw e; // startup could not delete it either
                 }
                 if (!seen.contains(path)) {
-                    add(path, "left over", 0, 0, Verdict.LEFT_OVER, NO_START);
+                    add(path, "left over", 0, 0, Verdict.LEFT_OVER, NOTE_IGNORED);
                 }
             }
         }
     }
 
     private static boolean isDeletedAtStart(String path) {
-        return GONE.matcher(path).matches()
+        return CLEANED_UP.matcher(path).matches()
                 && Arrays.stream(path.split("/"))
                         .skip(1)
                         .allMatch(name -> Segments.isNumbered(name) || FIXED_NAMES.contains(name));
     }
 
-    private void leftOver(String path) throws IOException {
+    private void checkLeftover(String path) throws IOException {
         if ((!disk.isLink(path) || DIRECTORIES.matcher(path).matches())
                 && !disk.list(path).isEmpty()) {
-            leftOvers(path);
+            checkLeftovers(path);
         } else if (path.equals(Segments.path(GROUP, Reserve.FILE))) {
-            ok(path, "space held back", 0, size(path), "");
+            ok(path, "reserved space", 0, size(path), "");
         } else if (path.equals(RECOVERED)) {
             ok(path, "record of recoveries", 0, size(path), "");
         } else if (!seen.contains(path)
                 && !path.equals(NodeStorage.LOCK)
                 && !DIRECTORIES.matcher(path).matches()) {
             boolean deleted = isDeletedAtStart(path);
-            add(path, "left over", 0, size(path), Verdict.LEFT_OVER, deleted ? NEXT_START : NO_START);
+            add(path, "left over", 0, size(path), Verdict.LEFT_OVER, deleted ? NOTE_DELETED_LATER : NOTE_IGNORED);
         }
     }
 
-    private void check(String path, String content, Reading step) {
+    private void check(String path, String content, CheckStep step) {
         try {
-            reading.accept(path);
+            onFile.accept(path);
             step.run();
         } catch (CorruptionException e) {
             corrupt(e, content);
@@ -353,7 +355,7 @@ public final class DirectoryCheck {
 
     private void unreadable(String path, String content, IOException e) {
         StorageFailures.rethrowShortage(disk, "verify " + path, e);
-        add(path, content, 0, 0, Verdict.CORRUPT, "it cannot be read: " + e.getMessage());
+        add(path, content, 0, 0, Verdict.CORRUPT, "the file cannot be read: " + e.getMessage());
     }
 
     private void corrupt(CorruptionException e, String content) {
@@ -366,7 +368,7 @@ public final class DirectoryCheck {
 
     private void add(String path, String content, long records, long bytes, Verdict verdict, String note) {
         seen.add(path);
-        found.add(new FileCheck(path, content, records, bytes, verdict, note));
+        results.add(new FileCheck(path, content, records, bytes, verdict, note));
     }
 
     private long size(String path) throws IOException {

@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The file {@code histories}: what a node knows of the voters' storages [M8]. It is help, not memory: a damaged one begins anew. */
+/**
+ * The {@code histories} file, which records what this node knows about each voter's storage [M8]. It is advisory, so a
+ * damaged file is simply replaced.
+ */
 final class HistoriesFile {
     static final String NAME = "histories";
     private static final long MAGIC = 0x4e47_4849_5354_3031L; // NGHIST01
@@ -32,11 +35,11 @@ final class HistoriesFile {
             return disk.exists(path) ? decode(disk, path) : List.of();
         } catch (IOException | CorruptionException e) {
             StorageFailures.rethrowShortage(disk, "read " + path, e);
-            return List.of(); // and the next write replaces it
+            return List.of(); // the next write replaces the file
         }
     }
 
-    /** How many storages it knows; fails if it is damaged. */
+    /** Returns the number of recorded histories. Throws if the file is damaged. */
     static int count(Disk disk, String group) throws IOException {
         return decode(disk, Segments.path(group, NAME)).size();
     }

@@ -17,13 +17,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code identity}. It says which feature level the rest may hold [U1]: versions that know the first one only take
- * the second magic number for a damaged file, and so leave the directory as it is.
+ * The {@code identity} file. It records the highest feature level that the other files may use [U1]. Versions that
+ * support only the first level reject the second magic number as corruption, and so leave the directory untouched.
  */
 public final class IdentityFile {
     public static final String NAME = "identity";
-    private static final long MAGIC = 0x4e47_4944_454e_5431L; // NGIDENT1, at the first feature level
-    private static final long MAGIC_WITH_LEVEL = 0x4e47_4944_454e_5432L; // NGIDENT2, the level follows the rest
+    private static final long MAGIC = 0x4e47_4944_454e_5431L; // NGIDENT1: first feature level
+    private static final long MAGIC_WITH_LEVEL = 0x4e47_4944_454e_5432L; // NGIDENT2: the level is appended
 
     private IdentityFile() {}
 

@@ -14,32 +14,35 @@ import java.io.IOException;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Makes a data directory whose cluster begins with a state. {@code identity} comes last: without it no node starts there. */
+/**
+ * Creates a data directory with an initial state. {@code identity} is written last, so no node can start on an
+ * incomplete directory.
+ */
 public final class NewDirectory {
     private NewDirectory() {}
 
     /**
-     * Makes it.
+     * Creates the directory's files.
      *
-     * @param segmentBytes size of a segment of a queue
+     * @param segmentBytes the size of a queue segment
      */
     public static void create(Disk disk, Identity identity, Seed seed, long segmentBytes, RandomGenerator random) {
         boolean done = false;
         try {
-            List<String> there = disk.list("").stream()
+            List<String> existing = disk.list("").stream()
                     .filter(name -> !name.equals("lost+found"))
                     .toList();
-            if (!there.isEmpty()) {
-                done = true; // that is not for this class to delete
-                throw new IllegalArgumentException(disk.root() + " is not empty, it holds " + there
-                        + ": move that away, or name another directory");
+            if (!existing.isEmpty()) {
+                done = true; // never delete existing files
+                throw new IllegalArgumentException(disk.root() + " is not empty, it contains " + existing
+                        + ": move these files away or specify another directory");
             }
             write(disk, identity, seed, segmentBytes, random);
             done = true;
         } catch (IOException | UnfinishedException e) {
             throw new UnfinishedException(
                     "cannot write the data directory " + disk.root() + ": " + e.getMessage()
-                            + "; nothing was left there",
+                            + "; the partial files were removed",
                     e);
         } finally {
             if (!done) {
@@ -63,7 +66,7 @@ public final class NewDirectory {
             Segments.deleteTree(disk, NodeGroup.DIRECTORY);
             disk.delete(IdentityFile.NAME);
         } catch (IOException | StorageException e) {
-            // a node refuses to start on what is left; the first failure is the one to tell
+            // A node refuses to start on the remaining files. Report the original failure.
         }
     }
 }

@@ -38,13 +38,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** The directory {@code group-0}. */
+/** The {@code group-0} directory, which holds the vote, the log and the checkpoints. */
 public final class NodeGroup implements Group {
     public static final String DIRECTORY = "group-0";
     static final String LOG = DIRECTORY + "/log";
 
-    /** With less than so many segments for the log and all that is free, the log saves space. */
-    private static final int ROOMY = 8;
+    /** The log enters low-space mode when its size plus the free space is less than this many segments. */
+    private static final int LOW_SPACE_SEGMENTS = 8;
 
     private final Disk disk;
     private final VoteFile votes;
@@ -72,7 +72,7 @@ public final class NodeGroup implements Group {
         this.checkpoints = checkpoints;
     }
 
-    /** Makes vote and log durable, in this order [M1]. What an earlier attempt left is deleted. */
+    /** Durably creates the vote and then the log [M1]. Deletes the remains of any earlier attempt. */
     static void create(Disk disk, StorageOptions options, LogEntry entry, long seed) throws IOException {
         Segments.deleteTree(disk, DIRECTORY);
         disk.createDirectory(LOG);
@@ -84,7 +84,7 @@ public final class NodeGroup implements Group {
         SegmentedLog log = SegmentedLog.open(
                 disk,
                 LOG,
-                Durability.FSYNC, // whatever the durability: without this entry the cluster ID names nothing [M1]
+                Durability.FSYNC, // always synced: the cluster ID is meaningless without this entry [M1]
                 options.logSegmentBytes(),
                 options.tailCacheBytes(),
                 () -> 0,
@@ -93,15 +93,15 @@ public final class NodeGroup implements Group {
             log.append(1, List.of(entry));
             log.flush(0);
         } finally {
-            log.closeFiles(); // it is opened next, and sealed then
+            log.closeFiles(); // sealed when it is reopened
         }
     }
 
     static NodeGroup open(Disk disk, StorageOptions options, long seed) throws IOException {
         if (!disk.exists(DIRECTORY)) {
-            throw new CorruptionException(DIRECTORY, 0, "it is missing, but the identity names a cluster");
+            throw new CorruptionException(DIRECTORY, 0, "the directory is missing although the node belongs to a cluster");
         }
-        StorageFailures.forceDirectory(disk, DIRECTORY); // before anything is deleted because CURRENT does not name it
+        StorageFailures.forceDirectory(disk, DIRECTORY); // before deleting files that CURRENT does not refer to
         Current current = Current.read(disk, DIRECTORY);
         if (current != null && current.restartsLog()) {
             restartLog(disk, options, current, seed);
@@ -138,7 +138,7 @@ public final class NodeGroup implements Group {
         }
     }
 
-    /** The log begins anew behind an installed snapshot; after a crash in between, once more. */
+    /** Restarts the log after an installed snapshot. Repeated at the next startup if a crash interrupts it. */
     private static void restartLog(Disk disk, StorageOptions options, Current current, long seed) throws IOException {
         CheckpointFile checkpoint = CheckpointFile.open(disk, current.path(DIRECTORY));
         Segments.deleteTree(disk, LOG);
@@ -226,15 +226,16 @@ public final class NodeGroup implements Group {
     @Override
     public Space space() {
         try {
-            long left = disk.usableBytes() - checkpoints.diskBytes() - bodies.memoryBytes();
-            log.save(left + log.diskBytes() < ROOMY * segmentBytes);
+            long available = disk.usableBytes() - checkpoints.diskBytes() - bodies.memoryBytes();
+            log.save(available + log.diskBytes() < LOW_SPACE_SEGMENTS * segmentBytes);
             Shortage shortage = log.shortage();
-            if (shortage != null && shortage != Shortage.SPACE) { // the number of free bytes explains only that one
+            // The free byte count below reflects only a shortage of space.
+            if (shortage != null && shortage != Shortage.SPACE) {
                 throw new ShortageException(shortage, LOG, null);
             }
             disk.list(DIRECTORY); // needs a descriptor, so it detects a shortage before the log stalls
             return new Space(
-                    left, 2 * segmentBytes, reserve.lacks(reserveBytes()), reserve.isGiven() || log.isStalled());
+                    available, 2 * segmentBytes, reserve.lacks(reserveBytes()), reserve.isGiven() || log.isStalled());
         } catch (IOException e) {
             throw StorageFailures.unfinished(disk, "use the storage", e);
         }
@@ -245,11 +246,11 @@ public final class NodeGroup implements Group {
         try {
             return reserve.build(reserveBytes());
         } catch (IOException e) {
-            throw StorageFailures.unfinished(disk, "make the reserve", e);
+            throw StorageFailures.unfinished(disk, "allocate the reserve", e);
         }
     }
 
-    /** Frees the space of the reserve; false if there is none. */
+    /** Frees the reserved space. Returns false if there is none. */
     boolean giveReserve() {
         return reserve.give();
     }
@@ -264,14 +265,14 @@ public final class NodeGroup implements Group {
     }
 
     @Override
-    public StorageReport verify(Consumer<String> reading) {
+    public StorageReport verify(Consumer<String> onFile) {
         try {
             DirectoryCheck check = new DirectoryCheck(disk, path -> {
-                refuseClosed();
-                reading.accept(path);
+                checkOpen();
+                onFile.accept(path);
             });
             StorageReport report = check.inUse(log, votes, checkpoints).report();
-            refuseClosed(); // what was missing then may have been there
+            checkOpen(); // a concurrent close invalidates the report
             return report;
         } catch (IOException e) {
             throw StorageFailures.of(disk, "verify " + DIRECTORY, e);
@@ -291,10 +292,10 @@ public final class NodeGroup implements Group {
         }
     }
 
-    private void refuseClosed() {
+    private void checkOpen() {
         if (closed) {
             throw new StorageException(
-                    "the files in " + disk.root() + " were closed while they were read: try again", null);
+                    "the files in " + disk.root() + " were closed during verification: try again", null);
         }
     }
 

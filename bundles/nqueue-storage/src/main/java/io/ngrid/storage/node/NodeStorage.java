@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodeStorage implements Storage {
     public static final String LOCK = "lock";
 
-    /** In segments of the log: two must be left so that elements are taken, and the log needs one. */
-    private static final int SMALLEST_DISK = 4;
+    /** Minimum disk size in log segments. Two must be free for offers to be accepted, and the log needs one. */
+    private static final int MIN_DISK_SEGMENTS = 4;
 
     private final Disk disk;
     private final StorageOptions options;
@@ -46,7 +46,7 @@ public final class NodeStorage implements Storage {
         lock(disk);
         boolean done = false;
         try {
-            Identity identity = begin(disk, options, random);
+            Identity identity = nextIdentity(disk, options, random);
             if (identity.cluster() == null && disk.exists(NodeGroup.DIRECTORY)) { // [M1]
                 Segments.deleteTree(disk, NodeGroup.DIRECTORY);
                 StorageFailures.forceDirectory(disk, "");
@@ -66,29 +66,29 @@ public final class NodeStorage implements Storage {
         try {
             if (!disk.lock(LOCK)) {
                 throw new ConfigurationException("data directory " + disk.root()
-                        + " is in use by another process or node: give each node a directory of its own");
+                        + " is in use by another process or node: each node needs its own directory");
             }
         } catch (IOException e) {
             throw StorageFailures.of(disk, "lock the storage", e);
         }
     }
 
-    private static Identity begin(Disk disk, StorageOptions options, RandomGenerator random) throws IOException {
+    private static Identity nextIdentity(Disk disk, StorageOptions options, RandomGenerator random) throws IOException {
         Identity found = IdentityFile.read(disk);
-        if (found == null && disk.exists(NodeGroup.DIRECTORY)) { // its votes and acks have no owner: no default
-            throw new CorruptionException(IdentityFile.NAME, 0, "it is missing beside " + NodeGroup.DIRECTORY);
+        // its votes and acks would have no owner, so never generate a new identity
+        if (found == null && disk.exists(NodeGroup.DIRECTORY)) {
+            throw new CorruptionException(IdentityFile.NAME, 0, "the file is missing although " + NodeGroup.DIRECTORY + " exists");
         }
         if (found != null && found.level() > options.knownLevel()) {
             throw new ConfigurationException("data directory " + disk.root() + " belongs to a cluster at feature level "
-                    + found.level() + ", and this version of NGrid knows " + options.knownLevel()
-                    + " at most: install a newer version; nothing was changed");
+                    + found.level() + ", but this version of NGrid supports at most level " + options.knownLevel() + ": install a newer version; nothing was changed");
         }
         if (found == null) {
             checkSize(disk, options);
         }
-        boolean free =
+        boolean unclaimed =
                 found == null || (found.cluster() == null && !found.node().equals(options.node()));
-        Identity next = found == null || free
+        Identity next = found == null || unclaimed
                 ? new Identity(options.node(), newStorageId(random), null, 1)
                 : new Identity(found.node(), found.storage(), found.cluster(), found.start() + 1, found.level());
         write(disk, next, null);
@@ -104,7 +104,7 @@ public final class NodeStorage implements Storage {
         }
     }
 
-    /** Frees the reserve so that a step can be retried [D3]. Rethrows its failure if that cannot help. */
+    /** Frees the reserve so that an operation can be retried [D3]. Rethrows the failure if that cannot help. */
     private static void freeReserve(Disk disk, @Nullable NodeGroup group, IOException failure) throws IOException {
         boolean freed = new NoSpaceException(failure).needsSpace()
                 && (group == null || group.isClosed()
@@ -115,13 +115,13 @@ public final class NodeStorage implements Storage {
         }
     }
 
-    /** Of a new directory only: one that is in use may hold what has to be got out of it. */
+    /** Applies only to new directories, because an existing one may hold data that must stay accessible. */
     private static void checkSize(Disk disk, StorageOptions options) throws IOException {
         long total = disk.totalBytes();
-        long stated = SMALLEST_DISK * options.logSegmentBytes();
-        if (total < stated / 8 * 7) { // a file system takes some of its disk for itself
-            throw new ConfigurationException("data directory " + disk.root() + " lies on a disk of " + (total >> 20)
-                    + " MiB, and a node needs one of at least " + (stated >> 20)
+        long required = MIN_DISK_SEGMENTS * options.logSegmentBytes();
+        if (total < required / 8 * 7) { // allow for file system overhead
+            throw new ConfigurationException("data directory " + disk.root() + " is on a disk of " + (total >> 20)
+                    + " MiB, but a node needs at least " + (required >> 20)
                     + " MiB: set data.directory to a directory on a larger disk, or enlarge this one");
         }
     }
@@ -155,7 +155,7 @@ public final class NodeStorage implements Storage {
             throw new IllegalStateException(identity + " has no cluster");
         }
         if (group != null && !group.isClosed()) {
-            throw new IllegalStateException("the group is open already");
+            throw new IllegalStateException("the group is already open");
         }
         try {
             NodeGroup opened = recover(random.nextLong());
@@ -199,15 +199,15 @@ public final class NodeStorage implements Storage {
             try {
                 replace(new Identity(identity.node(), identity.storage(), identity.cluster(), identity.start(), level));
             } catch (IOException e) {
-                throw StorageFailures.of(disk, "note feature level " + level, e);
+                throw StorageFailures.of(disk, "record feature level " + level, e);
             }
         }
     }
 
     @Override
-    public StorageReport verify(Consumer<String> reading) {
+    public StorageReport verify(Consumer<String> onFile) {
         try {
-            return new DirectoryCheck(disk, reading).verifyOffline().report();
+            return new DirectoryCheck(disk, onFile).verifyOffline().report();
         } catch (IOException e) {
             throw StorageFailures.of(disk, "verify the storage", e);
         }
@@ -237,7 +237,7 @@ public final class NodeStorage implements Storage {
         try {
             disk.close();
         } catch (IOException e) {
-            throw StorageFailures.of(disk, "give up the lock", e);
+            throw StorageFailures.of(disk, "release the lock", e);
         }
     }
 }

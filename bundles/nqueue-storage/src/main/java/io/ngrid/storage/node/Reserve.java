@@ -11,64 +11,64 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks held back for the day when the disk is full [D3]: given away when the log finds no space for its next segment, so that
- * polls and removals can go on until a checkpoint frees what they took. Made in steps on the checkpoint thread, given
- * away by the log's.
+ * A file that reserves disk space [D3]. It is deleted when the log cannot allocate its next segment, so that polls and
+ * removals can continue until a checkpoint frees their space. The checkpoint thread allocates it incrementally, and the
+ * log thread releases it.
  */
 final class Reserve {
     static final String FILE = "reserve";
     private static final Logger LOG = LoggerFactory.getLogger(Reserve.class);
-    private static final long STEP = 1 << 20;
+    private static final long STEP_BYTES = 1 << 20;
 
     private final Disk disk;
     private final String path;
-    private @Nullable DiskFile file; // while it is being made
+    private @Nullable DiskFile file; // open only during allocation
     private volatile long filled; // written under the lock
     private boolean held;
-    private volatile boolean given;
+    private volatile boolean released;
 
     Reserve(Disk disk, String group) throws IOException {
         this.disk = disk;
         this.path = Segments.path(group, FILE);
         if (disk.exists(path)) {
             try (DiskFile found = disk.open(path, false)) {
-                filled = found.size(); // it is written from its beginning on
+                filled = found.size(); // the file is filled sequentially
             }
         }
     }
 
-    /** Whether it was given away, and not made again since. Any thread. */
+    /** Returns whether the reserve was released and has not been fully reallocated. Thread-safe. */
     boolean isGiven() {
-        return given;
+        return released;
     }
 
-    /** What it takes on the disk. Any thread, which does not wait for a step that is being made. */
+    /** Returns the size of the file. Thread-safe, and does not wait for an allocation in progress. */
     long diskBytes() {
         return filled;
     }
 
-    /** So many of some bytes it does not hold, a part that is made counts. */
+    /** Returns how many bytes are still missing from the given target size. */
     synchronized long lacks(long bytes) {
         return Math.max(0, bytes - filled);
     }
 
-    /** Gives it away; false if there is none. */
+    /** Releases the reserved space. Returns false if there was none. */
     synchronized boolean give() {
-        boolean was = held || filled > 0;
-        given = true;
+        boolean existed = held || filled > 0;
+        released = true;
         delete();
-        if (was) {
+        if (existed) {
             LOG.warn("event=reserve_used path={}/{}: the disk is full", disk.root(), path);
         }
-        return was;
+        return existed;
     }
 
     /**
-     * Makes a step towards a size, which may have grown; without space what was not held yet is deleted, and begun anew at the
-     * next call.
+     * Allocates the next chunk towards the target size, which may have grown. If the disk is full, a reserve that was
+     * never complete is deleted, and the next call starts again.
      *
-     * @return whether it is held, as large as it can be now
-     * @throws IOException if the step failed and no reserve is held
+     * @return whether the reserve is complete, or as large as it can currently be
+     * @throws IOException if the allocation failed and no reserve is held
      */
     synchronized boolean build(long bytes) throws IOException {
         if (held && filled >= bytes) {
@@ -77,14 +77,14 @@ final class Reserve {
         try {
             DiskFile target = file == null ? disk.open(path, true) : file;
             file = target;
-            long to = Math.min(bytes, filled + STEP);
+            long to = Math.min(bytes, filled + STEP_BYTES);
             Segments.fillWithZeros(target, filled, to);
             filled = Math.max(filled, to);
             if (filled >= bytes) {
                 target.close();
                 file = null;
                 held = true;
-                given = false;
+                released = false;
             }
             return filled >= bytes;
         } catch (IOException e) {

@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a backup, or the data directory of a node that is not running, and changes nothing. */
+/** Read-only access to a backup or to the data directory of a stopped node. */
 public final class SavedFiles implements SavedState {
-    private static final int LOG_BYTES = 1 << 20;
+    private static final int LOG_PAGE_BYTES = 1 << 20;
 
     private final Disk disk;
     private final Identity identity;
@@ -36,8 +36,8 @@ public final class SavedFiles implements SavedState {
     private final Map<Long, List<Listed>> queues;
 
     /**
-     * @param checkpoint path of the checkpoint, or null if there is none
-     * @param generation the directory of its queues
+     * @param checkpoint the path of the checkpoint, or null if there is none
+     * @param generation the directory that contains its queues
      */
     private SavedFiles(Disk disk, Identity identity, @Nullable String checkpoint, String generation, boolean hasLog)
             throws IOException {
@@ -50,15 +50,15 @@ public final class SavedFiles implements SavedState {
     }
 
     /**
-     * Opens either.
+     * Opens a backup or a data directory.
      *
-     * @param disk its root is the directory; closed with the result, and after a failure
-     * @param reading told each file before it is read
+     * @param disk rooted at the directory; closed with the result, or on failure
+     * @param onFile called before each file is read
      */
-    public static SavedFiles open(Disk disk, Consumer<String> reading) {
+    public static SavedFiles open(Disk disk, Consumer<String> onFile) {
         boolean done = false;
         try {
-            SavedFiles opened = disk.exists(Manifest.NAME) ? ofBackup(disk, reading) : ofNode(disk);
+            SavedFiles opened = disk.exists(Manifest.NAME) ? ofBackup(disk, onFile) : ofNode(disk);
             done = true;
             return opened;
         } catch (IOException e) {
@@ -70,10 +70,10 @@ public final class SavedFiles implements SavedState {
         }
     }
 
-    private static SavedFiles ofBackup(Disk disk, Consumer<String> reading) throws IOException {
+    private static SavedFiles ofBackup(Disk disk, Consumer<String> onFile) throws IOException {
         Manifest manifest = Manifest.read(disk);
         checkLevel(disk, manifest.identity());
-        for (FileCheck file : BackupCheck.files(disk, reading)) {
+        for (FileCheck file : BackupCheck.files(disk, onFile)) {
             if (file.verdict() == FileCheck.Verdict.CORRUPT) {
                 throw new CorruptionException(disk.root() + "/" + file.file(), 0, file.note());
             }
@@ -82,7 +82,7 @@ public final class SavedFiles implements SavedState {
                 .filter(name -> name.startsWith(Current.CHECKPOINT))
                 .findFirst()
                 .orElseThrow(
-                        () -> new CorruptionException(disk.root() + "/" + Manifest.NAME, 0, "it names no checkpoint"));
+                        () -> new CorruptionException(disk.root() + "/" + Manifest.NAME, 0, "the manifest lists no checkpoint"));
         SavedFiles files = new SavedFiles(disk, manifest.identity(), checkpoint, "", false);
         files.backupTime = manifest.logTime();
         return files;
@@ -93,7 +93,7 @@ public final class SavedFiles implements SavedState {
             throw new CorruptionException(
                     disk.root() + "/" + Manifest.NAME,
                     0,
-                    "it is missing: the backup was not finished, or not copied whole");
+                    "the file is missing: the backup is unfinished or was only partly copied");
         }
         if (!DirectoryCheck.isNodes(disk)) {
             throw new IllegalArgumentException(disk.root() + " holds neither a backup (with a file " + Manifest.NAME
@@ -101,11 +101,11 @@ public final class SavedFiles implements SavedState {
         }
         if (disk.exists(NodeStorage.LOCK) && !disk.lock(NodeStorage.LOCK)) {
             throw new IllegalArgumentException(
-                    disk.root() + " is in use: stop its node, or take a backup with ngrid:backup and read that");
+                    disk.root() + " is in use: stop the node, or take a backup with ngrid:backup and read that");
         }
         Identity identity = IdentityFile.read(disk);
         if (identity == null) {
-            throw new CorruptionException(disk.root() + "/" + IdentityFile.NAME, 0, "it is missing");
+            throw new CorruptionException(disk.root() + "/" + IdentityFile.NAME, 0, "the file is missing");
         }
         checkLevel(disk, identity);
         boolean hasGroup = identity.cluster() != null && disk.exists(NodeGroup.DIRECTORY);
@@ -121,7 +121,7 @@ public final class SavedFiles implements SavedState {
     private static void checkLevel(Disk disk, Identity identity) {
         if (identity.level() > FeatureLevel.LATEST) {
             throw new IllegalArgumentException(disk.root() + " needs feature level " + identity.level()
-                    + ", and this version of NGrid knows " + FeatureLevel.LATEST + " at most: use a newer version");
+                    + ", but this version of NGrid supports at most level " + FeatureLevel.LATEST + ": use a newer version");
         }
     }
 
@@ -154,7 +154,7 @@ public final class SavedFiles implements SavedState {
             for (Listed listed : queues.getOrDefault(queue, List.of())) {
                 if (next[0] < to) {
                     ListedElements.read(disk, directory, queue, listed, from, to, (sequence, body) -> {
-                        refuseGap(directory, next[0], sequence);
+                        checkNoGap(directory, next[0], sequence);
                         next[0]++;
                         sink.body(sequence, body);
                     });
@@ -163,10 +163,10 @@ public final class SavedFiles implements SavedState {
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + directory, e);
         }
-        refuseGap(directory, next[0], to);
+        checkNoGap(directory, next[0], to);
     }
 
-    private static void refuseGap(String directory, long expected, long found) {
+    private static void checkNoGap(String directory, long expected, long found) {
         if (expected < found) {
             throw new CorruptionException(directory, 0, "element " + expected + " is missing");
         }
@@ -200,7 +200,7 @@ public final class SavedFiles implements SavedState {
         }
     }
 
-    /** What is damaged, if anything is: the entries before that are whole. */
+    /** Scans the log and returns the corruption found, if any. The entries before it are intact. */
     private static @Nullable CorruptionException follow(LogChain chain) throws IOException {
         try {
             chain.follow();
@@ -218,7 +218,7 @@ public final class SavedFiles implements SavedState {
         }
         long next = checkpoint == null ? 1 : checkpoint.index + 1;
         while (next <= chain.lastIndex) {
-            List<LogEntry> page = chain.entries(next, LOG_BYTES);
+            List<LogEntry> page = chain.entries(next, LOG_PAGE_BYTES);
             page.forEach(entries);
             next += page.size();
         }

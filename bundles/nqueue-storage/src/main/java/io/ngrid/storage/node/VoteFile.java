@@ -20,17 +20,17 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The file {@code vote} [E1]. */
+/** The {@code vote} file, which persists the current epoch and vote [E1]. */
 public final class VoteFile implements VoteStore, AutoCloseable {
     public static final String NAME = "vote";
     private static final long MAGIC = 0x4e47_564f_5445_3031L; // NGVOTE01
-    private static final int SLOT = 4096;
+    private static final int SLOT_BYTES = 4096;
 
     private final Disk disk;
     private final SlotFile slots;
     private Vote vote;
     private StorageHistory history;
-    private boolean lacksCopy;
+    private boolean secondSlotPending;
     private @Nullable StorageException failure;
 
     private VoteFile(Disk disk, SlotFile slots, Vote vote, StorageHistory history) {
@@ -41,11 +41,11 @@ public final class VoteFile implements VoteStore, AutoCloseable {
     }
 
     static void create(Disk disk, String group, Vote vote) throws IOException {
-        SlotFile.create(disk, group, NAME, MAGIC, SLOT, encode(vote, StorageHistory.NONE));
+        SlotFile.create(disk, group, NAME, MAGIC, SLOT_BYTES, encode(vote, StorageHistory.NONE));
     }
 
     public static VoteFile open(Disk disk, String group) throws IOException {
-        SlotFile slots = SlotFile.open(disk, Segments.path(group, NAME), MAGIC, SLOT);
+        SlotFile slots = SlotFile.open(disk, Segments.path(group, NAME), MAGIC, SLOT_BYTES);
         try {
             ByteBuffer in = ByteBuffer.wrap(slots.value());
             return StorageFailures.decode(
@@ -56,14 +56,14 @@ public final class VoteFile implements VoteStore, AutoCloseable {
         }
     }
 
-    /** How many of its slots are valid; one is enough. Not beside a write. */
+    /** Returns the number of valid slots; one is sufficient. Must not run concurrently with a write. */
     static int validSlots(Disk disk, String group) throws IOException {
-        return SlotFile.validSlots(disk, Segments.path(group, NAME), MAGIC, SLOT);
+        return SlotFile.validSlots(disk, Segments.path(group, NAME), MAGIC, SLOT_BYTES);
     }
 
-    /** The same of the open file; waits for a write under way. Any thread. */
+    /** Returns the number of valid slots, waiting for any write in progress. Thread-safe. */
     synchronized int validSlots() throws IOException {
-        return SlotFile.validSlots(disk, slots.toString(), MAGIC, SLOT);
+        return SlotFile.validSlots(disk, slots.toString(), MAGIC, SLOT_BYTES);
     }
 
     @Override
@@ -79,15 +79,15 @@ public final class VoteFile implements VoteStore, AutoCloseable {
     @Override
     public synchronized void write(Vote newVote, StorageHistory newHistory) {
         writeCopy();
-        boolean taken = newVote.epoch() == vote.epoch() && vote.isContradictedBy(newVote);
-        if (newVote.epoch() < vote.epoch() || taken) { // [E1]
-            throw new IllegalStateException("promise " + newVote + " breaks " + vote);
+        boolean conflicts = newVote.epoch() == vote.epoch() && vote.isContradictedBy(newVote);
+        if (newVote.epoch() < vote.epoch() || conflicts) { // [E1]
+            throw new IllegalStateException("vote " + newVote + " conflicts with " + vote);
         }
         try {
             slots.writeFirst(encode(newVote, newHistory));
             vote = newVote;
             history = newHistory;
-            lacksCopy = true;
+            secondSlotPending = true;
         } catch (IOException e) {
             throw failed(e);
         }
@@ -98,10 +98,10 @@ public final class VoteFile implements VoteStore, AutoCloseable {
         if (failure != null) {
             throw StorageFailures.stopped("the vote file", failure);
         }
-        if (lacksCopy) {
+        if (secondSlotPending) {
             try {
                 slots.writeSecond();
-                lacksCopy = false;
+                secondSlotPending = false;
             } catch (IOException e) {
                 throw failed(e);
             }
@@ -119,11 +119,14 @@ public final class VoteFile implements VoteStore, AutoCloseable {
         slots.close();
     }
 
-    /** Epoch and name; from feature level 2 on a zero, which no name has, the storage ID or nothing, and the history. */
+    /**
+     * Encodes the epoch and the candidate's name. From feature level 2, these are followed by a zero byte (which no
+     * name contains), the optional storage ID and the history.
+     */
     private static byte[] encode(Vote vote, StorageHistory history) {
         NodeId votedFor = vote.votedFor();
         StorageId storage = vote.storage();
-        ByteBuffer bytes = ByteBuffer.allocate(SLOT).putLong(vote.epoch());
+        ByteBuffer bytes = ByteBuffer.allocate(SLOT_BYTES).putLong(vote.epoch());
         if (votedFor != null) {
             bytes.put(votedFor.value().getBytes(StandardCharsets.UTF_8));
         }

@@ -1,18 +1,16 @@
 /**
- * The data directory of a node.
+ * A node's data directory.
  *
  * <ul>
- *   <li>{@link NodeStorage}: the directory
- *   <li>{@link IdentityFile}: the file {@code identity}
- *   <li>{@link NodeGroup}: the directory {@code group-0}: vote, log, checkpoints
- *   <li>{@link VoteFile}: the file {@code vote}
- *   <li>{@link Reserve}: space held back for a full disk
- *   <li>{@link DirectoryCheck}: reads all of it and changes nothing
- *   <li>{@link SavedFiles}: what it holds, or a backup, while no node runs
- *   <li>{@link NewDirectory}: makes one that begins with a state
+ *   <li>{@link NodeStorage} locks the directory and manages its {@link IdentityFile}.
+ *   <li>{@link NodeGroup} manages {@code group-0}: the {@link VoteFile}, the log and the checkpoints.
+ *   <li>{@link Reserve} holds back space for when the disk is full.
+ *   <li>{@link DirectoryCheck} verifies the directory.
+ *   <li>{@link SavedFiles} reads a backup or the directory of a stopped node.
+ *   <li>{@link NewDirectory} creates a directory with an initial state.
  * </ul>
  *
- * <p>Numbers such as [D3] are the rules of docs/protocol.md.
+ * <p>Tags such as [D3] refer to rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.storage.node;

@@ -1,19 +1,12 @@
 package io.ngrid.storage.segment;
 
 /**
- * Makes an element of what a segment holds.
+ * Creates an element from a segment record.
  *
- * @param <E> the element
+ * @param <E> the element type
  */
 @FunctionalInterface
 public interface ElementFactory<E> {
-    /**
-     * Makes it.
-     *
-     * @param sequence its number
-     * @param time when it was appended, in milliseconds since 1970
-     * @param body its bytes
-     * @return the element
-     */
+    /** Creates an element. {@code time} is the time of the append, in milliseconds since the Unix epoch. */
     E element(long sequence, long time, byte[] body);
 }

@@ -9,19 +9,17 @@ import io.ngrid.storage.file.SegmentHeader;
 import io.ngrid.storage.segment.QueueStore.Listed;
 import java.io.IOException;
 
-/** Reads the elements of a segment that a checkpoint lists, in one pass; every record is checked, and nothing is changed. */
+/** Streams the elements of a segment listed in a checkpoint, verifying every record. Read-only. */
 public final class ListedElements {
     private static final int WINDOW = 1 << 20;
 
     private ListedElements() {}
 
     /**
-     * Reads them.
+     * Passes the elements in {@code [from, to)} to the sink.
      *
      * @param owner the queue's creation index
-     * @param from first sequence of interest
-     * @param to behind the last one
-     * @throws CorruptionException if a record is not valid; the elements before it were given
+     * @throws CorruptionException if a record is invalid; the elements before it have already been delivered
      */
     public static void read(Disk disk, String directory, long owner, Listed listed, long from, long to, BodySink sink)
             throws IOException {
@@ -31,7 +29,7 @@ public final class ListedElements {
             int crc = 0;
             for (long at = SegmentHeader.BYTES; at < listed.length(); at += reader.size()) {
                 if (!reader.read(at) || reader.previousCrc() != crc) {
-                    throw new CorruptionException(segment.path(), at, "no valid record");
+                    throw new CorruptionException(segment.path(), at, "invalid record");
                 }
                 crc = reader.crc();
                 if (reader.kind() == Records.ELEMENT && reader.index() >= from && reader.index() < to) {

@@ -4,22 +4,22 @@ import io.ngrid.storage.file.Segments;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What a segment's file holds ahead of its records: zeros, in blocks of their own. They are cut when it takes no more. */
+/** Manages the zero-filled space after a segment's last record. It is trimmed when the segment is sealed. */
 public final class Preallocation {
-    private static final int LITTLE = 512 << 10;
-    private static final int SMALL_FSYNC = 64 << 10;
-    private static final int ROOM = 4 << 20;
+    private static final int SMALL_EXTENT_BYTES = 512 << 10;
+    private static final int SMALL_FSYNC_BYTES = 64 << 10;
+    private static final int EXTENT_BYTES = 4 << 20;
 
-    /** When there is some. */
+    /** When to preallocate. */
     public enum Use {
         NEVER,
-        /** While little is written between two fsyncs: one that finds the length unchanged need not wait for the file system's journal. */
+        /** When fsyncs are small. An fsync that does not change the file length need not wait for the journal. */
         FOR_FSYNCS,
-        /** For many small writes; {@link Preallocation.Room} is made beside them. */
+        /** For many small writes. Each {@link Preallocation.Room} is allocated concurrently with them. */
         FOR_WRITES
     }
 
-    /** Room from an offset on. {@link #make} may run while others append in the room there was. */
+    /** A range to preallocate. {@link #allocate} may run while other threads append to the existing space. */
     public record Room(QueueSegment segment, long from, long to) {
         public void make() throws IOException {
             segment.file.prepare(from, to);
@@ -27,73 +27,75 @@ public final class Preallocation {
     }
 
     private final long segmentBytes;
-    private final Use use;
-    private @Nullable Room making;
+    private final Use mode;
+    private @Nullable Room inProgress;
     private long end;
 
-    Preallocation(long segmentBytes, Use use) {
+    Preallocation(long segmentBytes, Use mode) {
         this.segmentBytes = segmentBytes;
-        this.use = use;
+        this.mode = mode;
     }
 
-    /** A segment is gone on with, or begun, that ends here. */
+    /** Resets the state for a new or reopened segment that ends at the given offset. */
     void begin(long offset) {
         end = offset;
     }
 
-    /** Lets the file grow, before an fsync, when its records have come to its end. */
+    /** Extends the file before an fsync if the records have used up the preallocated space. */
     void beforeFsync(QueueSegment segment, long offset, long unsynced) throws IOException {
-        if (use == Use.FOR_FSYNCS && offset > end && offset < segmentBytes && unsynced <= SMALL_FSYNC) {
-            long to = Math.min(segmentBytes, offset + LITTLE);
+        if (mode == Use.FOR_FSYNCS && offset > end && offset < segmentBytes && unsynced <= SMALL_FSYNC_BYTES) {
+            long to = Math.min(segmentBytes, offset + SMALL_EXTENT_BYTES);
             try {
                 Segments.fillWithZeros(segment.file, offset, to);
                 end = to;
-            } catch (IOException e) { // no space, mostly: it goes without until the next segment
+            } catch (IOException e) { // usually a full disk: stop preallocating until the next segment
                 segment.file.truncate(offset);
                 end = segmentBytes;
             }
         }
     }
 
-    /** Whether {@link #start} has work: the room there was is almost used up. */
+    /** Returns whether the preallocated space is running low, so that {@link #start} has work. */
     boolean isWanted(long offset) {
-        return use == Use.FOR_WRITES
-                && making == null
+        return mode == Use.FOR_WRITES
+                && inProgress == null
                 && Math.max(end, offset) < segmentBytes
-                && end - offset < ROOM / 2;
+                && end - offset < EXTENT_BYTES / 2;
     }
 
-    /** The room to be made now, a little one first, so that nobody waits long in a new segment; null for none. */
+    /**
+     * Returns the next range to allocate, or null. A segment's first range is small, so that writers do not wait long.
+     */
     @Nullable
     Room start(QueueSegment segment, long offset) {
         if (!isWanted(offset)) {
             return null;
         }
-        int more = end <= offset ? LITTLE : ROOM;
+        int size = end <= offset ? SMALL_EXTENT_BYTES : EXTENT_BYTES;
         end = Math.max(end, offset);
-        Room room = new Room(segment, offset, Math.min(segmentBytes, end + more));
-        making = room;
-        return room;
+        Room extent = new Room(segment, offset, Math.min(segmentBytes, end + size));
+        inProgress = extent;
+        return extent;
     }
 
-    /** Where no room could be made it is not tried again until the next segment. */
-    void finish(Room room) throws IOException {
-        making = null;
-        end = room.segment.file.size() >= room.to ? room.to : segmentBytes;
+    /** Completes an allocation. A failed one is not retried until the next segment. */
+    void finish(Room extent) throws IOException {
+        inProgress = null;
+        end = extent.segment.file.size() >= extent.to ? extent.to : segmentBytes;
     }
 
-    /** Whether so many bytes would go where room is being made. */
+    /** Returns whether a write of the given size would reach into a range that is still being allocated. */
     boolean isBeingMade(long offset, long bytes) {
-        return making != null && offset + bytes > end;
+        return inProgress != null && offset + bytes > end;
     }
 
-    /** Cuts it; returns whether there was some. */
+    /** Trims the unused space and returns whether there was any. */
     boolean cut(QueueSegment segment, long offset) throws IOException {
-        boolean some = end > offset;
-        if (some) {
+        boolean hasUnused = end > offset;
+        if (hasUnused) {
             segment.file.truncate(offset);
         }
         end = offset;
-        return some;
+        return hasUnused;
     }
 }

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a crash may have left of a queue's segments: a torn tail, which is cut, told from rot, which is reported [D2]. */
+/** Recovers a queue's segments after a crash. A torn tail is truncated, and corruption is reported [D2]. */
 public final class QueueRecovery {
     private final SegmentFiles files;
     private final Disk disk;
@@ -25,7 +25,7 @@ public final class QueueRecovery {
         this.owner = owner;
     }
 
-    /** The segments that count, opened; all but the last are whole. */
+    /** Opens the valid segments. All but the last are complete. */
     List<QueueSegment> segments() throws IOException {
         Segments.checkNames(disk, directory, QueueSegment.SUFFIX);
         List<Long> numbers = Segments.numbers(disk, directory, QueueSegment.SUFFIX);
@@ -34,21 +34,21 @@ public final class QueueRecovery {
         }
         if (disk.exists(directory)) {
             StorageFailures.forceDirectory(
-                    disk, directory); // a killed process may have left names, or none, in the page cache only
+                    disk, directory); // a killed process may have left directory changes unsynced
         }
         List<QueueSegment> found = new ArrayList<>();
         boolean done = false;
         try {
             for (long number : numbers) {
                 QueueSegment segment = QueueSegment.open(files, directory, number, 0, owner);
-                QueueSegment before = found.isEmpty() ? null : found.get(found.size() - 1);
-                if (before != null && before.rewritten() && segment.header.base() < before.end()) {
-                    erase(segment); // what was live in it is in the one before
+                QueueSegment previous = found.isEmpty() ? null : found.get(found.size() - 1);
+                if (previous != null && previous.rewritten() && segment.header.base() < previous.end()) {
+                    deleteSegment(segment); // superseded by the preceding compacted copy
                 } else {
                     found.add(segment);
                 }
             }
-            dropBehindTornOnes(found);
+            dropAfterTornSegment(found);
             done = true;
             return found;
         } finally {
@@ -65,17 +65,17 @@ public final class QueueRecovery {
     }
 
     /**
-     * Segments that were left before their fsync may be torn like a tail. One that is, and of which nothing says that it
-     * was once on disk beyond that place, becomes the last.
+     * A segment that was rolled before its fsync may be torn like a tail. If so, and no record proves that the torn
+     * position had been synced, it becomes the last segment.
      */
-    private void dropBehindTornOnes(List<QueueSegment> found) throws IOException {
-        long proven = 0; // up to here a record behind says that all was on disk; each segment is searched once
+    private void dropAfterTornSegment(List<QueueSegment> found) throws IOException {
+        long proven = 0; // highest synced position reported by later records; each segment is scanned once
         for (int i = found.size() - 2; i >= 0; i--) {
             QueueSegment segment = found.get(i);
             QueueSegment next = found.get(i + 1);
             proven = Math.max(proven, next.reader(next.file.size(), 1 << 20).highestProof(SegmentHeader.BYTES));
             if (!next.isAfterUnsynced() || proven >= next.header.base()) {
-                return; // so are all before it
+                return; // this segment and all earlier ones were synced
             }
             if (segment.isWhole()) {
                 makeDurable(segment, SegmentHeader.BYTES);
@@ -85,25 +85,25 @@ public final class QueueRecovery {
             long torn = records.scan(segment.file.size()).offset();
             if (proven > segment.header.base() + torn) {
                 throw new CorruptionException(
-                        segment.path, torn, "no valid record, but one behind it says that it was once on disk");
+                        segment.path, torn, "invalid record, although a later record proves that it had been synced");
             }
             for (int last = found.size() - 1; last > i; last--) {
-                erase(found.remove(last));
+                deleteSegment(found.remove(last));
             }
-            proven = 0; // by what is there
+            proven = 0; // the deleted segments no longer prove anything
         }
     }
 
-    private void erase(QueueSegment segment) throws IOException {
+    private void deleteSegment(QueueSegment segment) throws IOException {
         segment.file.close();
         disk.delete(segment.path);
         StorageFailures.forceDirectory(disk, directory);
     }
 
     /**
-     * Reads the last segment's records, and cuts what is torn behind them.
+     * Scans the last segment and truncates its torn tail.
      *
-     * @param fsyncMayHaveFailed false if that is known not to be so; then this needs no free space
+     * @param fsyncMayHaveFailed false if no fsync is known to have failed; recovery then needs no free space
      */
     static Tail tail(QueueSegment segment, boolean fsyncMayHaveFailed) throws IOException {
         long size = segment.file.size();
@@ -114,9 +114,10 @@ public final class QueueRecovery {
             throw new CorruptionException(
                     segment.path,
                     tail.offset(),
-                    "no valid record, but the one at offset " + proof + " says that it was once on disk");
+                    "invalid record, although the record at offset " + proof + " proves that it had been synced");
         }
-        if (size == tail.offset() && fsyncMayHaveFailed) { // such a cut only seems durable: another one is needed
+        // an earlier truncation may only appear durable, so force a new one
+        if (size == tail.offset() && fsyncMayHaveFailed) {
             segment.file.write(new ByteBuffer[] {ByteBuffer.allocate(1)}, size);
         }
         segment.file.truncate(tail.offset());
@@ -124,7 +125,7 @@ public final class QueueRecovery {
         return tail;
     }
 
-    /** Brings what is believed from an offset on to disk. A segment's header had its fsync before the segment had its name. */
+    /** Rewrites and syncs a segment from the given offset. Its header was synced before the file got its final name. */
     static void makeDurable(QueueSegment segment, long from) throws IOException {
         Segments.rewrite(segment.file, from, segment.file.size());
         StorageFailures.force(segment.file, segment.path);

@@ -17,14 +17,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a queue's elements: header, records, and, once it takes no more, a footer: first and last sequence, number of
- * elements and their bytes, sparse index, and in its last eight bytes its own offset. A sealed segment is not scanned
- * when it is opened.
+ * One file of queue elements: a header, the records and, once sealed, a footer. The footer holds the first and last
+ * sequence, the element count and total size, a sparse index and, in the last eight bytes, its own offset. Opening a
+ * sealed segment therefore needs no scan.
  */
 public final class QueueSegment {
     public static final String SUFFIX = ".seg";
     public static final String UNFINISHED = ".new";
-    private static final int FOOTER_FIXED = 6 * Long.BYTES;
+    private static final int FOOTER_FIXED_BYTES = 6 * Long.BYTES;
     private static final int WINDOW = 16 << 10;
     private static final int RANGE_WINDOW = 256 << 10;
 
@@ -36,15 +36,15 @@ public final class QueueSegment {
     /** Replaced only before the segment is shared. */
     DiskFile file;
 
-    /** Bytes that count; readers do not look behind. */
+    /** The length of the valid data. Readers never look past it. */
     volatile long length = SegmentHeader.BYTES;
 
-    /** Last sequence, or one below the first. */
+    /** The last sequence, or {@code first() - 1} if the segment is empty. */
     volatile long last;
 
     volatile boolean sealed;
 
-    /** Whether its rest cannot be copied on. */
+    /** Whether corruption prevents compaction of this segment. */
     boolean rotten;
 
     long count;
@@ -59,40 +59,40 @@ public final class QueueSegment {
         this.last = header.number() - 1;
     }
 
-    /** Makes a segment, durably; a {@code .seg} file always has a valid header. */
+    /** Creates a segment durably and atomically, so a {@code .seg} file always has a valid header. */
     static QueueSegment create(SegmentFiles files, String directory, SegmentHeader header) throws IOException {
         Disk disk = files.disk();
-        String unfinished = Segments.path(directory, Segments.name(header.number(), UNFINISHED));
+        String temporary = Segments.path(directory, Segments.name(header.number(), UNFINISHED));
         String path = Segments.path(directory, Segments.name(header.number(), SUFFIX));
-        disk.delete(unfinished);
-        DiskFile file = disk.open(unfinished, true);
+        disk.delete(temporary);
+        DiskFile file = disk.open(temporary, true);
         try {
             file.write(new ByteBuffer[] {header.encode()}, 0);
-            StorageFailures.force(file, unfinished);
-            StorageFailures.rename(disk, directory, unfinished, path);
+            StorageFailures.force(file, temporary);
+            StorageFailures.rename(disk, directory, temporary, path);
         } catch (IOException | RuntimeException e) {
-            discard(disk, file, unfinished, e);
+            discard(disk, file, temporary, e);
             throw e;
         }
         return new QueueSegment(path, 0, files.manage(path, file), header);
     }
 
-    /** Closes and deletes a file that did not become a segment. */
+    /** Closes and deletes the file of a segment whose creation failed. */
     static void discard(Disk disk, DiskFile file, String path, Throwable reason) {
         try {
             file.close();
             disk.delete(path);
         } catch (IOException e) {
-            reason.addSuppressed(e); // the reason may be a failed fsync, which must not be hidden
+            reason.addSuppressed(e); // must not hide the original failure, which may be a failed fsync
         }
     }
 
-    /** Name of a segment, or of a copy of what is left of it. */
+    /** Returns the file name of a segment or of its n-th compacted copy. */
     static String name(long first, int copy) {
         return Segments.name(first, copy == 0 ? SUFFIX : "-" + copy + SUFFIX);
     }
 
-    /** Opens a segment that is read once. */
+    /** Opens a segment for a single pass. */
     static QueueSegment open(Disk disk, String directory, long first, int copy, long owner) throws IOException {
         return open(new SegmentFiles(disk, 1), directory, first, copy, owner);
     }
@@ -104,12 +104,12 @@ public final class QueueSegment {
         try {
             file = files.disk().open(path, false);
         } catch (NoSuchFileException e) {
-            throw new CorruptionException(path, 0, "it is missing");
+            throw new CorruptionException(path, 0, "the file is missing");
         }
         try {
             SegmentHeader header = SegmentHeader.read(file);
             if (header == null || header.number() != first || header.owner() != owner) {
-                throw new CorruptionException(path, 0, "its header is not valid");
+                throw new CorruptionException(path, 0, "invalid segment header");
             }
             return new QueueSegment(path, copy, files.manage(path, file), header);
         } catch (IOException | CorruptionException e) {
@@ -118,18 +118,14 @@ public final class QueueSegment {
         }
     }
 
-    /**
-     * Reads every record of a segment as a checkpoint lists it; what may lie behind was written after that.
-     *
-     * @return what it holds
-     */
+    /** Verifies every record up to the length listed in a checkpoint. Any further bytes were written later. */
     public static Content verify(Disk disk, String directory, long owner, QueueStore.Listed listed) throws IOException {
         QueueSegment segment = open(disk, directory, listed.first(), listed.copy(), owner);
         try (DiskFile file = segment.file) {
             long size = file.size();
             if (size < listed.length()) {
                 throw new CorruptionException(
-                        segment.path, size, "it ends here, but " + listed.length() + " bytes are listed");
+                        segment.path, size, "the file ends here, but the checkpoint lists " + listed.length() + " bytes");
             }
             Tail tail = segment.scan(listed.length());
             long end = tail.offset();
@@ -140,23 +136,23 @@ public final class QueueSegment {
                 end += footer ? reader.size() : 0;
             }
             if (end != listed.length()) {
-                throw new CorruptionException(segment.path, tail.offset(), "no valid record");
+                throw new CorruptionException(segment.path, tail.offset(), "invalid record");
             }
             if (listed.live() > segment.count) {
                 throw new CorruptionException(
                         segment.path,
                         0,
-                        "it holds " + segment.count + " elements, not the " + listed.live() + " listed");
+                        "the segment holds " + segment.count + " elements, but the checkpoint lists " + listed.live());
             }
             return new Content(segment.count, size - listed.length());
         }
     }
 
     /**
-     * What a segment holds.
+     * The result of verifying a segment.
      *
-     * @param elements how many elements
-     * @param behind bytes behind the listed length
+     * @param elements the number of elements
+     * @param trailingBytes the number of bytes after the listed length
      */
     public record Content(long elements, long behind) {}
 
@@ -164,17 +160,17 @@ public final class QueueSegment {
         return path;
     }
 
-    /** The n-th copy of what is left of the segment, 0 for itself. */
+    /** Returns how many times the segment has been compacted. */
     public int copy() {
         return copy;
     }
 
-    /** Bytes that count; what lies behind was not written to its end. */
+    /** Returns the length of the valid data. Any further bytes belong to an incomplete write. */
     public long length() {
         return length;
     }
 
-    /** Whether it takes no more, and has a footer. */
+    /** Returns whether the segment has a footer and accepts no more elements. */
     public boolean isSealed() {
         return sealed;
     }
@@ -183,27 +179,26 @@ public final class QueueSegment {
         return header.number();
     }
 
-    /** Last sequence, or one below the first if it holds no element. */
+    /** Returns the last sequence, or {@code first() - 1} if the segment is empty. */
     public long last() {
         return last;
     }
 
-    /** How many elements it holds, also those that are released. */
+    /** Returns the number of elements, including released ones. */
     public long count() {
         return count;
     }
 
-    /** The length of all their bodies. */
+    /** Returns the total length of the element bodies. */
     public long bytes() {
         return bytes;
     }
 
-    /** Elements that are not released, as the owner of the queue counts them. */
+    /** Returns the number of unreleased elements, as maintained by the queue's owner. */
     public long live() {
         return live.get();
     }
 
-    /** Sets the number of elements that are not released. */
     public void setLive(long elements) {
         live.set(elements);
     }
@@ -212,22 +207,21 @@ public final class QueueSegment {
         live.incrementAndGet();
     }
 
-    /** Counts elements as released; returns how many are left. */
+    /** Marks a number of elements as released and returns how many remain. */
     public long release(long elements) {
         return live.addAndGet(-elements);
     }
 
-    /** Position in the queue's log where it begins. */
+    /** Returns the segment's start position in the queue's log. */
     public long base() {
         return header.base();
     }
 
-    /** Whether it was begun while segments before it had had no fsync, which a power cut may have torn. */
+    /** Returns whether earlier segments were unsynced when this one was created, and so may be torn. */
     public boolean isAfterUnsynced() {
         return header.size() == SegmentHeader.AFTER_UNSYNCED;
     }
 
-    /** Length of its file. */
     public long fileSize() throws IOException {
         return file.size();
     }
@@ -236,17 +230,17 @@ public final class QueueSegment {
         file.close();
     }
 
-    /** Position in the queue's log behind it. Records that were left out when it was rewritten count. */
+    /** Returns the segment's end position in the queue's log, including records dropped by compaction. */
     public long end() {
         return header.base() + Math.max(length, header.size());
     }
 
-    /** Whether it holds what was live in itself and, perhaps, in segments behind it. */
+    /** Returns whether this is a compacted copy, which may also hold the live elements of later segments. */
     public boolean rewritten() {
         return header.size() > 0;
     }
 
-    /** Whether its live rest had better be copied on: one old element shall not keep much. */
+    /** Returns whether so few elements are live that the segment should be compacted. */
     public boolean isSparse() {
         return sealed && !rotten && live() * 8 < count;
     }
@@ -258,7 +252,7 @@ public final class QueueSegment {
 
     void noteElement(long sequence, long offset, int body) {
         if (sequence <= last) {
-            throw new IllegalStateException(path + ": element " + sequence + " behind " + last);
+            throw new IllegalStateException(path + ": element " + sequence + " cannot follow " + last);
         }
         offsets.note(sequence, offset);
         last = sequence;
@@ -266,10 +260,10 @@ public final class QueueSegment {
         bytes += body;
     }
 
-    /** The end of a segment that takes more elements, with the CRC of its last record. */
+    /** The end of an unsealed segment, with the CRC of its last record. */
     record End(long length, int crc, long last, long count, long bytes) {}
 
-    /** Forgets the elements behind an earlier end, none of which is released. Does not change the file. */
+    /** Discards the elements after an earlier end, in memory only. None of them may have been released. */
     void rollBack(End end) {
         live.addAndGet(end.count - count);
         length = end.length;
@@ -281,22 +275,25 @@ public final class QueueSegment {
     }
 
     byte[] footer(long offset) {
-        int notes = offsets.count();
-        ByteBuffer out = ByteBuffer.allocate(FOOTER_FIXED + notes * 2 * Long.BYTES);
-        out.putLong(first()).putLong(last).putLong(count).putLong(bytes).putLong(notes);
-        for (int i = 0; i < notes; i++) {
+        int indexEntries = offsets.count();
+        ByteBuffer out = ByteBuffer.allocate(FOOTER_FIXED_BYTES + indexEntries * 2 * Long.BYTES);
+        out.putLong(first()).putLong(last).putLong(count).putLong(bytes).putLong(indexEntries);
+        for (int i = 0; i < indexEntries; i++) {
             out.putLong(offsets.number(i)).putLong(offsets.offset(i));
         }
         return out.putLong(offset).array();
     }
 
-    /** Takes length, sequences and index from the footer that ends at an offset; false if there is none. */
+    /**
+     * Loads the length, sequences and index from the footer that ends at the given offset. Returns false if there is
+     * none.
+     */
     boolean readFooter(long end) throws IOException {
-        ByteBuffer own = ByteBuffer.allocate(Long.BYTES);
-        if (end < SegmentHeader.BYTES || file.read(own, end - Long.BYTES) < Long.BYTES) {
+        ByteBuffer trailer = ByteBuffer.allocate(Long.BYTES);
+        if (end < SegmentHeader.BYTES || file.read(trailer, end - Long.BYTES) < Long.BYTES) {
             return false;
         }
-        long offset = own.getLong(0);
+        long offset = trailer.getLong(0);
         RecordReader reader = reader(end, WINDOW);
         boolean valid = offset >= SegmentHeader.BYTES
                 && offset < end
@@ -311,7 +308,7 @@ public final class QueueSegment {
         last = in.getLong();
         count = in.getLong();
         bytes = in.getLong();
-        for (long notes = in.getLong(); notes > 0; notes--) {
+        for (long indexEntries = in.getLong(); indexEntries > 0; indexEntries--) {
             offsets.note(in.getLong(), in.getLong());
         }
         length = end;
@@ -319,11 +316,7 @@ public final class QueueSegment {
         return true;
     }
 
-    /**
-     * Takes sequences and index from the records before an offset.
-     *
-     * @return where the records end, and the CRC of the last one
-     */
+    /** Rebuilds the sequences and index by scanning the records before the given offset. */
     public Tail scan(long end) throws IOException {
         RecordReader reader = reader(end, 1 << 20);
         long at = SegmentHeader.BYTES;
@@ -343,21 +336,21 @@ public final class QueueSegment {
         return new Tail(at, crc, flushed, proven);
     }
 
-    /** Whether every record is there, up to a footer. Reads them all. */
+    /** Scans the segment and returns whether all records and the footer are valid. */
     boolean isWhole() throws IOException {
         return wholeEnd() >= 0;
     }
 
-    /** As {@link #isWhole}; one that is has the {@link #length} of what was read. */
+    /** Like {@link #isComplete}, but also sets the {@link #length} of a complete segment. */
     public boolean readWhole() throws IOException {
-        long whole = wholeEnd();
-        length = Math.max(length, whole);
-        return whole >= 0;
+        long end = wholeEnd();
+        length = Math.max(length, end);
+        return end >= 0;
     }
 
     /**
-     * Where it ends if every record is there, up to a footer; otherwise -1. Reads them all. Behind it may be zeros: a failed
-     * fsync has lost the cut of the room ahead.
+     * Scans the segment and returns the offset after its footer, or -1 if it is incomplete. Trailing zeros are allowed,
+     * because a failed fsync can lose the trimming of preallocated space.
      */
     long wholeEnd() throws IOException {
         QueueSegment records = new QueueSegment(path, copy, file, header);
@@ -376,22 +369,22 @@ public final class QueueSegment {
     }
 
     /**
-     * Where a scan ended.
+     * The result of a scan.
      *
-     * @param offset behind the last record
-     * @param crc its CRC, 0 if there is none
-     * @param flushed position that it says was on disk
-     * @param sealed whether it is a seal, or there is none
+     * @param offset the offset after the last valid record
+     * @param crc that record's CRC, or 0 if there are no records
+     * @param flushed the synced position that the record reports
+     * @param sealed whether that record is a seal, or there are no records
      */
     public record Tail(long offset, int crc, long flushed, boolean sealed) {}
 
-    /** An element, or null if there is none of this sequence. Any thread. */
+    /** Returns the body of an element, or null if the segment does not contain it. Thread-safe. */
     byte @Nullable [] read(long sequence) throws IOException {
         RecordReader reader = reader(length, WINDOW);
         long at = offsets.floor(sequence, SegmentHeader.BYTES);
         while (at < length) {
             if (!reader.read(at)) {
-                throw new CorruptionException(path, at, "no valid record on the way to element " + sequence);
+                throw new CorruptionException(path, at, "invalid record while seeking element " + sequence);
             }
             if (reader.kind() == Records.ELEMENT && reader.index() >= sequence) {
                 return reader.index() == sequence ? reader.payload() : null;
@@ -402,9 +395,10 @@ public final class QueueSegment {
     }
 
     /**
-     * Adds elements from a sequence on; what cannot be read ends them, unless it is the first.
+     * Adds the elements from the given sequence onwards to a list. An unreadable element ends the range, or throws if
+     * the list is still empty.
      *
-     * @return the bytes of their records, or the bound if there may be more
+     * @return the size of the records read, or {@code maxBytes} if there may be more
      */
     public <E> long range(long fromSequence, long maxBytes, ElementFactory<E> factory, List<E> found)
             throws IOException {
@@ -416,10 +410,10 @@ public final class QueueSegment {
                 if (!found.isEmpty()) {
                     return maxBytes;
                 }
-                throw new CorruptionException(path, at, "no valid record on the way from element " + fromSequence);
+                throw new CorruptionException(path, at, "invalid record while reading from element " + fromSequence);
             }
             if (reader.kind() == Records.ELEMENT && reader.index() >= fromSequence) {
-                size += reader.size(); // also an empty one takes memory
+                size += reader.size(); // includes the header, so that empty elements count too
                 if (size > maxBytes && !found.isEmpty()) {
                     return maxBytes;
                 }

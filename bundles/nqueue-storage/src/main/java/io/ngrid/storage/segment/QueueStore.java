@@ -18,16 +18,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments of one queue: elements by rising sequence, gaps allowed. One thread writes; any thread reads what was
- * {@link #write written}.
+ * The segments of one queue. Elements are ordered by sequence, which may have gaps. There is a single writer; any
+ * thread may read elements once they are {@link #write written}.
  */
 public final class QueueStore {
-    /** Idle files that a single queue keeps open. It is read mostly at its head. */
+    /** Maximum number of idle files kept open for a standalone queue, which is mostly read at its head. */
     public static final int IDLE_FILES = 8;
 
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
-    /** A segment as a checkpoint lists it: the n-th copy of what is left of it, 0 for itself. */
+    /** A segment as listed in a checkpoint. {@code copy} counts how many times it has been compacted. */
     public record Listed(long first, int copy, long length, boolean sealed, long live) {
         public String name() {
             return QueueSegment.name(first, copy);
@@ -45,31 +45,30 @@ public final class QueueStore {
     private final SparseSegments sparse;
     private final UnsyncedSegments unsynced;
     private @Nullable RecordWriter writer;
-    private boolean directoryMade;
+    private boolean directoryExists;
     private boolean dirty;
     private long lastSequence;
     private long flushed;
     private long nextBase;
-    private final Preallocation headroom;
+    private final Preallocation preallocation;
 
-    /** A store with its own bound on open files. */
+    /** Creates a store with a private limit on open files. */
     public QueueStore(
             Disk disk,
             String directory,
             long owner,
             long seed,
             long segmentBytes,
-            Preallocation.Use headroom,
-            int keptUnsynced,
+            Preallocation.Use mode, int maxUnsyncedSegments,
             ByteBuffer buffer) {
-        this(new SegmentFiles(disk, IDLE_FILES), directory, owner, seed, segmentBytes, headroom, keptUnsynced, buffer);
+        this(new SegmentFiles(disk, IDLE_FILES), directory, owner, seed, segmentBytes, mode, maxUnsyncedSegments, buffer);
     }
 
     /**
-     * A store that shares the bound on open files with others.
+     * Creates a store that shares its limit on open files with other stores.
      *
-     * @param keptUnsynced how many segments that take no more may be left to the system before they are written back
-     * @param buffer may be shared by stores of one thread: it is empty between calls of {@link #write}
+     * @param maxUnsyncedSegments number of sealed segments that may stay unsynced before a background fsync is due
+     * @param buffer may be shared by stores on the same thread, because {@link #write} leaves it empty
      */
     public QueueStore(
             SegmentFiles files,
@@ -77,8 +76,7 @@ public final class QueueStore {
             long owner,
             long seed,
             long segmentBytes,
-            Preallocation.Use headroom,
-            int keptUnsynced,
+            Preallocation.Use mode, int maxUnsyncedSegments,
             ByteBuffer buffer) {
         this.files = files;
         this.disk = files.disk();
@@ -86,13 +84,13 @@ public final class QueueStore {
         this.owner = owner;
         this.seed = seed;
         this.segmentBytes = segmentBytes;
-        this.headroom = new Preallocation(segmentBytes, headroom);
+        this.preallocation = new Preallocation(segmentBytes, mode);
         this.sparse = new SparseSegments(files, directory, segmentBytes, segments);
-        this.unsynced = new UnsyncedSegments(keptUnsynced);
+        this.unsynced = new UnsyncedSegments(maxUnsyncedSegments);
         this.buffer = buffer;
     }
 
-    /** Opens just the segments listed, cut to their lengths, and deletes others. */
+    /** Opens the listed segments, truncates them to their listed lengths and deletes all others. */
     public void restore(List<Listed> listed) throws IOException {
         deleteOthers(listed);
         for (Listed entry : listed) {
@@ -102,36 +100,36 @@ public final class QueueStore {
             long size = segment.file.size();
             if (size < entry.length) {
                 throw new CorruptionException(
-                        segment.path, size, "it ends here, but " + entry.length + " bytes are listed");
+                        segment.path, size, "the file ends here, but the checkpoint lists " + entry.length + " bytes");
             }
             if (size > entry.length) {
                 cutFile(segment, entry.length);
             }
             if (entry.sealed && !segment.readFooter(entry.length)) {
-                throw withoutFooter(segment, entry.length);
+                throw missingFooter(segment, entry.length);
             }
             if (!entry.sealed) {
                 Tail tail = segment.scan(entry.length);
                 if (tail.offset() != entry.length) {
-                    throw new CorruptionException(segment.path, tail.offset(), "no valid record");
+                    throw new CorruptionException(segment.path, tail.offset(), "invalid record");
                 }
-                goOn(segment, tail);
+                resumeAppending(segment, tail);
             }
-            settle(segment);
+            advancePast(segment);
         }
         dirty = false;
     }
 
-    /** Without the fsync the file would have to stay open. */
+    /** Truncates and syncs a file. An unsynced file would have to stay open. */
     private static void cutFile(QueueSegment segment, long length) throws IOException {
         segment.file.truncate(length);
         StorageFailures.force(segment.file, segment.path);
     }
 
     /**
-     * Opens all segments there are after any crash; cuts a torn tail, reports corruption [D2].
+     * Opens all segments after a crash, truncating a torn tail and reporting corruption [D2].
      *
-     * @param fsyncMayHaveFailed false if the last user of the files is known to have seen no failed fsync
+     * @param fsyncMayHaveFailed false if the previous user of the files is known to have had no failed fsync
      */
     public void recover(boolean fsyncMayHaveFailed) throws IOException {
         List<QueueSegment> found = new QueueRecovery(files, directory, owner).segments();
@@ -148,15 +146,15 @@ public final class QueueStore {
     private void recover(QueueSegment segment, boolean isLast, boolean fsyncMayHaveFailed) throws IOException {
         if (!segments.isEmpty() && segment.header.base() != nextBase) {
             throw new CorruptionException(
-                    segment.path, 0, "it begins at position " + segment.header.base() + ", not at " + nextBase);
+                    segment.path, 0, "the segment starts at position " + segment.header.base() + ", expected " + nextBase);
         }
         adopt(segment);
         if (!readFooter(segment, isLast)) {
             if (!isLast) {
-                throw withoutFooter(segment, segment.file.size());
+                throw missingFooter(segment, segment.file.size());
             }
             Tail tail = QueueRecovery.tail(segment, fsyncMayHaveFailed);
-            goOn(segment, tail);
+            resumeAppending(segment, tail);
             if (!tail.sealed()) {
                 seal();
             }
@@ -164,12 +162,12 @@ public final class QueueStore {
             QueueRecovery.makeDurable(segment, SegmentHeader.BYTES);
         }
         segment.setLive(segment.count);
-        settle(segment);
+        advancePast(segment);
     }
 
-    /** The footer may be damaged where it says where it begins: that is where the records end. */
-    private static CorruptionException withoutFooter(QueueSegment segment, long end) throws IOException {
-        return new CorruptionException(segment.path, segment.scan(end).offset(), "no valid record or footer");
+    /** Reports the corruption at the end of the valid records, because the footer's own offset may be damaged. */
+    private static CorruptionException missingFooter(QueueSegment segment, long end) throws IOException {
+        return new CorruptionException(segment.path, segment.scan(end).offset(), "invalid record or footer");
     }
 
     private static boolean readFooter(QueueSegment segment, boolean mayBeTorn) throws IOException {
@@ -185,41 +183,41 @@ public final class QueueStore {
 
     private void adopt(QueueSegment segment) {
         segments.add(segment);
-        directoryMade = true;
+        directoryExists = true;
     }
 
-    private void goOn(QueueSegment segment, Tail tail) {
+    private void resumeAppending(QueueSegment segment, Tail tail) {
         files.keepOpen(segment.file);
         writer = new RecordWriter(
                 buffer, segment.header.seed(), segment.file, segment.header.base(), tail.offset(), tail.crc());
         flushed = segment.header.base() + tail.offset();
         lastSequence = segment.last;
-        headroom.begin(tail.offset());
+        preallocation.begin(tail.offset());
     }
 
-    /** Whether {@link #startRoom} has work. */
+    /** Returns whether {@link #startPreallocation} has work. */
     public boolean wantsRoom() {
         RecordWriter out = writer;
-        return out != null && headroom.isWanted(out.offset());
+        return out != null && preallocation.isWanted(out.offset());
     }
 
-    /** The room to be made now in the last segment; null for none. */
+    /** Returns the next range to preallocate in the active segment, or null. */
     public Preallocation.@Nullable Room startRoom() {
         RecordWriter out = writer;
-        return out == null ? null : headroom.start(current(), out.offset());
+        return out == null ? null : preallocation.start(current(), out.offset());
     }
 
-    public void finish(Preallocation.Room room) throws IOException {
-        headroom.finish(room);
+    public void finish(Preallocation.Room extent) throws IOException {
+        preallocation.finish(extent);
     }
 
-    /** Whether records of so many bytes would go where room is being made. */
+    /** Returns whether a write of the given size must wait for a preallocation in progress. */
     public boolean mustWait(long bytes) {
         RecordWriter out = writer;
-        return out != null && headroom.isBeingMade(out.offset(), bytes);
+        return out != null && preallocation.isBeingMade(out.offset(), bytes);
     }
 
-    private void settle(QueueSegment segment) {
+    private void advancePast(QueueSegment segment) {
         lastSequence = segment.last;
         nextBase = segment.end();
         if (segment.sealed) {
@@ -246,26 +244,25 @@ public final class QueueStore {
         return segments.all();
     }
 
-    /** Those of whose elements few are live. */
     public SparseSegments sparse() {
         return sparse;
     }
 
-    /** Sequence of the last element appended, 0 if none ever. */
+    /** Returns the last sequence ever appended, or 0. */
     public long lastSequence() {
         return lastSequence;
     }
 
-    /** Whether records of so many bytes need another segment. */
+    /** Returns whether a write of the given size requires a new segment. */
     public boolean isFull(long bytes) {
         RecordWriter out = writer;
         return out == null || (current().count > 0 && out.offset() + bytes > segmentBytes);
     }
 
-    /** Appends an element; readers see it after {@link #write}. */
+    /** Appends an element. It becomes visible to readers after {@link #write}. */
     public void append(long sequence, long time, byte[] body) throws IOException {
         if (sequence <= lastSequence) {
-            throw new IllegalStateException(directory + ": element " + sequence + " behind " + lastSequence);
+            throw new IllegalStateException(directory + ": element " + sequence + " cannot follow " + lastSequence);
         }
         RecordWriter out = writer;
         if (out == null || isFull(Records.size(body.length))) {
@@ -279,7 +276,7 @@ public final class QueueStore {
         dirty = true;
     }
 
-    /** Hands what is appended to the operating system. */
+    /** Hands the appended records to the operating system. */
     public void write() throws IOException {
         RecordWriter out = writer;
         if (out != null && dirty) {
@@ -288,19 +285,19 @@ public final class QueueStore {
         }
     }
 
-    /** Makes what is written durable. */
+    /** Writes and syncs all appended records. */
     public void force() throws IOException {
         perform(startFsync());
     }
 
-    /** An fsync that is due. {@link #perform} may run while others append; the store's own calls may not. */
+    /** A pending fsync. Unlike the store's methods, {@link #perform} may run concurrently with appends. */
     public record Fsync(List<QueueSegment> segments, long position) {
         public void perform() {
             segments.forEach(segment -> StorageFailures.force(segment.file, segment.path));
         }
     }
 
-    /** Writes; null if all is durable. */
+    /** Writes the appended records and returns the fsync they need, or null if everything is durable. */
     @Nullable
     public Fsync startFsync() throws IOException {
         write();
@@ -309,12 +306,11 @@ public final class QueueStore {
             return unsynced.all();
         }
         QueueSegment current = current();
-        headroom.beforeFsync(current, out.offset(), out.position() - flushed);
+        preallocation.beforeFsync(current, out.offset(), out.position() - flushed);
         dirty = false;
         return unsynced.with(current, out.position());
     }
 
-    /** Full segments that have had no fsync yet. */
     public UnsyncedSegments unsynced() {
         return unsynced;
     }
@@ -331,18 +327,21 @@ public final class QueueStore {
         }
     }
 
-    /** Appends a proof for all before it, so that rot of it is found. No element depends on it, so a shortage skips it. */
+    /**
+     * Appends a proof that all earlier records were synced, so that their corruption is detected. No element depends on
+     * the proof, so it is skipped during a resource shortage.
+     */
     public void seal() throws IOException {
         RecordWriter out = writer;
         if (out != null) {
             force();
             long offset = out.offset();
             int crc = out.previousCrc();
-            out.add(Records.SEAL, 0, lastSequence, 0, flushed, NOTHING);
+            out.add(Records.SEAL, 0, lastSequence, 0, flushed, EMPTY);
             dirty = true;
             try {
                 write();
-            } catch (ShortageException e) { // the next record overwrites the part that was written
+            } catch (ShortageException e) { // the next record overwrites the partial write
                 buffer.clear();
                 out.moveTo(current().file, current().base(), offset, crc);
             }
@@ -350,7 +349,7 @@ public final class QueueStore {
         }
     }
 
-    /** An element, or null if it is not there. Any thread. */
+    /** Returns the body of an element, or null if it is not stored. Thread-safe. */
     public byte @Nullable [] read(long sequence) throws IOException {
         QueueSegment segment = find(sequence);
         while (segment != null) {
@@ -361,39 +360,38 @@ public final class QueueStore {
                 if (now == segment) {
                     throw e;
                 }
-                segment = now; // it was replaced by a copy, and closed, before it was read
+                segment = now; // compaction replaced and closed the segment before the read
             }
         }
         return null;
     }
 
     /**
-     * Elements from a sequence on, or from the next one that is there.
+     * Returns the elements at or after the given sequence.
      *
-     * @param maxBytes bound on their records; the first is returned whatever its size
-     * @param factory makes an element of what was read
+     * @param maxBytes limit on the total record size; the first element is returned regardless
      */
     public <E> List<E> range(long fromSequence, long maxBytes, ElementFactory<E> factory) throws IOException {
         List<E> found = new ArrayList<>();
-        long left = maxBytes;
+        long remaining = maxBytes;
         for (QueueSegment segment : segments()) {
-            if (segment.last >= fromSequence && left > 0) {
-                left -= segment.range(fromSequence, left, factory, found);
+            if (segment.last >= fromSequence && remaining > 0) {
+                remaining -= segment.range(fromSequence, remaining, factory, found);
             }
         }
         return found;
     }
 
-    /** The segment that holds an element, if it is there. Any thread. */
+    /** Returns the segment that would hold the given sequence, or null. Thread-safe. */
     @Nullable
     public QueueSegment find(long sequence) {
         return segments.find(sequence);
     }
 
     /**
-     * Counts elements in a row as released; those that are here have not been before.
+     * Marks the elements in {@code [first, last]} as released. None of them may have been released before.
      *
-     * @return how many are here
+     * @return how many of them are in this store
      */
     public long release(long first, long last) {
         long released = 0;
@@ -402,7 +400,7 @@ public final class QueueStore {
             if (elements > 0) {
                 released += elements;
                 if (segment.release(elements) < 0) {
-                    throw new CorruptionException(segment.path, 0, "more elements are released than it holds");
+                    throw new CorruptionException(segment.path, 0, "more elements were released than the segment holds");
                 }
             }
         }
@@ -424,8 +422,9 @@ public final class QueueStore {
     }
 
     /**
-     * Takes back the elements since a mark, also after a failed write. None of them may be released. Only for stores that are
-     * opened by {@link #restore}: the store is rolled back even if this throws, and then the files have bytes that nothing lists.
+     * Discards the elements appended since a mark, even after a failed write. None of them may have been released. Only
+     * for stores opened with {@link #restore}: if this throws, the in-memory state is still rolled back, and the files
+     * keep bytes that no checkpoint lists.
      */
     public void rollBack(StoreMark mark) throws IOException {
         buffer.clear();
@@ -436,7 +435,7 @@ public final class QueueStore {
         dirty = false;
         if (mark.tail != null) {
             current().rollBack(mark.tail);
-            goOn(current(), new Tail(mark.tail.length(), mark.tail.crc(), mark.flushed, false));
+            resumeAppending(current(), new Tail(mark.tail.length(), mark.tail.crc(), mark.flushed, false));
         }
         lastSequence = mark.lastSequence;
         nextBase = mark.nextBase;
@@ -453,34 +452,34 @@ public final class QueueStore {
         }
     }
 
-    /** Drops elements from a sequence on, durably. */
+    /** Durably removes the elements from the given sequence onwards. */
     public void cut(long fromSequence) throws IOException {
         buffer.clear();
         perform(unsynced.all());
-        int stay =
+        int keptCount =
                 (int) segments().stream().filter(s -> s.first() < fromSequence).count();
-        QueueSegment old = stay == 0 ? null : segments().get(stay - 1);
-        CutSegment rest = old == null || (old.sealed && old.last < fromSequence)
+        QueueSegment old = keptCount == 0 ? null : segments().get(keptCount - 1);
+        CutSegment kept = old == null || (old.sealed && old.last < fromSequence)
                 ? null
-                : CutSegment.read(old, fromSequence); // before anything goes: it may be corrupt
-        while (segments().size() > stay) {
-            delete(current()); // last first, and before the cut: only the last one may lack a footer
+                : CutSegment.read(old, fromSequence); // read first: it may be corrupt, and nothing has been deleted yet
+        while (segments().size() > keptCount) {
+            delete(current()); // newest first, and before truncating: only the last segment may lack a footer
         }
         writer = null;
         if (old == null) {
             lastSequence = Math.max(0, Math.min(lastSequence, fromSequence - 1));
-        } else if (rest == null) {
-            settle(old);
+        } else if (kept == null) {
+            advancePast(old);
         } else {
-            rest.cut();
-            segments.replace(List.of(old), rest.segment());
-            goOn(rest.segment(), rest.tail());
-            settle(rest.segment());
+            kept.cut();
+            segments.replace(List.of(old), kept.segment());
+            resumeAppending(kept.segment(), kept.tail());
+            advancePast(kept.segment());
             dirty = false;
         }
     }
 
-    /** Deletes a segment, durably. After a {@link ShortageException} it is still there. */
+    /** Durably deletes a segment. After a {@link ShortageException} the segment still exists. */
     public void delete(QueueSegment segment) throws IOException {
         StorageFailures.change(disk, directory, () -> {
             disk.delete(segment.path);
@@ -495,17 +494,19 @@ public final class QueueStore {
         });
     }
 
-    /** Cuts what the last file has grown ahead, durably. Before {@link #close}, where nothing failed. */
+    /**
+     * Durably trims the preallocated space of the active segment. Call before {@link #close} unless the store failed.
+     */
     public void trim() throws IOException {
         RecordWriter out = writer;
         if (out != null) {
             write();
-            dirty |= headroom.cut(current(), out.offset());
+            dirty |= preallocation.cut(current(), out.offset());
             force();
         }
     }
 
-    /** Makes durable what has reached the files, also after a failed write. */
+    /** Syncs everything that has reached the files, even after a failed write. */
     public void forceFiles() {
         segments().forEach(segment -> StorageFailures.force(segment.file, segment.path));
     }
@@ -521,13 +522,13 @@ public final class QueueStore {
         return segments.last();
     }
 
-    /** Writes the footer of the segment that takes elements, if there is one. */
+    /** Seals the active segment, if there is one, by writing its footer. */
     public void finishSegment() throws IOException {
         RecordWriter out = writer;
         if (out != null) {
             write();
             QueueSegment full = current();
-            dirty |= headroom.cut(full, out.offset());
+            dirty |= preallocation.cut(full, out.offset());
             out.add(Records.FOOTER, 0, lastSequence, 0, flushed, full.footer(out.offset()));
             out.drain();
             full.length = out.offset();
@@ -543,16 +544,16 @@ public final class QueueStore {
     }
 
     /**
-     * Finishes the current segment and begins another one, whose elements have this sequence or higher ones. If the first step
-     * was done before, a failure changes nothing.
+     * Seals the active segment and starts a new one for sequences from the given one onwards. If the segment was
+     * already sealed, a failure changes nothing.
      */
     public RecordWriter roll(long sequence) throws IOException {
         finishSegment();
-        if (!directoryMade) {
+        if (!directoryExists) {
             disk.createDirectory(directory);
             int slash = directory.lastIndexOf('/');
             StorageFailures.forceDirectory(disk, slash < 0 ? "" : directory.substring(0, slash));
-            directoryMade = true;
+            directoryExists = true;
         }
         QueueSegment next = QueueSegment.create(
                 files,
@@ -564,9 +565,9 @@ public final class QueueStore {
         if (unsynced.isEmpty()) {
             flushed = next.header.base() + SegmentHeader.BYTES;
         }
-        headroom.begin(SegmentHeader.BYTES);
-        RecordWriter begun = new RecordWriter(buffer, seed, next.file, next.header.base(), SegmentHeader.BYTES, 0);
-        writer = begun;
-        return begun;
+        preallocation.begin(SegmentHeader.BYTES);
+        RecordWriter newWriter = new RecordWriter(buffer, seed, next.file, next.header.base(), SegmentHeader.BYTES, 0);
+        writer = newWriter;
+        return newWriter;
     }
 }
