@@ -11,7 +11,7 @@ import io.ngrid.spi.replication.ReplicationOptions;
 import java.util.random.RandomGenerator;
 import org.osgi.service.component.annotations.Component;
 
-/** Makes the replication and formation cores. */
+/** Creates the replication and formation state machines. */
 @Component
 public final class CoreReplicationFactory implements ReplicationFactory {
     @Override

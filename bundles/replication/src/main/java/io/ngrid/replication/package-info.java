@@ -1,4 +1,4 @@
-/** Makes the replication core available to a node. */
+/** Provides the replication core to a node as a service. */
 @NullMarked
 package io.ngrid.replication;
 

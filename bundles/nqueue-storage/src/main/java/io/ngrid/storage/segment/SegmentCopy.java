@@ -13,17 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 
-/** What is live in some segments of a queue, one behind the other, in a sealed one that stands for them. */
+/** Compacts the live elements of consecutive segments into one sealed segment that replaces them. */
 public final class SegmentCopy {
-    private static final int BUFFER = 64 << 10;
-    private static final long PAGE = 1 << 20;
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final long PAGE_BYTES = 1 << 20;
 
     private SegmentCopy() {}
 
     /**
-     * Writes one, durably. After an exception there is none.
+     * Durably writes the compacted segment. If this throws, no copy exists.
      *
-     * @param number 0 to take the name of the first of them
+     * @param number the copy number in the file name; 0 reuses the name of the first segment
      */
     static QueueSegment write(
             SegmentFiles files, String directory, List<QueueSegment> run, int number, LongPredicate isLive)
@@ -37,42 +37,42 @@ public final class SegmentCopy {
                 first.first(),
                 first.header.base(),
                 last.end() - first.header.base());
-        String unfinished = Segments.path(directory, Segments.name(first.first(), QueueSegment.UNFINISHED));
+        String temporary = Segments.path(directory, Segments.name(first.first(), QueueSegment.UNFINISHED));
         String path = Segments.path(directory, QueueSegment.name(first.first(), number));
-        disk.delete(unfinished);
-        DiskFile file = disk.open(unfinished, true);
+        disk.delete(temporary);
+        DiskFile file = disk.open(temporary, true);
         QueueSegment copy = new QueueSegment(path, number, file, header);
         try {
             file.write(new ByteBuffer[] {header.encode()}, 0);
             RecordWriter out = new RecordWriter(
-                    ByteBuffer.allocate(BUFFER), header.seed(), file, header.base(), SegmentHeader.BYTES, 0);
+                    ByteBuffer.allocate(BUFFER_BYTES), header.seed(), file, header.base(), SegmentHeader.BYTES, 0);
             for (QueueSegment segment : run) {
-                add(segment, copy, out, isLive);
+                copyLive(segment, copy, out, isLive);
             }
             copy.last = last.last;
             out.add(Records.FOOTER, 0, copy.last, 0, header.base(), copy.footer(out.offset()));
             out.drain();
             copy.length = out.offset();
             copy.sealed = true;
-            StorageFailures.force(file, unfinished);
-            StorageFailures.rename(disk, directory, unfinished, path);
-        } catch (IOException | RuntimeException | Error e) { // no space [D3], rot [D2]: the old ones stay
-            QueueSegment.discard(disk, file, unfinished, e);
+            StorageFailures.force(file, temporary);
+            StorageFailures.rename(disk, directory, temporary, path);
+        } catch (IOException | RuntimeException | Error e) { // out of space [D3] or corruption [D2]: keep the originals
+            QueueSegment.discard(disk, file, temporary, e);
             throw e;
         }
         copy.file = files.manage(path, file);
         return copy;
     }
 
-    private record Copied(long sequence, long time, byte[] body) {}
+    private record StoredElement(long sequence, long time, byte[] body) {}
 
-    private static void add(QueueSegment from, QueueSegment to, RecordWriter out, LongPredicate isLive)
+    private static void copyLive(QueueSegment from, QueueSegment to, RecordWriter out, LongPredicate isLive)
             throws IOException {
         long next = from.first();
         while (next <= from.last) {
-            List<Copied> page = new ArrayList<>();
-            from.range(next, PAGE, Copied::new, page);
-            for (Copied element : page) {
+            List<StoredElement> page = new ArrayList<>();
+            from.range(next, PAGE_BYTES, StoredElement::new, page);
+            for (StoredElement element : page) {
                 if (isLive.test(element.sequence())) {
                     to.noteElement(element.sequence(), out.offset(), element.body().length);
                     out.add(Records.ELEMENT, 0, element.sequence(), element.time(), to.header.base(), element.body());

@@ -10,12 +10,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the file descriptors of queue segments: closes the least recently used idle file, and reopens it by name on demand.
+ * An LRU cache of file descriptors for queue segments. It closes the least recently used idle file and reopens it by
+ * name on demand.
  *
- * <p>A file is not idle during an operation, or while it has changes without an fsync. The kernel may forget a writeback error
+ * <p>A file is not idle during an operation or while it has unsynced changes. The kernel may forget a writeback error
  * once the last descriptor is closed, so an fsync through a new one would prove nothing [D1].
  *
- * <p>A file must keep its name for as long as it is used. Thread-safe; no I/O runs under the lock [C2].
+ * <p>A managed file must not be renamed. Thread-safe; no I/O runs under the lock [C2].
  */
 public final class SegmentFiles {
     private final Disk disk;
@@ -23,9 +24,11 @@ public final class SegmentFiles {
 
     // Guarded by this, as is the state of each handle.
     private final Set<Handle> idle = new LinkedHashSet<>();
-    private @Nullable Handle kept;
+    private @Nullable Handle exempt;
 
-    /** @param maxIdle how many idle files stay open */
+    /**
+     * @param maxIdle maximum number of idle files kept open
+     */
     public SegmentFiles(Disk disk, int maxIdle) {
         this.disk = disk;
         this.maxIdle = maxIdle;
@@ -35,27 +38,30 @@ public final class SegmentFiles {
         return disk;
     }
 
-    /** Takes over an open file that has its final name and no changes without an fsync. */
+    /** Takes ownership of an open file that has its final name and no unsynced changes. */
     DiskFile manage(String path, DiskFile file) {
         Handle handle = new Handle(path, file);
         update(handle);
         return handle;
     }
 
-    /** Exempts one file, instead of the previous one. The callers of an NQueue write to it, and must not open files [D4]. */
+    /**
+     * Exempts a file from eviction, replacing the previously exempt one. NQueue's callers write to this file and must
+     * not open files themselves [D4].
+     */
     void keepOpen(DiskFile file) {
         Handle previous;
         synchronized (this) {
-            previous = kept;
-            kept = (Handle) file;
-            idle.remove(kept);
+            previous = exempt;
+            exempt = (Handle) file;
+            idle.remove(exempt);
         }
         if (previous != null) {
             update(previous);
         }
     }
 
-    /** Lists a file if it has become idle, and closes the one that exceeds the bound. */
+    /** Adds a file to the idle set if it has become idle, and evicts the oldest one if the set is too large. */
     private void update(Handle handle) {
         DiskFile evicted = null;
         synchronized (this) {
@@ -78,7 +84,7 @@ public final class SegmentFiles {
         private boolean closed;
         private int users;
 
-        /** Counted when they end, so a write that overlaps an fsync needs another one. */
+        /** Incremented on completion, so a write that overlaps an fsync needs another one. */
         private long changes;
 
         private long durableChanges;
@@ -89,7 +95,7 @@ public final class SegmentFiles {
         }
 
         private boolean isIdle() {
-            return open != null && users == 0 && changes == durableChanges && this != kept;
+            return open != null && users == 0 && changes == durableChanges && this != exempt;
         }
 
         private @Nullable DiskFile detach() {
@@ -126,7 +132,7 @@ public final class SegmentFiles {
                         return file;
                     }
                 }
-                file.close(); // another thread was faster
+                file.close(); // another thread reopened it first
             }
         }
 
@@ -190,7 +196,9 @@ public final class SegmentFiles {
             }
         }
 
-        /** An evicted file is durable. Reopening it could meet a shortage, which would count as a failed fsync. */
+        /**
+         * An evicted file is already durable. Reopening it could hit a shortage, which would count as a failed fsync.
+         */
         @Override
         public void force() throws IOException {
             DiskFile file = acquireIfOpen();

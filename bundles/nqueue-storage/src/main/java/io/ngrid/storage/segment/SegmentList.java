@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The segments of a queue that hold its elements, in their order. One thread changes it; any thread reads it. */
+/** The ordered, copy-on-write list of a queue's segments. There is a single writer; any thread may read. */
 final class SegmentList {
     private volatile List<QueueSegment> segments = List.of();
 
@@ -16,32 +16,32 @@ final class SegmentList {
         return segments.isEmpty();
     }
 
-    /** The one that takes elements, unless it is sealed. */
+    /** Returns the newest segment, which is the active one unless it is sealed. */
     QueueSegment last() {
         return segments.get(segments.size() - 1);
     }
 
     void add(QueueSegment segment) {
-        List<QueueSegment> more = new ArrayList<>(segments);
-        more.add(segment);
-        segments = List.copyOf(more);
+        List<QueueSegment> updated = new ArrayList<>(segments);
+        updated.add(segment);
+        segments = List.copyOf(updated);
     }
 
     void remove(QueueSegment segment) {
-        List<QueueSegment> others = new ArrayList<>(segments);
-        others.remove(segment);
-        segments = List.copyOf(others);
+        List<QueueSegment> updated = new ArrayList<>(segments);
+        updated.remove(segment);
+        segments = List.copyOf(updated);
     }
 
-    /** Puts one in the place of neighbours, for readers at one go. */
-    void replace(List<QueueSegment> run, QueueSegment by) {
+    /** Atomically replaces a run of adjacent segments with one segment. */
+    void replace(List<QueueSegment> run, QueueSegment replacement) {
         List<QueueSegment> all = new ArrayList<>(segments);
-        all.set(all.indexOf(run.get(0)), by);
+        all.set(all.indexOf(run.get(0)), replacement);
         all.removeAll(run);
         segments = List.copyOf(all);
     }
 
-    /** The segment that holds an element, if it is there. */
+    /** Returns the segment that would hold the given sequence, or null. */
     @Nullable
     QueueSegment find(long sequence) {
         List<QueueSegment> all = segments;
@@ -49,13 +49,13 @@ final class SegmentList {
         return at < 0 || all.get(at).last < sequence ? null : all.get(at);
     }
 
-    /** Those that may hold elements between two sequences, both included. */
+    /** Returns the segments that may hold elements in {@code [first, last]}. */
     List<QueueSegment> between(long first, long last) {
         List<QueueSegment> all = segments;
         return all.subList(Math.max(0, floor(all, first)), floor(all, last) + 1);
     }
 
-    /** Position of the last one that begins at a sequence or before it, -1 if there is none. */
+    /** Returns the position of the last segment that starts at or before the given sequence, or -1. */
     private static int floor(List<QueueSegment> all, long sequence) {
         int low = 0;
         int high = all.size();

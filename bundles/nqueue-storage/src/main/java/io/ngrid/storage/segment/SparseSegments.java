@@ -8,16 +8,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Segments of a queue of whose elements few are live: copies these, so that one old element does not keep a whole file. */
+/**
+ * Compacts the segments of a queue that have few live elements, so that one old element does not retain a whole file.
+ */
 public final class SparseSegments {
-    private static final int MOST_JOINED = 8;
+    private static final int MAX_MERGED_SEGMENTS = 8;
 
     private final SegmentFiles files;
     private final Disk disk;
     private final String directory;
     private final long segmentBytes;
     private final SegmentList segments;
-    private final List<QueueSegment> replaced = new CopyOnWriteArrayList<>(); // their rest is in a copy
+    // superseded by a copy, but not yet deleted
+    private final List<QueueSegment> replaced = new CopyOnWriteArrayList<>();
 
     SparseSegments(SegmentFiles files, String directory, long segmentBytes, SegmentList segments) {
         this.files = files;
@@ -27,7 +30,7 @@ public final class SparseSegments {
         this.segments = segments;
     }
 
-    /** The first sparse segment that still has live elements, and is not just being used up. */
+    /** Returns the first sparse segment that has live elements and is not simply being consumed in order. */
     @Nullable
     public QueueSegment first(LongPredicate isLive) {
         for (QueueSegment segment : segments.all()) {
@@ -39,15 +42,15 @@ public final class SparseSegments {
     }
 
     /**
-     * Copies the live rest of sealed segments, of which the given one is sparse, into one file, which takes the name and
-     * the place of the first of them; the others go. A crash leaves the old files, or the new one and some of the old ones
-     * behind it, which {@link QueueStore#recover} knows by their positions.
+     * Compacts a sparse segment and its eligible neighbours into one file, which takes the name of the first. The
+     * others are deleted. A crash leaves either the originals, or the copy followed by some originals, which
+     * {@link QueueStore#recover} recognizes by their positions.
      *
-     * @param isLive what is to stay, by what is durable
+     * @param isLive selects the elements to keep, based on durable state only
      * @return the copy
      */
     public QueueSegment copyInPlace(QueueSegment sparse, LongPredicate isLive) throws IOException {
-        List<QueueSegment> run = around(sparse);
+        List<QueueSegment> run = runAround(sparse);
         QueueSegment first = run.get(0);
         QueueSegment copy = SegmentCopy.write(files, directory, run, first.copy, isLive);
         segments.replace(run, copy);
@@ -63,41 +66,38 @@ public final class SparseSegments {
         return copy;
     }
 
-    /** Never copies a segment again: it cannot be read. */
+    /** Excludes an unreadable segment from further compaction. */
     public void keepAsItIs(String path) {
         segments.all().stream().filter(segment -> segment.path.equals(path)).forEach(segment -> segment.rotten = true);
     }
 
-    /**
-     * The segments that are copied with a sparse one, and the copy, which lies beside them until {@link #replace} and
-     * {@link #drop}.
-     */
+    /** A run of segments and their compacted copy. Both exist on disk until {@link #replace} and {@link #drop}. */
     public record Copied(List<QueueSegment> run, QueueSegment copy) {
-        /** Whether all that is live is in the copy. */
+        /** Returns whether the copy contains exactly the live elements of the run. */
         public boolean isWhole() {
             return copy.count == run.stream().mapToLong(QueueSegment::live).sum();
         }
     }
 
-    /** Copies the live rest of sealed segments, of which the given one is sparse, into a file of its own, durably. */
+    /** Durably compacts a sparse segment and its eligible neighbours into a new file, keeping the originals. */
     public Copied copyBeside(QueueSegment sparse, LongPredicate isLive) throws IOException {
-        List<QueueSegment> run = List.copyOf(around(sparse));
+        List<QueueSegment> run = List.copyOf(runAround(sparse));
         return new Copied(run, SegmentCopy.write(files, directory, run, run.get(0).copy + 1, isLive));
     }
 
-    /** Reads what was copied from the copy; the files of the others stay. */
+    /** Switches readers to the copy. The original files are not deleted yet. */
     public void replace(Copied copied) {
         copied.copy.setLive(copied.copy.count);
         segments.replace(copied.run, copied.copy);
         replaced.addAll(copied.run);
     }
 
-    /** Segments that were {@link #replace}d and are still there. */
+    /** Returns the segments that were {@linkplain #replace replaced} but not yet deleted. */
     public List<QueueSegment> replaced() {
         return List.copyOf(replaced);
     }
 
-    /** Deletes a copy that does not replace anything, or what was replaced. */
+    /** Deletes an unused copy or a replaced segment. */
     public void drop(QueueSegment segment) throws IOException {
         StorageFailures.change(disk, directory, () -> {
             disk.delete(segment.path);
@@ -112,21 +112,21 @@ public final class SparseSegments {
         }
     }
 
-    /** A sparse segment, and neighbours that are sparse or small: so that small ones do not pile up. */
-    private List<QueueSegment> around(QueueSegment sparse) {
+    /** Returns a sparse segment with its sparse or small neighbours, so that small segments do not accumulate. */
+    private List<QueueSegment> runAround(QueueSegment sparse) {
         List<QueueSegment> all = segments.all();
         int from = all.indexOf(sparse);
         int to = from + 1;
-        while (from > 0 && to - from < MOST_JOINED && joins(all.get(from - 1))) {
+        while (from > 0 && to - from < MAX_MERGED_SEGMENTS && isMergeable(all.get(from - 1))) {
             from--;
         }
-        while (to < all.size() && to - from < MOST_JOINED && joins(all.get(to))) {
+        while (to < all.size() && to - from < MAX_MERGED_SEGMENTS && isMergeable(all.get(to))) {
             to++;
         }
         return all.subList(from, to);
     }
 
-    private boolean joins(QueueSegment segment) {
+    private boolean isMergeable(QueueSegment segment) {
         return segment.sealed && !segment.rotten && (segment.isSparse() || segment.length <= segmentBytes / 8);
     }
 }

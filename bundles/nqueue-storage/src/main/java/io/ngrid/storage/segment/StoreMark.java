@@ -2,14 +2,14 @@ package io.ngrid.storage.segment;
 
 import org.jspecify.annotations.Nullable;
 
-/** The end of a {@link QueueStore} whose elements are all durable, to which it can {@linkplain QueueStore#rollBack roll back}. */
+/** A savepoint of a fully synced {@link QueueStore}, to which it can {@linkplain QueueStore#rollBack roll back}. */
 public final class StoreMark {
     final int segments;
     final long lastSequence;
     final long nextBase;
     final long flushed;
 
-    /** Null if no segment takes more elements. */
+    /** Null if there was no active segment. */
     final QueueSegment.@Nullable End tail;
 
     StoreMark(int segments, long lastSequence, long nextBase, long flushed, QueueSegment.@Nullable End tail) {

@@ -5,17 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Full segments of a queue that have had no fsync yet, the oldest first. */
+/** The sealed segments of a queue that have not been synced yet, oldest first. */
 public final class UnsyncedSegments {
-    /** With so many more than are to be kept without an fsync, a roll makes it itself. */
-    private static final int MOST_LATE = 8;
+    /** If the background fsync falls this many segments behind, a roll syncs them inline. */
+    private static final int MAX_BACKLOG = 8;
 
-    private final int kept;
+    private final int maxUnsynced;
     private final List<QueueSegment> segments = new ArrayList<>();
 
-    /** @param kept how many may be left to the operating system */
-    UnsyncedSegments(int kept) {
-        this.kept = kept;
+    /**
+     * @param maxUnsynced number of segments that may stay unsynced
+     */
+    UnsyncedSegments(int maxUnsynced) {
+        this.maxUnsynced = maxUnsynced;
     }
 
     boolean isEmpty() {
@@ -34,38 +36,37 @@ public final class UnsyncedSegments {
         segments.removeAll(durable);
     }
 
-    /** An fsync of them all; null if there are none. */
+    /** Returns an fsync of all segments, or null if there are none. */
     @Nullable
     Fsync all() {
         return of(segments);
     }
 
-    /** An fsync of them all and of one more, whose records end at a position. */
+    /** Returns an fsync of all segments plus the active one, whose records end at the given position. */
     Fsync with(QueueSegment current, long position) {
         List<QueueSegment> all = new ArrayList<>(segments);
         all.add(current);
         return new Fsync(all, position);
     }
 
-    /** An fsync of those that are more than may be kept without one. */
+    /** Returns an fsync of the segments in excess of the limit, or null if there are none. */
     @Nullable
     public Fsync surplus() {
-        return of(segments.subList(0, Math.max(0, segments.size() - kept)));
+        return of(segments.subList(0, Math.max(0, segments.size() - maxUnsynced)));
     }
 
-    /** Whether {@link #surplus} has work. */
     public boolean hasSurplus() {
-        return segments.size() > kept;
+        return segments.size() > maxUnsynced;
     }
 
     boolean isMuchTooLong() {
-        return segments.size() > kept + MOST_LATE;
+        return segments.size() > maxUnsynced + MAX_BACKLOG;
     }
 
-    /** An fsync of the oldest one, if it was kept without one and is not the only one. */
+    /** Returns an fsync of only the oldest segment, or null unless several are deliberately left unsynced. */
     @Nullable
     public Fsync oldest() {
-        return kept > 0 && segments.size() > 1 ? of(segments.subList(0, 1)) : null;
+        return maxUnsynced > 0 && segments.size() > 1 ? of(segments.subList(0, 1)) : null;
     }
 
     private static @Nullable Fsync of(List<QueueSegment> oldest) {

@@ -12,14 +12,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node does to close the gap to a better log before it stands for election [E4]: asks, answers, takes over. Whether
- * it shall is the election core's to say.
+ * Fetches missing entries from a peer with a more up-to-date log before this node stands for election [E4], and serves
+ * such fetches. The election core decides when to fetch.
  */
 final class CatchUp {
-    /** Whatever is asked for: an answer must fit a frame. */
-    private static final long MAX_ANSWER_BYTES = 8 << 20;
+    /** Caps the requested size, because a response must fit in one frame. */
+    private static final long MAX_RESPONSE_BYTES = 8 << 20;
 
-    private static final int MAX_ENDS = 64;
+    private static final int MAX_EPOCH_ENDS = 64;
 
     private final LocalLog local;
     private final LogTail log;
@@ -31,12 +31,15 @@ final class CatchUp {
         this.log = local.tail;
     }
 
-    /** Below the commit index nothing may be cut, so that is as far down as the other need look. */
+    /**
+     * Sends a fetch listing the last position of each epoch in this log. The list stops at the commit index, because
+     * committed entries are never truncated.
+     */
     void ask(NodeId from, long fetch, Effects out) {
         List<LogPosition> ends = new ArrayList<>();
         long floor = Math.max(local.commitment.index(), log.firstIndex() - 1);
         long index = log.last().index();
-        while (index > floor && ends.size() < MAX_ENDS) {
+        while (index > floor && ends.size() < MAX_EPOCH_ENDS) {
             ends.add(new LogPosition(log.epochAt(index), index));
             index = log.firstOfEpoch(floor + 1, index) - 1;
         }
@@ -47,15 +50,17 @@ final class CatchUp {
     }
 
     void answer(Member to, LogFetch fetch, long epoch, Effects out) {
-        LogPosition meeting = meeting(fetch.ends());
+        LogPosition common = findCommonPosition(fetch.ends());
         List<LogEntry> entries =
-                meeting == null ? List.of() : behind(meeting, Math.min(fetch.maxBytes(), MAX_ANSWER_BYTES));
-        LogPosition previous = meeting == null || entries.isEmpty() ? LogPosition.ZERO : meeting;
+                common == null ? List.of() : entriesAfter(common, Math.min(fetch.maxBytes(), MAX_RESPONSE_BYTES));
+        LogPosition previous = common == null || entries.isEmpty() ? LogPosition.ZERO : common;
         out.send(to.node(), new LogEntries(fetch.number(), epoch, log.last(), previous, entries));
     }
 
-    /** Two logs that have the same epoch at an index are the same up to it [R3]. */
-    private @Nullable LogPosition meeting(List<LogPosition> ends) {
+    /**
+     * Finds the last position that both logs share. Logs with the same epoch at an index are identical up to it [R3].
+     */
+    private @Nullable LogPosition findCommonPosition(List<LogPosition> ends) {
         for (int i = 0; i < ends.size(); i++) {
             LogPosition end = ends.get(i);
             long below = i + 1 < ends.size() ? ends.get(i + 1).index() : end.index() - 1;
@@ -67,7 +72,10 @@ final class CatchUp {
         return null;
     }
 
-    /** The last index, not behind a position, with no later epoch; -1 if none is left. Epochs never fall. */
+    /**
+     * Binary-searches for the last index at or before {@code end} whose epoch is not later than its epoch. Returns -1
+     * if that entry has been compacted.
+     */
     private long lastUpTo(LogPosition end) {
         long low = log.firstIndex() - 2;
         long high = Math.min(end.index(), log.last().index());
@@ -82,14 +90,14 @@ final class CatchUp {
         return low < log.firstIndex() - 1 ? -1 : low;
     }
 
-    /** All entries behind a position, or none if they are too much. */
-    private List<LogEntry> behind(LogPosition previous, long maxBytes) {
+    /** Returns all entries after a position, or none if they exceed the size limit. */
+    private List<LogEntry> entriesAfter(LogPosition previous, long maxBytes) {
         List<LogEntry> entries = new ArrayList<>();
-        long room = maxBytes;
+        long remaining = maxBytes;
         for (long next = previous.index() + 1; next <= log.last().index(); ) {
-            for (LogEntry entry : log.entries(next, Math.max(room, 0))) {
-                room -= entry.size();
-                if (room < 0) {
+            for (LogEntry entry : log.entries(next, Math.max(remaining, 0))) {
+                remaining -= entry.size();
+                if (remaining < 0) {
                     return List.of();
                 }
                 entries.add(entry);
@@ -99,11 +107,11 @@ final class CatchUp {
         return List.copyOf(entries);
     }
 
-    /** The outcome is told when what was taken over is durable. */
-    void taken(LogEntries fetched, boolean taken, Effects out) {
+    /** Reports a rejected fetch immediately, and an accepted one once its entries are durable. */
+    void taken(LogEntries fetched, boolean accepted, Effects out) {
         number = fetched.number();
-        ticket = taken ? log.ticket() : 0;
-        if (!taken) {
+        ticket = accepted ? log.ticket() : 0;
+        if (!accepted) {
             out.tell(new ReplicationEffect.FetchEnded(number, false));
         }
     }

@@ -2,7 +2,7 @@ package io.ngrid.replication.core;
 
 import io.ngrid.spi.replication.ReplicationEffect;
 
-/** Commit index, which never falls, and release index. */
+/** The commit index, which never decreases, and the release index up to which the log may be compacted. */
 final class Commitment {
     private long index;
     private long release;

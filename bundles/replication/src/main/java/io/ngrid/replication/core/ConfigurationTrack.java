@@ -7,12 +7,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** The latest configuration in the log, committed or not [E7]; the one before it when its entry is cut. */
+/**
+ * Tracks the latest configuration in the log, committed or not [E7]. Reverts to the previous one if its entry is
+ * truncated.
+ */
 final class ConfigurationTrack {
     private final Configuration applied;
-    private final Deque<At> appended = new ArrayDeque<>();
+    private final Deque<IndexedConfiguration> appended = new ArrayDeque<>();
 
-    /** Starts from the configuration of the state, and the entries in the log behind it. */
+    /** Starts from the applied configuration and the log entries after it. */
     ConfigurationTrack(Configuration applied, List<LogEntry> later) {
         this.applied = applied;
         append(later);
@@ -22,7 +25,7 @@ final class ConfigurationTrack {
         return appended.isEmpty() ? applied : appended.getLast().configuration;
     }
 
-    /** Index of its entry; 0 if it was applied before this node started. */
+    /** Returns the index of the latest configuration entry, or 0 if it was applied before this node started. */
     long index() {
         return appended.isEmpty() ? 0 : appended.getLast().index;
     }
@@ -32,7 +35,7 @@ final class ConfigurationTrack {
         Configuration before = latest();
         for (LogEntry entry : entries) {
             if (entry.kind() == EntryKind.CONFIGURATION) {
-                appended.add(new At(entry.index(), Configuration.decode(entry.payload())));
+                appended.add(new IndexedConfiguration(entry.index(), Configuration.decode(entry.payload())));
             }
         }
         return !latest().equals(before);
@@ -47,5 +50,5 @@ final class ConfigurationTrack {
         return !latest().equals(before);
     }
 
-    private record At(long index, Configuration configuration) {}
+    private record IndexedConfiguration(long index, Configuration configuration) {}
 }

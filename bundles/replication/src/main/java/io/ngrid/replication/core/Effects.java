@@ -8,13 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one event leads to: changes of the log, then messages [R4], then what this node learns. So whoever carries an
- * effect out may hand the next event in at once: the log is as the core left it, and requests leave in their order.
+ * Collects the effects of one event in order: log changes, then messages [R4], then local notifications. The caller can
+ * therefore submit the next event while executing an effect: the log already matches the core's view, and requests are
+ * sent in order.
  */
 final class Effects {
     private final List<ReplicationEffect> changes = new ArrayList<>();
     private final List<ReplicationEffect> messages = new ArrayList<>();
-    private final List<ReplicationEffect> news = new ArrayList<>();
+    private final List<ReplicationEffect> notifications = new ArrayList<>();
 
     void change(ReplicationEffect effect) {
         changes.add(effect);
@@ -29,13 +30,13 @@ final class Effects {
     }
 
     void tell(ReplicationEffect effect) {
-        news.add(effect);
+        notifications.add(effect);
     }
 
     List<ReplicationEffect> list() {
         List<ReplicationEffect> all = new ArrayList<>(changes);
         all.addAll(messages);
-        all.addAll(news);
+        all.addAll(notifications);
         return List.copyOf(all);
     }
 }

@@ -13,9 +13,14 @@ import io.ngrid.spi.replication.ReplicationEffect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the leader's entries, in one epoch [R1], [R3]. A new epoch makes a new one, so that nothing stays verified. */
+/**
+ * The follower role for one epoch [R1], [R3]. Each epoch gets a new instance, so verified progress never carries over.
+ */
 final class Follower {
-    /** A follower knows by itself what is committed where its own disk and the leader's are enough [R5]. */
+    /**
+     * With a replication quorum of up to this size, a follower can derive the commit index from its own flushed index
+     * and the leader's [R5].
+     */
     static final int DISKS = 2;
 
     private final LocalLog local;
@@ -23,11 +28,11 @@ final class Follower {
     private final long epoch;
     private @Nullable NodeId leader;
     private @Nullable Member requester;
-    /** Highest index that requests of this epoch have shown to be the leader's. */
+    /** The highest index at which this epoch's requests have shown the log to match the leader's. */
     private long verified;
 
     private long acked;
-    private long onLeadersDisk;
+    private long leaderFlushedIndex;
     private long answerable;
 
     Follower(LocalLog local, long epoch, @Nullable NodeId leader) {
@@ -39,7 +44,7 @@ final class Follower {
 
     void follow(@Nullable NodeId newLeader) {
         if (newLeader == null) {
-            return; // lost for now; the epoch still has no other leader
+            return; // contact is lost, but the epoch cannot have another leader
         }
         if (leader != null && !leader.equals(newLeader)) {
             throw new IllegalStateException("epoch " + epoch + " has two leaders: " + leader + " and " + newLeader);
@@ -71,15 +76,15 @@ final class Follower {
                 verified, request.previous().index() + request.entries().size());
         local.commitment.raise(Math.min(request.commitIndex(), verified), out);
         if (missing.isEmpty()) {
-            ack(from, out); // a probe, or a repetition: perhaps an answer was lost
+            ack(from, out); // a probe or a retransmission: the previous ack may have been lost
         }
     }
 
     /**
-     * Takes over the log of a node that is ahead [E4]. What a leader of this epoch has verified here it may count, so it
-     * is not cut in this epoch [R1].
+     * Adopts entries fetched from a node with a more up-to-date log [E4]. Entries verified in this epoch are never
+     * truncated, because its leader may count them [R1].
      *
-     * @return whether the log now ends where the other's did
+     * @return whether the log now ends at the same position as the sender's
      */
     boolean takeOver(LogEntries fetched, Effects out, long nowNanos) {
         RequestShape.check(fetched.epoch(), fetched.previous(), fetched.entries());
@@ -89,65 +94,65 @@ final class Follower {
                 || !matches(fetched.previous())) {
             return false;
         }
-        int differs = firstMissing(entries);
-        long from = fetched.previous().index() + 1 + differs;
-        if (differs == entries.size() || from <= Math.max(local.commitment.index(), verified)) {
+        int matching = firstMissing(entries);
+        long from = fetched.previous().index() + 1 + matching;
+        if (matching == entries.size() || from <= Math.max(local.commitment.index(), verified)) {
             return false;
         }
         if (from <= log.last().index()) {
             local.truncate(from, out);
         }
-        local.append(entries.subList(differs, entries.size()), out, nowNanos);
+        local.append(entries.subList(matching, entries.size()), out, nowNanos);
         return true;
     }
 
-    /** Obeyed only as far as this epoch's requests have verified [R1]. */
+    /** Applies the leader's commit index, but only up to the index verified in this epoch [R1]. */
     void commitHeard(long commitIndex, long releaseIndex, Effects out) {
         local.commitment.raise(Math.min(commitIndex, verified), out);
         local.commitment.release(Math.min(releaseIndex, durable()), out);
     }
 
     void flushed(Effects out) {
-        count(out);
+        maybeCommit(out);
         Member to = requester;
         if (to != null && durable() > acked) {
             ack(to, out);
         }
     }
 
-    /** The leader's disk has the log up to an index. */
+    /** Handles the leader's notification that its own log is flushed up to an index. */
     void leaderFlushed(Member from, ReplicationAck ack, Effects out) {
         if (from.equals(requester)
                 && ack.accepted()
                 && ack.epoch() == epoch
                 && ack.storage().equals(from.storage())) {
-            onLeadersDisk = Math.max(onLeadersDisk, ack.index());
-            count(out);
+            leaderFlushedIndex = Math.max(leaderFlushedIndex, ack.index());
+            maybeCommit(out);
         }
     }
 
-    /** [R2] An entry of this epoch that is on both disks is committed, and all before it. */
-    private void count(Effects out) {
-        long both = Math.min(onLeadersDisk, durable());
-        boolean isNews = both > answerable && both >= log.firstIndex(); // what is compacted was answered long ago
-        if (isNews && log.epochAt(both) == epoch && areEnough()) {
-            answerable = both;
-            local.commitment.raise(both, out);
-            out.tell(new ReplicationEffect.Answerable(both));
+    /** [R2] An entry of this epoch that both nodes have flushed is committed, along with all earlier entries. */
+    private void maybeCommit(Effects out) {
+        long flushedOnBoth = Math.min(leaderFlushedIndex, durable());
+        boolean advanced = flushedOnBoth > answerable && flushedOnBoth >= log.firstIndex(); // compacted entries were acknowledged long ago
+        if (advanced && log.epochAt(flushedOnBoth) == epoch && formsQuorumWithLeader()) {
+            answerable = flushedOnBoth;
+            local.commitment.raise(flushedOnBoth, out);
+            out.tell(new ReplicationEffect.Answerable(flushedOnBoth));
         }
     }
 
-    /** Whether the two disks are a quorum of the configuration that this log ends with. */
-    private boolean areEnough() {
-        Configuration present = local.configuration();
+    /** Returns whether this node and the leader form a quorum in the latest configuration. */
+    private boolean formsQuorumWithLeader() {
+        Configuration current = local.configuration();
         return requester != null
-                && !present.isJoint()
-                && present.quorums().replication() <= DISKS
-                && present.isVoter(local.self)
-                && present.isVoter(requester);
+                && !current.isJoint()
+                && current.quorums().replication() <= DISKS
+                && current.isVoter(local.self)
+                && current.isVoter(requester);
     }
 
-    /** What is on disk here and known to be the leader's [R1]; never the end of the log. */
+    /** Returns the highest index that is both flushed and verified [R1]. It may be below the end of the log. */
     private long durable() {
         return Math.min(log.flushedIndex(), verified);
     }
@@ -161,15 +166,15 @@ final class Follower {
         if (previous.index() > log.last().index()) {
             return false;
         }
-        return !differs(previous.index(), previous.epoch());
+        return !conflictsAt(previous.index(), previous.epoch());
     }
 
     /**
-     * Whether the log has another entry at an index. What was compacted was committed, and so is in every leader's log, unless
-     * power cuts have taken it from the others (durability os). That shows by the epoch of the last compacted entry: those before
-     * it are of no later one.
+     * Returns whether the log has a conflicting entry at an index. Compacted entries were committed, so every leader
+     * has them, unless power failures erased them from the other nodes (durability os). That case is detected from the
+     * epoch of the last compacted entry, because earlier entries cannot have a later epoch.
      */
-    private boolean differs(long index, long otherEpoch) {
+    private boolean conflictsAt(long index, long otherEpoch) {
         long compacted = log.firstIndex() - 1;
         return index < compacted ? otherEpoch > log.epochAt(compacted) : log.epochAt(index) != otherEpoch;
     }
@@ -180,31 +185,34 @@ final class Follower {
         }
         long committed = local.commitment.index();
         if (previousIndex <= committed) {
-            throw new LostEntriesException("the leader of epoch " + epoch + " has another entry at " + previousIndex
+            throw new LostEntriesException("the leader of epoch " + epoch + " has a conflicting entry at " + previousIndex
                     + ", at or below the commit index " + committed);
         }
         return log.firstOfEpoch(Math.max(committed + 1, log.firstIndex()), previousIndex);
     }
 
-    /** Entries that the log lacks; cuts the first one that differs and all behind it, and never one that matches. */
+    /**
+     * Returns the entries that the log lacks, after truncating from the first conflict. Matching entries are never
+     * truncated.
+     */
     private List<LogEntry> missing(List<LogEntry> entries, Effects out) {
         List<LogEntry> missing = entries.subList(firstMissing(entries), entries.size());
         if (!missing.isEmpty() && missing.get(0).index() <= log.last().index()) {
             long from = missing.get(0).index();
             if (from <= verified) {
-                throw new IllegalStateException("the leader of epoch " + epoch + " has another entry at " + from
-                        + ", it had verified up to " + verified);
+                throw new IllegalStateException("the leader of epoch " + epoch + " has a conflicting entry at " + from
+                        + ", although the log was verified up to " + verified);
             }
             local.truncate(from, out);
         }
         return missing;
     }
 
-    /** How many of the entries the log has, up to the first that it lacks or has otherwise. */
+    /** Returns the position in the list of the first entry that is missing from the log or conflicts with it. */
     private int firstMissing(List<LogEntry> entries) {
         for (int i = 0; i < entries.size(); i++) {
             LogEntry entry = entries.get(i);
-            if (entry.index() > log.last().index() || differs(entry.index(), entry.epoch())) {
+            if (entry.index() > log.last().index() || conflictsAt(entry.index(), entry.epoch())) {
                 return i;
             }
         }

@@ -22,36 +22,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forms a cluster, once, and passes its entry on [M1].
+ * Bootstraps a cluster exactly once and distributes its formation entry [M1].
  *
  * <pre>
- * fresh -> member     it forms the cluster, or is sent an entry that names its storage ID
- * fresh -> learner    it is sent an entry that does not, by a cluster that takes learners in [M2]
- * fresh -> excluded   it is sent an entry that does not, by another cluster
- * excluded -> fresh   who sent it is gone: it may come back without its cluster, as one of one node does that is given peers
- * excluded -> learner the cluster takes learners in by now
+ * fresh    -> member    it forms the cluster, or receives an entry that lists its storage ID
+ * fresh    -> learner   it receives an entry without its storage ID from a cluster that admits learners [M2]
+ * fresh    -> excluded  it receives such an entry from a cluster that does not admit learners
+ * excluded -> fresh     the sender disconnects; it may return without a cluster, as a single node does when given peers
+ * excluded -> learner   the cluster has started to admit learners
  * </pre>
  */
 public final class FormationCore implements Formation {
     private static final Logger LOG = LoggerFactory.getLogger(FormationCore.class);
 
-    private final FormationOptions options;
+    private record Exclusion(Member by, String reason) {} private final FormationOptions options;
     private final Member self;
     private final RandomGenerator random;
     private final PeerList list;
     private final FormationPeers peers = new FormationPeers();
     private @Nullable LogEntry entry;
-    private @Nullable Member excludedBy;
-    private String excluded = "";
-    private int admits;
+    private @Nullable Exclusion exclusion;
+    private int admissionLevel;
     private long nextNanos;
 
     /**
-     * Makes a core.
+     * Creates the state machine.
      *
-     * @param options what it starts from
-     * @param random makes the cluster ID
-     * @param nowNanos monotonic time
+     * @param options the initial state and settings
+     * @param random generates the cluster ID
+     * @param nowNanos the current monotonic time
      */
     public FormationCore(FormationOptions options, RandomGenerator random, long nowNanos) {
         this.options = options;
@@ -66,13 +65,13 @@ public final class FormationCore implements Formation {
     public List<FormationEffect> handle(FormationEvent event, long nowNanos) {
         List<FormationEffect> out = new ArrayList<>();
         if (event instanceof FormationEvent.Connected connected) {
-            isGone(connected.peer().info().id(), nowNanos);
+            clearExclusionBy(connected.peer().info().id(), nowNanos);
             peers.connected(connected.peer());
             greet(connected.peer(), out);
         } else if (event instanceof FormationEvent.Disconnected disconnected) {
             peers.disconnected(disconnected.peer());
-            if (disconnected.peer().equals(excludedBy)) {
-                isGone(disconnected.peer().node(), nowNanos);
+            if (exclusion != null && disconnected.peer().equals(exclusion.by)) {
+                clearExclusionBy(disconnected.peer().node(), nowNanos);
             }
         } else if (event instanceof FormationEvent.Resolved resolved) {
             if (list.resolved(resolved.address(), resolved.member())) {
@@ -81,43 +80,41 @@ public final class FormationCore implements Formation {
         } else if (event instanceof FormationEvent.Received received) {
             received(received.from(), received.notice(), out);
         } else if (event instanceof FormationEvent.Admits now) {
-            admits = now.level();
+            admissionLevel = now.level();
         }
         if (entry == null && !isExcluded() && mayForm()) {
             form(out);
         }
         if (nowNanos >= nextNanos) {
-            ask(out);
+            requestEntry(out);
             nextNanos = nowNanos + options.retryNanos();
         }
         return List.copyOf(out);
     }
 
-    /** What an older connection of a node said is void. */
-    private void isGone(NodeId node, long nowNanos) {
-        if (excludedBy != null && excludedBy.node().equals(node)) {
-            excludedBy = null;
+    /** Lifts an exclusion by the given node, because it applies only to the connection on which it was received. */
+    private void clearExclusionBy(NodeId node, long nowNanos) {
+        if (exclusion != null && exclusion.by.node().equals(node)) {
+            exclusion = null;
             nextNanos = nowNanos;
         }
     }
 
     @Override
     public boolean isExcluded() {
-        return excludedBy != null;
+        return exclusion != null;
     }
 
     @Override
     public long nextTickNanos() {
-        boolean asks = entry == null
+        boolean polling = entry == null
                 && (options.peers().isEmpty() || !peers.connected().isEmpty());
-        return asks ? nextNanos : Long.MAX_VALUE;
+        return polling ? nextNanos : Long.MAX_VALUE;
     }
 
     @Override
     public String reason() {
-        if (isExcluded()) {
-            return excluded;
-        }
+        if (exclusion != null) { return exclusion.reason; }
         return entry != null ? "" : new FormationReason(self, options.replicationQuorum(), list, peers).text();
     }
 
@@ -125,20 +122,20 @@ public final class FormationCore implements Formation {
         if (!notice.to().equals(self.storage())) {
             return;
         }
-        LogEntry theirs = notice.entry();
-        if (theirs != null && entry == null) {
-            adoptOrStayOut(from, notice, FormationEntry.read(theirs), out);
-        } else if (theirs == null) {
+        LogEntry peerEntry = notice.entry();
+        if (peerEntry != null && entry == null) {
+            adoptOrExclude(from, notice, FormationEntry.read(peerEntry), out);
+        } else if (peerEntry == null) {
             peers.noticed(from, notice);
             if (entry != null) {
-                send(from, out); // it still forms: it lacks the entry
+                send(from, out); // the sender is still forming and needs the entry
             }
         }
     }
 
-    private void adoptOrStayOut(Member from, FormationNotice notice, Configuration formed, List<FormationEffect> out) {
+    private void adoptOrExclude(Member from, FormationNotice notice, Configuration formed, List<FormationEffect> out) {
         if (!isExcluded() && formed.isVoter(self) || notice.level() >= FeatureLevel.MEMBERS) {
-            excludedBy = null;
+            exclusion = null;
             adopt(Objects.requireNonNull(notice.entry()), out);
             return;
         }
@@ -146,17 +143,17 @@ public final class FormationCore implements Formation {
             return;
         }
         Member named = formed.voter(self.node());
-        excludedBy = from;
-        excluded = named == null
+        String reason = named == null
                 ? "cluster " + formed.cluster() + " was formed without " + self.node() + ", by " + formed.voters()
                 : "cluster " + formed.cluster() + " was formed with storage " + named.storage() + " of " + self.node()
                         + ", this one is " + self.storage();
-        out.add(new FormationEffect.Excluded(excluded));
+        exclusion = new Exclusion(from, reason); out.add(new FormationEffect.Excluded(reason));
     }
 
     /**
-     * The highest ID of the list alone forms, and only when all others of the list are connected, fresh, and have shown
-     * the same list and W over this connection; whoever else shows a cluster forbids it [M1].
+     * Only the highest ID in the peer list forms the cluster, and only when all other listed nodes are connected, are
+     * fresh, and have reported the same list and W on their current connections. Any peer that already belongs to a
+     * cluster prevents formation [M1].
      */
     private boolean mayForm() {
         List<NodeId> nodes = list.nodes();
@@ -174,7 +171,7 @@ public final class FormationCore implements Formation {
 
     private void form(List<FormationEffect> out) {
         List<Member> voters = new ArrayList<>();
-        int level = options.knownLevel(); // the highest one that all voters know [U1]
+        int level = options.knownLevel(); // the highest level that all voters support [U1]
         for (NodeId node : list.nodes()) {
             if (node.equals(self.node())) {
                 voters.add(self);
@@ -195,10 +192,10 @@ public final class FormationCore implements Formation {
         adopt(FormationEntry.write(formed), out);
     }
 
-    /** Adopt comes first: the entry is durable here before anybody sees it [M1]. */
-    private void adopt(LogEntry theEntry, List<FormationEffect> out) {
-        out.add(new FormationEffect.Adopt(theEntry));
-        entry = theEntry;
+    /** Emits Adopt first, so that the entry is durable here before any peer sees it [M1]. */
+    private void adopt(LogEntry formationEntry, List<FormationEffect> out) {
+        out.add(new FormationEffect.Adopt(formationEntry));
+        entry = formationEntry;
         for (Peer peer : peers.connected()) {
             greet(peer, out);
         }
@@ -210,8 +207,8 @@ public final class FormationCore implements Formation {
         }
     }
 
-    /** Whoever lacks the entry asks all, again and again, and members answer: so these need not know who has it. */
-    private void ask(List<FormationEffect> out) {
+    /** A node without the entry polls all peers and members respond, so members need not track who has it. */
+    private void requestEntry(List<FormationEffect> out) {
         if (entry == null) {
             peers.connected().forEach(peer -> send(peer.member(), out));
         }
@@ -220,7 +217,7 @@ public final class FormationCore implements Formation {
     private void send(Member to, List<FormationEffect> out) {
         out.add(new FormationEffect.Send(
                 to.node(),
-                new FormationNotice(to.storage(), list.nodes(), options.replicationQuorum(), entry, admits)));
+                new FormationNotice(to.storage(), list.nodes(), options.replicationQuorum(), entry, admissionLevel)));
     }
 
     private UUID randomUuid() {

@@ -15,7 +15,7 @@ final class FormationEntry {
     static Configuration read(LogEntry entry) {
         if (entry.index() != 1 || entry.epoch() != 1 || entry.kind() != EntryKind.CONFIGURATION) {
             throw new IllegalStateException(
-                    "a formation entry has position 1:1 and kind CONFIGURATION, this one is " + entry);
+                    "a formation entry has position 1:1 and kind CONFIGURATION, but got " + entry);
         }
         return Configuration.decode(entry.payload());
     }

@@ -9,51 +9,51 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes connected now, and what each has shown over this very connection. */
+/** The connected peers and the notice that each has sent on its current connection. */
 final class FormationPeers {
-    private final Map<NodeId, Seen> seen = new TreeMap<>();
+    private final Map<NodeId, Connection> connections = new TreeMap<>();
 
-    /** A new connection of a node ID replaces the old one, whatever storage it has: what was shown before is void. */
+    /** Replaces any earlier connection with the same node ID, regardless of its storage ID, and discards its notice. */
     void connected(Peer peer) {
-        seen.put(peer.info().id(), new Seen(peer));
+        connections.put(peer.info().id(), new Connection(peer));
     }
 
     void disconnected(Member member) {
-        Seen known = of(member);
-        if (known != null) {
-            seen.remove(member.node());
+        Connection connection = of(member);
+        if (connection != null) {
+            connections.remove(member.node());
         }
     }
 
     void noticed(Member member, FormationNotice notice) {
-        Seen known = of(member);
-        if (known != null) {
-            known.notice = notice;
+        Connection connection = of(member);
+        if (connection != null) {
+            connection.notice = notice;
         }
     }
 
     List<Peer> connected() {
-        return seen.values().stream().map(known -> known.peer).toList();
+        return connections.values().stream().map(connection -> connection.peer).toList();
     }
 
     boolean isConnected(NodeId node) {
-        return seen.containsKey(node);
+        return connections.containsKey(node);
     }
 
     Peer peer(NodeId node) {
-        Seen known = seen.get(node);
-        if (known == null) {
-            throw new IllegalStateException(node + " is not connected, it cannot be a voter");
+        Connection connection = connections.get(node);
+        if (connection == null) {
+            throw new IllegalStateException(node + " is not connected and cannot be a voter");
         }
-        return known.peer;
+        return connection.peer;
     }
 
-    /** A node that showed a cluster, or null. */
+    /** Returns a peer that belongs to a cluster, or null. */
     @Nullable
     Peer anyInCluster() {
-        for (Seen known : seen.values()) {
-            if (known.peer.cluster() != null) {
-                return known.peer;
+        for (Connection connection : connections.values()) {
+            if (connection.peer.cluster() != null) {
+                return connection.peer;
             }
         }
         return null;
@@ -61,20 +61,20 @@ final class FormationPeers {
 
     @Nullable
     FormationNotice notice(NodeId node) {
-        Seen known = seen.get(node);
-        return known == null ? null : known.notice;
+        Connection connection = connections.get(node);
+        return connection == null ? null : connection.notice;
     }
 
-    private @Nullable Seen of(Member member) {
-        Seen known = seen.get(member.node());
-        return known != null && known.peer.member().equals(member) ? known : null;
+    private @Nullable Connection of(Member member) {
+        Connection connection = connections.get(member.node());
+        return connection != null && connection.peer.member().equals(member) ? connection : null;
     }
 
-    private static final class Seen {
+    private static final class Connection {
         private final Peer peer;
         private @Nullable FormationNotice notice;
 
-        Seen(Peer peer) {
+        Connection(Peer peer) {
             this.peer = peer;
         }
     }

@@ -8,24 +8,24 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Says what a fresh node waits for; the first cause that stands in the way, in the order in which people mend them. */
+/** Explains what a fresh node is waiting for. Reports the first obstacle, in the order an operator would fix them. */
 record FormationReason(Member self, int replicationQuorum, PeerList list, FormationPeers peers) {
     String text() {
         Peer member = peers.anyInCluster();
         if (member != null) {
             return member.info().id() + " belongs to cluster " + member.cluster()
-                    + "; this node has none and waits to be let in";
+                    + "; this node has none and is waiting to be admitted";
         }
         String conflict = list.conflict();
         if (conflict != null) {
-            return conflict + "; give each node an ID of its own";
+            return conflict + "; give each node a unique ID";
         }
-        String differing = differing();
-        if (differing != null) {
-            return differing;
+        String mismatch = findMismatch();
+        if (mismatch != null) {
+            return mismatch;
         }
         if (!list.unresolved().isEmpty()) {
-            return "forming a cluster needs every node of the list once; no answer yet from " + list.unresolved();
+            return "all listed peers must be reachable to form the cluster; no answer yet from " + list.unresolved();
         }
         List<NodeId> nodes = list.nodes();
         if (replicationQuorum > nodes.size()) {
@@ -34,17 +34,17 @@ record FormationReason(Member self, int replicationQuorum, PeerList list, Format
         }
         List<NodeId> missing = absent(nodes);
         if (!missing.isEmpty()) {
-            return "forming a cluster needs every node of the list once; not connected: " + missing;
+            return "all listed peers must be reachable to form the cluster; not connected: " + missing;
         }
         List<NodeId> silent = silent(nodes);
         if (!silent.isEmpty()) {
-            return "waiting to hear the lists of " + silent;
+            return "waiting for the peer lists of " + silent;
         }
         return "waiting for " + nodes.get(nodes.size() - 1) + ", the highest ID of " + nodes + ", to form the cluster";
     }
 
-    /** Whose list or quorum differs from this node's, and how; or null. */
-    private @Nullable String differing() {
+    /** Describes the first peer whose list or quorum differs from this node's, or returns null. */
+    private @Nullable String findMismatch() {
         List<NodeId> own = list.nodes();
         for (Peer peer : peers.connected()) {
             NodeId node = peer.info().id();

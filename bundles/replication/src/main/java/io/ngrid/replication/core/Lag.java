@@ -5,129 +5,130 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How far behind a connected voter may be before proposals wait for it [R7].
+ * Applies backpressure to proposals when a connected voter lags too far behind [R7].
  *
  * <pre>
- * WITHIN  less than the bound lies behind it
- * OVER    so much does, or more: what may lie behind it shrinks by half of what it takes, until it is the bound again; so whoever
- *         comes from far behind catches up, and the input goes on at half its pace meanwhile. Half of what it takes of a
- *         snapshot may be added, as the log grows meanwhile
- * LEFT    over, and in its patience it took less than a 64th of the bound, or its disk is weak [D3]: nobody waits for it. OVER again
- *         with the next 64th on a sound disk; that the log goes on without it changes nothing
+ * WITHIN     its lag is below the bound
+ * THROTTLED  its lag has reached the bound. The allowed lag shrinks by half of each acknowledged byte until it equals the
+ *            bound, so the follower catches up while writes continue at half its speed. During a snapshot transfer, the
+ *            allowed lag grows by half of the bytes transferred.
+ * ABANDONED  it was throttled and progressed by less than 1/64 of the bound within the timeout, or its disk is degraded
+ *            [D3]. Writes no longer wait for it until it makes that much progress on a healthy disk, even if the log is
+ *            compacted past it.
  * </pre>
  */
 final class Lag {
     private static final Logger LOG = LoggerFactory.getLogger(Lag.class);
-    private static final int STEPS = 64;
+    private static final int MIN_PROGRESS_DIVISOR = 64;
 
     private final Member member;
     private final long bound;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private State state = State.WITHIN;
     private long limit;
-    private long taken;
-    private long movedNanos;
-    /** So much of its patience was spent when it was last here. */
-    private long spentNanos;
+    private long progressBytes;
+    private long lastProgressNanos;
+    /** The part of the timeout that had elapsed when the follower was paused. */
+    private long elapsedNanos;
 
-    private boolean weak;
+    private boolean diskDegraded;
 
-    Lag(Member member, long bound, long patienceNanos) {
+    Lag(Member member, long bound, long timeoutNanos) {
         this.member = member;
         this.bound = bound;
-        this.patienceNanos = patienceNanos;
+        this.timeoutNanos = timeoutNanos;
     }
 
-    /** What it shows of its disk: whether that is full, slow or hangs. */
-    void weak(boolean isWeak) {
-        weak = isWeak;
-    }
+    /** Records whether the follower reports a full, slow or hung disk. */
+    void weak(boolean degraded) { diskDegraded = degraded; }
 
-    /** So much lies behind it now. */
+    /** Updates the state with the follower's current lag. */
     void observe(long bytes, long nowNanos) {
         if (bytes < bound) {
-            spentNanos = 0;
+            elapsedNanos = 0;
             clear();
         } else if (state == State.WITHIN) {
-            state = State.OVER;
+            state = State.THROTTLED;
             limit = bytes;
-            taken = 0;
-            movedNanos = nowNanos - spentNanos;
+            progressBytes = 0;
+            lastProgressNanos = nowNanos - elapsedNanos;
         }
-        if (state == State.OVER && (weak || nowNanos - leftNanos() >= 0)) {
-            state = State.LEFT;
+        if (state == State.THROTTLED && (diskDegraded || nowNanos - leftNanos() >= 0)) {
+            state = State.ABANDONED;
             LOG.warn(
                     "follower={} state=left bytesBehind={}: {}, writes no longer wait for it",
                     member,
                     bytes,
-                    weak
-                            ? "its disk is full, slow or hangs"
-                            : "it has made almost no progress for " + patienceNanos / 1_000_000 + " ms");
+                    diskDegraded ? "its disk is full, slow or hung"
+                            : "it has made almost no progress for " + timeoutNanos / 1_000_000 + " ms");
         }
     }
 
-    /** It is away, or waits for a snapshot. Whoever comes and goes and takes nothing is not waited for anew each time. */
+    /**
+     * Pauses tracking while the follower is disconnected or waiting for a snapshot. The elapsed time is kept, so a
+     * flapping follower does not get a new timeout on each reconnect.
+     */
     void pause(long nowNanos) {
         if (state != State.WITHIN) {
-            spentNanos = Math.min(nowNanos - movedNanos, patienceNanos);
+            elapsedNanos = Math.min(nowNanos - lastProgressNanos, timeoutNanos);
             state = State.WITHIN;
         }
     }
 
-    /** Nobody knew until now where it is. */
+    /** Resets the state, as when the follower's position first becomes known. */
     void clear() {
         state = State.WITHIN;
     }
 
-    /** It has taken so much of the log. */
+    /** Records that the follower acknowledged more of the log. */
     void took(long bytes, long nowNanos) {
         limit = Math.max(bound, limit - bytes / 2);
-        moved(bytes, nowNanos);
+        recordProgress(bytes, nowNanos);
     }
 
-    /** It has taken so much of a snapshot. */
+    /** Records that the follower received more of a snapshot. */
     void tookSnapshot(long bytes, long nowNanos) {
         limit += bytes / 2;
-        moved(bytes, nowNanos);
+        recordProgress(bytes, nowNanos);
     }
 
-    private void moved(long bytes, long nowNanos) {
-        taken += bytes;
-        if (taken >= bound / STEPS) {
-            taken = 0;
-            spentNanos = 0;
-            movedNanos = nowNanos;
-            if (state == State.LEFT && !weak) {
-                state = State.WITHIN; // as if it had just come
+    private void recordProgress(long bytes, long nowNanos) {
+        progressBytes += bytes;
+        if (progressBytes >= bound / MIN_PROGRESS_DIVISOR) {
+            progressBytes = 0;
+            elapsedNanos = 0;
+            lastProgressNanos = nowNanos;
+            if (state == State.ABANDONED && !diskDegraded) {
+                state = State.WITHIN; // treat it as newly connected
             }
         }
     }
 
-    /** How much may be proposed when so much lies behind it; {@link Long#MAX_VALUE} if it does not matter. */
+    /** Returns how many bytes may be proposed at the given lag, or {@link Long#MAX_VALUE} if there is no limit. */
     long room(long bytes) {
         return switch (state) {
-            case WITHIN -> Math.max(1, bound - bytes); // observed before what is being proposed
-            case OVER -> Math.max(0, limit - bytes);
-            case LEFT -> Long.MAX_VALUE;
+            case WITHIN -> Math.max(1, bound - bytes); // the lag was observed before the current proposals
+            case THROTTLED -> Math.max(0, limit - bytes);
+            case ABANDONED -> Long.MAX_VALUE;
         };
     }
 
     boolean isOver() {
-        return state == State.OVER;
+        return state == State.THROTTLED;
     }
 
     boolean isLeft() {
-        return state == State.LEFT;
+        return state == State.ABANDONED;
     }
 
-    /** When it is left to itself unless it takes something. */
+    /** Returns when the follower will be abandoned unless it makes progress. */
     long leftNanos() {
-        return state == State.OVER ? movedNanos + patienceNanos : Long.MAX_VALUE;
+        return state == State.THROTTLED ? lastProgressNanos + timeoutNanos : Long.MAX_VALUE;
     }
 
     private enum State {
         WITHIN,
-        OVER,
-        LEFT
+        THROTTLED,
+        ABANDONED
     }
 }

@@ -22,34 +22,37 @@ import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Leads one epoch: appends, sends, counts [R2], confirms reads [L1]. */
+/**
+ * The leader role for one epoch: appends and replicates entries, advances the commit index [R2] and confirms reads
+ * [L1].
+ */
 final class Leader {
     private final LocalLog local;
     private final LogTail log;
     private final long epoch;
     private final long noOpIndex;
-    /** Voters, and learners that are or were connected [M2]. */
+    /** The voters, and the learners that are or were connected [M2]. */
     private final Map<Member, Progress> followers = new TreeMap<>(Comparator.comparing(Member::node)
             .thenComparing(member -> member.storage().value()));
 
-    /** Of the voters; while the configuration is joint, of each of its two sets [M3]. */
+    /** One tally of the voters, or one per voter set while the configuration is joint [M3]. */
     private List<Tally> tallies = List.of();
 
     private final PendingReads reads = new PendingReads();
-    private final Thrift thrift;
+    private final Thrift selector;
     private long answerable;
 
-    /** What a follower was told of this node's disk: up to here it may answer. */
-    private long shown;
+    /** The highest flushed index announced to a follower, which may acknowledge writes up to it. */
+    private long announcedFlushedIndex;
 
-    /** Who is to lead next and has not got everything yet [E6]. */
-    private @Nullable NodeId successor;
+    /** The target of a leadership transfer, until it has caught up [E6]. */
+    private @Nullable NodeId transferTarget;
 
-    private boolean handsOver;
+    private boolean transferring;
     private boolean refusesWrites;
-    private boolean owesEmptyEntry;
+    private boolean emptyEntryPending;
 
-    /** Since when this leader has worked with the present configuration, if that is joint. */
+    /** When this leader started using the current configuration. Only relevant while it is joint. */
     private long jointSinceNanos;
 
     Leader(LocalLog local, Lead lead, Collection<Member> connected, Effects out, long nowNanos) {
@@ -57,25 +60,25 @@ final class Leader {
         this.log = local.tail;
         this.epoch = lead.epoch();
         this.noOpIndex = log.last().index() + 1;
-        this.thrift = new Thrift(nowNanos);
+        this.selector = new Thrift(nowNanos);
         if (log.last().epoch() >= epoch) {
             throw new IllegalStateException("asked to lead epoch " + epoch + " with a log that ends at " + log.last());
         }
         local.advanceClock(lead.logTime(), nowNanos);
         byte[] start = lead.start() == null ? new byte[0] : lead.start().encode();
         append(List.of(new Proposal(EntryKind.NO_OP, start)), out, nowNanos); // [R2]
-        admit(connected, noOpIndex, nowNanos);
+        updateFollowers(connected, noOpIndex, nowNanos);
     }
 
     void proposed(List<Proposal> proposals, Collection<Member> connected, Effects out, long nowNanos) {
         if (!proposals.isEmpty() && append(proposals, out, nowNanos)) {
-            admit(connected, log.last().index() + 1, nowNanos);
+            updateFollowers(connected, log.last().index() + 1, nowNanos);
         }
     }
 
     void connected(Member peer) {
-        if (takesLearners()) {
-            follow(peer, log.last().index() + 1, false);
+        if (admitsLearners()) {
+            addFollower(peer, log.last().index() + 1, false);
         }
         Progress follower = followers.get(peer);
         if (follower != null) {
@@ -117,7 +120,7 @@ final class Leader {
         }
     }
 
-    /** Up to where nobody needs the log who is here, or is being sent a snapshot [C1]. */
+    /** Returns the index up to which no connected follower or snapshot recipient needs the log [C1]. */
     private long releasable() {
         long index = Math.min(log.flushedIndex(), local.commitment.index());
         for (Progress follower : followers.values()) {
@@ -139,7 +142,7 @@ final class Leader {
     }
 
     void callersMoved(Member node) {
-        thrift.prefer(node);
+        selector.prefer(node);
     }
 
     void diskShown(Member from, boolean weak) {
@@ -150,21 +153,21 @@ final class Leader {
     }
 
     void handOver(@Nullable NodeId voter, Effects out, long nowNanos) {
-        successor = voter;
-        handsOver = voter != null;
+        transferTarget = voter;
+        transferring = voter != null;
         resumeTime(out, nowNanos);
     }
 
     void writesRefused(boolean refused, Effects out, long nowNanos) {
-        owesEmptyEntry |= refusesWrites && !refused;
+        emptyEntryPending |= refusesWrites && !refused;
         refusesWrites = refused;
         resumeTime(out, nowNanos);
     }
 
-    /** [Q8] Nothing ends for a while after an empty entry; so it comes before any other one. */
+    /** [Q8] An empty entry starts a grace period in which nothing expires, so it must precede any other entry. */
     private void resumeTime(Effects out, long nowNanos) {
-        if (owesEmptyEntry && !refusesWrites && !handsOver) {
-            owesEmptyEntry = false;
+        if (emptyEntryPending && !refusesWrites && !transferring) {
+            emptyEntryPending = false;
             if (local.hasDeadline()) {
                 append(List.of(new Proposal(EntryKind.NO_OP, new byte[0])), out, nowNanos);
             }
@@ -182,57 +185,57 @@ final class Leader {
         followers.values().forEach(follower -> follower.tick(local.commitment.index(), out, nowNanos));
     }
 
-    /** Ends every step: counts, answers, sends. */
+    /** Runs after every event: advances the commit index, confirms reads and sends pending entries. */
     void advance(Collection<Member> connected, Effects out, long nowNanos) {
         long committable = reachedBy(Quorums::commit, log.flushedIndex(), Progress::match);
-        if (ofThisEpoch(committable)) {
+        if (isCurrentEpoch(committable)) {
             local.commitment.raise(committable, out); // [R2]
         }
-        Configuration end = handsOver ? null : endOfChange(nowNanos);
+        Configuration end = transferring ? null : resolveJointConfiguration(nowNanos);
         if (end != null) {
             proposed(List.of(new Proposal(EntryKind.CONFIGURATION, end.encode())), connected, out, nowNanos);
         }
-        long promised = reachedBy(Quorums::replication, log.flushedIndex(), Progress::match);
-        if (ofThisEpoch(promised) && promised > answerable) {
-            answerable = promised;
-            out.tell(new ReplicationEffect.Answerable(promised));
+        long replicated = reachedBy(Quorums::replication, log.flushedIndex(), Progress::match);
+        if (isCurrentEpoch(replicated) && replicated > answerable) {
+            answerable = replicated;
+            out.tell(new ReplicationEffect.Answerable(replicated));
         }
         long echoed = reachedBy(Quorums::commit, Long.MAX_VALUE, Progress::echoedRound);
         reads.confirm(echoed, servedIndex(), out); // [L1]
-        thrift.observe(
-                sparable(),
+        selector.observe(
+                batchableVoters(),
                 local.configuration().quorums().replication() - 1,
-                promised,
+                replicated,
                 log.last().index(),
                 nowNanos);
         if (local.configuration().quorums().replication() == Follower.DISKS) {
-            for (Progress follower : thrift.chosen()) {
-                shown = Math.max(shown, follower.showOwnDisk(out));
+            for (Progress follower : selector.chosen()) {
+                announcedFlushedIndex = Math.max(announcedFlushedIndex, follower.showOwnDisk(out));
             }
         }
         followers.values().forEach(follower -> {
-            follower.pump(local.commitment.index(), thrift, out, nowNanos);
+            follower.pump(local.commitment.index(), selector, out, nowNanos);
             follower.observe(nowNanos);
         });
         local.commitment.release(releasable(), out);
-        Member voter = successor == null ? null : local.configuration().voter(successor);
+        Member voter = transferTarget == null ? null : local.configuration().voter(transferTarget);
         Progress next = voter == null ? null : followers.get(voter);
         if (next != null && next.match() == log.last().index()) {
-            successor = null;
+            transferTarget = null;
             out.tell(new ReplicationEffect.CaughtUp(next.member().node()));
         }
     }
 
-    /** The voters of which some may get entries later; none while the voters change, or one of them is to have everything. */
-    private List<Progress> sparable() {
-        return handsOver || tallies.size() > 1 ? List.of() : tallies.get(0).others;
+    /** Returns the voters whose entries may be batched: none during a voter change or a leadership transfer. */
+    private List<Progress> batchableVoters() {
+        return transferring || tallies.size() > 1 ? List.of() : tallies.get(0).others;
     }
 
     /**
-     * [M3] What ends a change of voters now: the new configuration, or, when too few of the new voters can follow, the former one.
-     * Null if there is no change, or it has to wait.
+     * [M3] Returns the configuration that ends a joint one: the new one, or the old one if too few of the new voters
+     * keep up. Returns null if no change is in progress or it cannot end yet.
      */
-    private @Nullable Configuration endOfChange(long nowNanos) {
+    private @Nullable Configuration resolveJointConfiguration(long nowNanos) {
         Configuration joint = local.configuration();
         if (!joint.isJoint()) {
             return null;
@@ -240,43 +243,43 @@ final class Leader {
         if (isSettledBy(tallies.get(0))) {
             return joint.settled();
         }
-        boolean isOwn = local.configurationIndex() > noOpIndex; // nobody else can have ended it
-        return nowNanos >= takeBackNanos() && (isOwn || isSettledBy(tallies.get(1))) ? joint.reverted() : null;
+        boolean proposedInThisEpoch = local.configurationIndex() > noOpIndex; // no other leader can have completed this change
+        return nowNanos >= revertDeadlineNanos() && (proposedInThisEpoch || isSettledBy(tallies.get(1))) ? joint.reverted() : null;
     }
 
     /**
-     * Whether the change is committed, by an entry of this leader, and so many of these voters have it on disk that every earlier
-     * write is where its answer has promised it to be.
+     * Returns whether the change is committed by an entry of this leader, and a replication quorum of the given voters
+     * has flushed it. Every earlier write is then as durable as its acknowledgement promised.
      */
     private boolean isSettledBy(Tally voters) {
-        long kept = voters.reachedBy(voters.quorums.replication(), log.flushedIndex(), Progress::match);
-        return Math.min(local.commitment.index(), kept) >= Math.max(noOpIndex, local.configurationIndex());
+        long replicated = voters.reachedBy(voters.quorums.replication(), log.flushedIndex(), Progress::match);
+        return Math.min(local.commitment.index(), replicated) >= Math.max(noOpIndex, local.configurationIndex());
     }
 
-    private long takeBackNanos() {
-        boolean mayBeStuck = local.configuration().isJoint() && !handsOver;
+    private long revertDeadlineNanos() {
+        boolean mayBeStuck = local.configuration().isJoint() && !transferring;
         return mayBeStuck ? jointSinceNanos + local.options.lagTimeoutNanos() : Long.MAX_VALUE;
     }
 
-    /** While it hands over, the log stays as it is. */
+    /** No ticks are appended during a leadership transfer or while writes are refused. */
     private long tickDueNanos() {
-        return handsOver || refusesWrites ? Long.MAX_VALUE : local.tickDueNanos();
+        return transferring || refusesWrites ? Long.MAX_VALUE : local.tickDueNanos();
     }
 
     long nextTickNanos() {
-        long next = Math.min(thrift.patienceEndsNanos(), Math.min(tickDueNanos(), takeBackNanos()));
+        long next = Math.min(selector.patienceEndsNanos(), Math.min(tickDueNanos(), revertDeadlineNanos()));
         for (Progress follower : followers.values()) {
             next = Math.min(next, follower.deadlineNanos());
         }
         return next;
     }
 
-    /** How much may be proposed before a connected voter is too far behind [R7]. */
+    /** Returns how many bytes may be proposed before a connected voter lags too far [R7]. */
     long room() {
         long room = Long.MAX_VALUE;
         for (Progress follower : followers.values()) {
             if (local.configuration().voter(follower.member().node())
-                    != null) { // also one that gets a lost disk's place
+                    != null) { // includes a learner that replaces a voter's lost storage
                 room = Math.min(room, follower.room());
             }
         }
@@ -305,34 +308,36 @@ final class Leader {
         return local.append(entries, out, nowNanos);
     }
 
-    /** Follows a change of the configuration; what is known of those that stay is kept. */
-    private void admit(Collection<Member> connected, long next, long nowNanos) {
+    /** Updates the followers after a configuration change, keeping the progress of those that remain. */
+    private void updateFollowers(Collection<Member> connected, long next, long nowNanos) {
         jointSinceNanos = nowNanos;
         Configuration configuration = local.configuration();
         followers
                 .values()
                 .removeIf(follower -> !configuration.isVoter(follower.member())
                         && !follower.isPinned()
-                        && !(takesLearners() && connected.contains(follower.member())));
+                        && !(admitsLearners() && connected.contains(follower.member())));
         for (Member voter : configuration.allVoters()) {
             if (!voter.equals(local.self)) {
-                follow(voter, next, connected.contains(voter));
+                addFollower(voter, next, connected.contains(voter));
             }
         }
-        if (takesLearners()) {
-            connected.forEach(peer -> follow(peer, next, true));
+        if (admitsLearners()) {
+            connected.forEach(peer -> addFollower(peer, next, true));
         }
         tallies = configuration.voterSets().stream()
                 .map(voters -> new Tally(voters, local.self, followers))
                 .toList();
     }
 
-    private boolean takesLearners() {
+    private boolean admitsLearners() {
         return local.configuration().level() >= FeatureLevel.MEMBERS;
     }
 
-    /** Begins to send to a member, if that is new: another storage under the same node ID is another follower [M4]. */
-    private void follow(Member member, long next, boolean isConnected) {
+    /**
+     * Starts replicating to a member if it is new. The same node ID with another storage is a different follower [M4].
+     */
+    private void addFollower(Member member, long next, boolean isConnected) {
         if (!followers.containsKey(member)) {
             Progress follower = new Progress(member, local, epoch, next);
             followers.put(member, follower);
@@ -342,24 +347,25 @@ final class Leader {
         }
     }
 
-    /** Entries from the no-op on are of this epoch; those before it never count by themselves [R2]. */
-    private boolean ofThisEpoch(long index) {
+    /** Entries from the no-op onwards belong to this epoch. Earlier entries are only committed indirectly [R2]. */
+    private boolean isCurrentEpoch(long index) {
         return index >= noOpIndex;
     }
 
     /**
-     * Up to here a write may have been answered, by this node or by the follower whose disk was the second one [R5]; -1 while the
-     * no-op has not committed, as the commit index may lie below what others have committed.
+     * Returns the index up to which writes may have been acknowledged, by this node or by a follower that completed the
+     * quorum [R5]. Returns -1 until the no-op commits, because the commit index may still trail that of earlier
+     * leaders.
      */
     private long servedIndex() {
         long served = local.commitment.index();
-        if (!ofThisEpoch(served)) {
+        if (!isCurrentEpoch(served)) {
             return -1;
         }
-        return Math.max(served, shown);
+        return Math.max(served, announcedFlushedIndex);
     }
 
-    /** The greatest value that a quorum has reached, while the configuration is joint in both sets [M3]. */
+    /** Returns the highest value that a quorum has reached; in a joint configuration, a quorum of both sets [M3]. */
     private long reachedBy(ToIntFunction<Quorums> quorum, long own, ToLongFunction<Progress> value) {
         long reached = Long.MAX_VALUE;
         for (Tally tally : tallies) {

@@ -9,7 +9,7 @@ import io.ngrid.spi.replication.ReplicationEffect;
 import io.ngrid.spi.replication.ReplicationOptions;
 import java.util.List;
 
-/** What a node keeps whatever its role: the log's tail, its configuration, its clock, what is committed. */
+/** The state that a node keeps across roles: the log tail, the configuration, the log clock and the commit index. */
 final class LocalLog {
     final Member self;
     final ReplicationOptions options;
@@ -36,7 +36,7 @@ final class LocalLog {
         return configurations.latest();
     }
 
-    /** Index of its entry; 0 if it was applied before this node started. */
+    /** Returns the index of the latest configuration entry, or 0 if it was applied before this node started. */
     long configurationIndex() {
         return configurations.index();
     }
@@ -49,7 +49,7 @@ final class LocalLog {
         clock.advanceTo(logTime, nowNanos);
     }
 
-    /** The earliest deadline in the applied state, in log time [R6]. */
+    /** Sets the earliest deadline of the applied state, in log time [R6]. */
     void deadline(long logTime) {
         deadline = logTime;
     }
@@ -59,8 +59,8 @@ final class LocalLog {
     }
 
     /**
-     * When a tick is due: nothing in the log, applied or not, has a time that reaches the deadline, so nothing that is being
-     * written will do. {@link Long#MAX_VALUE} for never.
+     * Returns when a tick entry is due, or {@link Long#MAX_VALUE} if there is no deadline or an entry already in the
+     * log, applied or not, reaches it.
      */
     long tickDueNanos() {
         return deadline == Long.MAX_VALUE || clock.last() >= deadline ? Long.MAX_VALUE : clock.reachesNanos(deadline);
@@ -70,21 +70,21 @@ final class LocalLog {
     boolean append(List<LogEntry> entries, Effects out, long nowNanos) {
         tail.append(entries, out);
         clock.appended(entries, nowNanos);
-        return configured(configurations.append(entries), out);
+        return notifyIfChanged(configurations.append(entries), out);
     }
 
-    /** Cuts a tail that conflicts with the leader's log; what replaces it is appended in the same step [R3]. */
+    /** Truncates a tail that conflicts with the leader's log. The replacement is appended in the same step [R3]. */
     void truncate(long fromIndex, Effects out) {
         if (fromIndex <= commitment.index()) {
             throw new LostEntriesException(
-                    "asked to cut the log from " + fromIndex + ", at or below the commit index " + commitment.index());
+                    "asked to truncate the log from " + fromIndex + ", at or below the commit index " + commitment.index());
         }
         boolean changed = configurations.truncate(fromIndex);
         tail.truncate(fromIndex, out);
-        configured(changed, out);
+        notifyIfChanged(changed, out);
     }
 
-    private boolean configured(boolean changed, Effects out) {
+    private boolean notifyIfChanged(boolean changed, Effects out) {
         if (changed) {
             out.tell(new ReplicationEffect.Configured(configurations.latest()));
         }

@@ -3,7 +3,7 @@ package io.ngrid.replication.core;
 import io.ngrid.spi.LogEntry;
 import java.util.List;
 
-/** Log time [R6]: the last entry's time plus the monotonic time since it came in, or since the restart. */
+/** Log time [R6]: the last entry's time plus the monotonic time since it was appended, or since the restart. */
 final class LogClock {
     private long time;
     private long sinceNanos;
@@ -17,10 +17,13 @@ final class LogClock {
         return time + Math.max(0, nowNanos - sinceNanos);
     }
 
-    /** When the stamp reaches a log time, if nothing is appended before; {@link Long#MAX_VALUE} for never. */
+    /**
+     * Returns the monotonic time at which the clock reaches a log time if nothing is appended first, or
+     * {@link Long#MAX_VALUE} on overflow.
+     */
     long reachesNanos(long logTime) {
-        long left = Math.max(0, logTime - time);
-        return left > Long.MAX_VALUE - Math.max(0, sinceNanos) ? Long.MAX_VALUE : sinceNanos + left;
+        long remaining = Math.max(0, logTime - time);
+        return remaining > Long.MAX_VALUE - Math.max(0, sinceNanos) ? Long.MAX_VALUE : sinceNanos + remaining;
     }
 
     /** Adds time that this clock has missed [T3]. An entry must be appended in the same step. */
@@ -29,12 +32,12 @@ final class LogClock {
         sinceNanos = nowNanos;
     }
 
-    /** Log time of the last entry. */
+    /** Returns the log time of the last entry. */
     long last() {
         return time;
     }
 
-    /** A tail that is cut is always replaced in the same step, so only appending counts. */
+    /** Truncation needs no handling, because a truncated tail is always replaced in the same step. */
     void appended(List<LogEntry> entries, long nowNanos) {
         time = entries.get(entries.size() - 1).time();
         sinceNanos = nowNanos;

@@ -10,9 +10,10 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The log as it will be once the effects of the event in hand are carried out, and how much of it is on disk [R1].
+ * A view of the log that includes the current event's pending changes, and tracks the flushed index [R1].
  *
- * <p>The reader shows a change only after its effect; until the next event the change is kept here.
+ * <p>The {@link LogReader} sees a change only after its effect has been executed, so changes are buffered here until
+ * the next event.
  */
 final class LogTail {
     private final LogReader log;
@@ -28,15 +29,15 @@ final class LogTail {
         this.last = log.last();
         this.readerEnd = last.index() + 1;
         if (flushedIndex > last.index()) {
-            throw new IllegalStateException("log is said to be on disk up to " + flushedIndex + " but ends at " + last);
+            throw new IllegalStateException("flushed index " + flushedIndex + " is beyond the end of the log at " + last);
         }
         this.flushedIndex = flushedIndex;
     }
 
-    /** Begins an event: the effects of the one before have been carried out. */
+    /** Starts a new event. The effects of the previous one must have been executed. */
     void begin() {
         if (!log.last().equals(last)) {
-            throw new IllegalStateException("log ends at " + log.last() + ", its core left it at " + last);
+            throw new IllegalStateException("log ends at " + log.last() + ", but the replication core expected " + last);
         }
         appended.clear();
         readerEnd = last.index() + 1;
@@ -50,20 +51,20 @@ final class LogTail {
         return log.firstIndex();
     }
 
-    /** Highest index on disk, and not cut since. */
+    /** Returns the highest index that is on disk and has not been truncated since. */
     long flushedIndex() {
         return flushedIndex;
     }
 
-    /** Number of the last change. */
+    /** Returns the ticket of the last change. */
     long ticket() {
         return ticket;
     }
 
-    /** Bytes of the entries behind an index. */
+    /** Returns the size of the entries after an index. */
     long bytesBehind(long index) {
         long bytes = log.bytesAfter(Math.max(index, log.firstIndex() - 1));
-        if (log.last().index() < last.index()) { // what this step appends has not been carried out
+        if (log.last().index() < last.index()) { // entries appended in this step are not in the reader yet
             for (LogEntry entry : appended) {
                 bytes += entry.index() > index ? entry.size() : 0;
             }
@@ -73,14 +74,14 @@ final class LogTail {
 
     long epochAt(long index) {
         if (index > last.index()) {
-            throw new IndexOutOfBoundsException("index " + index + " lies behind the log's end " + last);
+            throw new IndexOutOfBoundsException("index " + index + " is beyond the end of the log at " + last);
         }
         return index < readerEnd
                 ? log.epochAt(index)
                 : appended.get((int) (index - readerEnd)).epoch();
     }
 
-    /** Index of the first entry, from {@code fromIndex} on, of the epoch at {@code index}: epochs never fall. */
+    /** Binary-searches from {@code fromIndex} for the first entry with the same epoch as the one at {@code index}. */
     long firstOfEpoch(long fromIndex, long index) {
         long epoch = epochAt(index);
         long low = fromIndex;
@@ -122,32 +123,32 @@ final class LogTail {
         out.change(new ReplicationEffect.Append(ticket, List.copyOf(entries)));
     }
 
-    /** Cuts a conflicting tail; the caller appends what replaces it [R3]. */
+    /** Truncates a conflicting tail. The caller appends the replacement [R3]. */
     void truncate(long fromIndex, Effects out) {
         if (!appended.isEmpty()) {
-            throw new IllegalStateException("cut from " + fromIndex + " after appending up to " + last);
+            throw new IllegalStateException("cannot truncate from " + fromIndex + " after appending up to " + last);
         }
         last = new LogPosition(epochAt(fromIndex - 1), fromIndex - 1);
         readerEnd = fromIndex;
         flushedIndex = Math.min(flushedIndex, last.index());
-        Deque<Change> cut = new ArrayDeque<>();
-        unflushed.forEach(change -> cut.add(new Change(change.ticket, Math.min(change.end, last.index()))));
+        Deque<Change> capped = new ArrayDeque<>();
+        unflushed.forEach(change -> capped.add(new Change(change.ticket, Math.min(change.end, last.index()))));
         unflushed.clear();
-        unflushed.addAll(cut);
+        unflushed.addAll(capped);
         unflushed.add(new Change(++ticket, last.index()));
         out.change(new ReplicationEffect.Truncate(ticket, fromIndex));
     }
 
-    /** All changes up to a ticket are on disk. */
+    /** Records that all changes up to a ticket are on disk. */
     void flushed(long upTo) {
         if (upTo > ticket) {
-            throw new IllegalStateException("ticket " + upTo + " is said to be on disk, the last one is " + ticket);
+            throw new IllegalStateException("ticket " + upTo + " is reported as flushed, but the last ticket is " + ticket);
         }
         while (!unflushed.isEmpty() && unflushed.getFirst().ticket <= upTo) {
             flushedIndex = unflushed.removeFirst().end;
         }
     }
 
-    /** A change and the log's end after it, as far as no later change has cut it. */
+    /** A change and the last index after it, lowered by any later truncation. */
     private record Change(long ticket, long end) {}
 }

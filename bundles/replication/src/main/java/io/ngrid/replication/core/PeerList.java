@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A node's configured addresses and who answered there last; the node itself always belongs to the list [M1]. */
+/** The configured peer addresses and the member last seen at each. The list always includes the local node [M1]. */
 final class PeerList {
     private final Member self;
     private final List<PeerAddress> addresses;
-    private final Map<PeerAddress, Member> answers = new LinkedHashMap<>();
+    private final Map<PeerAddress, Member> members = new LinkedHashMap<>();
 
     PeerList(Member self, List<PeerAddress> addresses) {
         this.self = self;
@@ -25,45 +25,45 @@ final class PeerList {
     boolean resolved(PeerAddress address, Member member) {
         List<NodeId> before = nodes();
         if (addresses.contains(address)) {
-            answers.put(address, member);
+            members.put(address, member);
         }
         return !before.equals(nodes());
     }
 
     List<PeerAddress> unresolved() {
         return addresses.stream()
-                .filter(address -> !answers.containsKey(address))
+                .filter(address -> !members.containsKey(address))
                 .toList();
     }
 
-    /** The node IDs in their order; empty until every address has answered. */
+    /** Returns the sorted node IDs, or an empty list until every address is resolved. */
     List<NodeId> nodes() {
         if (!unresolved().isEmpty()) {
             return List.of();
         }
         TreeSet<NodeId> nodes = new TreeSet<>();
         nodes.add(self.node());
-        answers.values().forEach(member -> nodes.add(member.node()));
+        members.values().forEach(member -> nodes.add(member.node()));
         return List.copyOf(nodes);
     }
 
-    /** Two nodes that have the same ID, as a sentence; or null. */
+    /** Describes a duplicate node ID, or returns null if there is none. */
     @Nullable
     String conflict() {
         List<Map.Entry<PeerAddress, Member>> seen = new ArrayList<>();
-        for (Map.Entry<PeerAddress, Member> answer : answers.entrySet()) {
-            Member member = answer.getValue();
+        for (Map.Entry<PeerAddress, Member> resolved : members.entrySet()) {
+            Member member = resolved.getValue();
             if (member.node().equals(self.node()) && !member.equals(self)) {
-                return "the node at " + answer.getKey() + " has the ID of this node, " + self.node();
+                return "the node at " + resolved.getKey() + " has the ID of this node, " + self.node();
             }
             for (Map.Entry<PeerAddress, Member> other : seen) {
                 if (other.getValue().node().equals(member.node())
                         && !other.getValue().equals(member)) {
                     return "two nodes have the ID " + member.node() + ": at " + other.getKey() + " and at "
-                            + answer.getKey();
+                            + resolved.getKey();
                 }
             }
-            seen.add(answer);
+            seen.add(resolved);
         }
         return null;
     }

@@ -4,31 +4,31 @@ import io.ngrid.spi.replication.ReplicationEffect;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Reads that a leader has not confirmed yet, in their order [L1]. */
+/** The reads that the leader has not confirmed yet, in arrival order [L1]. */
 final class PendingReads {
-    private static final long NOT_YET = -1;
+    private static final long UNKNOWN_INDEX = -1;
 
     private final Deque<Read> reads = new ArrayDeque<>();
 
     /**
-     * Takes a read.
+     * Adds a read.
      *
-     * @param readIndex the commit index if the leader's no-op has committed, otherwise negative: held until it has
+     * @param readIndex the commit index, or a negative value to hold the read until the leader's no-op commits
      */
     void add(long read, long round, long readIndex) {
-        Read before = reads.peekLast();
-        if (before != null && round < before.round) {
+        Read previous = reads.peekLast();
+        if (previous != null && round < previous.round) {
             throw new IllegalStateException(
-                    "read " + read + " waits for round " + round + ", an earlier one for " + before.round);
+                    "read " + read + " waits for round " + round + ", an earlier one for " + previous.round);
         }
-        reads.add(new Read(read, round, readIndex < 0 ? NOT_YET : readIndex));
+        reads.add(new Read(read, round, readIndex < 0 ? UNKNOWN_INDEX : readIndex));
     }
 
     /**
-     * Confirms what a quorum has echoed.
+     * Confirms the reads whose heartbeat round a quorum has echoed.
      *
-     * @param echoedRound highest round that C voters have echoed
-     * @param commitIndex the commit index if the leader's no-op has committed, otherwise negative
+     * @param echoedRound the highest round echoed by a commit quorum
+     * @param commitIndex the commit index, or a negative value until the leader's no-op commits
      */
     void confirm(long echoedRound, long commitIndex, Effects out) {
         if (commitIndex < 0) {
@@ -37,7 +37,7 @@ final class PendingReads {
         while (!reads.isEmpty() && reads.getFirst().round <= echoedRound) {
             Read read = reads.removeFirst();
             out.tell(
-                    new ReplicationEffect.ReadConfirmed(read.number, read.index == NOT_YET ? commitIndex : read.index));
+                    new ReplicationEffect.ReadConfirmed(read.number, read.index == UNKNOWN_INDEX ? commitIndex : read.index));
         }
     }
 

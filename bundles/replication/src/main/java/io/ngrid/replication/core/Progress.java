@@ -14,17 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How far one follower is, and what is on the way to it [R4].
+ * The leader's view of one follower: its match index and the requests in flight [R4].
  *
  * <pre>
- * PROBE   one empty request is out; an acceptance of it leads to STREAM, a rejection to a lower PROBE or to BEHIND
- * STREAM  requests follow each other within the bound; a rejection leads to PROBE
- * BEHIND  the log begins behind what the follower lacks: it needs a snapshot [C1]; when it has one, PROBE
- * any     a new connection leads to PROBE
+ * PROBE     one empty request is in flight; an ack leads to STREAM, a rejection to a lower PROBE or to SNAPSHOT
+ * STREAM    requests are pipelined up to the in-flight limit; a rejection leads to PROBE
+ * SNAPSHOT  the entries it needs have been compacted [C1]; installing a snapshot leads to PROBE
+ * any       a new connection leads to PROBE
  * </pre>
  *
- * <p>An empty request right behind all that was sent costs little and shows a loss by its rejection; so it is also what
- * is sent when nothing moves.
+ * <p>Retries are empty requests at the next index. They are cheap, and a rejection reveals that a request was lost.
  */
 final class Progress {
     private static final Logger LOG = LoggerFactory.getLogger(Progress.class);
@@ -34,25 +33,25 @@ final class Progress {
     private final LocalLog local;
     private final Member member;
     private final Lag lag;
-    private final Deque<Sent> inFlight = new ArrayDeque<>();
+    private final Deque<InFlightRequest> inFlight = new ArrayDeque<>();
     private Mode mode = Mode.PROBE;
     private boolean connected;
-    private boolean probeOut;
-    private boolean full;
+    private boolean probeInFlight;
+    private boolean windowFull;
     private long inFlightBytes;
     private long match;
     private long next;
     private long waitingSinceNanos;
-    private long groupEndsNanos = Long.MAX_VALUE;
+    private long batchDeadlineNanos = Long.MAX_VALUE;
 
-    /** What it was told of the leader's disk. */
-    private long shown;
+    /** The leader's flushed index as last announced to this follower. */
+    private long announcedFlushedIndex;
 
-    private long known;
+    private long knownCommitIndex;
 
     private long echoedRound;
 
-    /** Index of the snapshot that it is being sent; 0 for none. */
+    /** The index of the snapshot being sent, or 0. */
     private long pinned;
 
     Progress(Member member, LocalLog local, long epoch, long next) {
@@ -80,13 +79,14 @@ final class Progress {
         echoedRound = Math.max(echoedRound, round);
     }
 
-    void diskShown(boolean weak) {
-        lag.weak(weak);
+    void diskShown(boolean degraded) {
+        lag.weak(degraded);
     }
 
     void connected() {
         connected = true;
-        probe(Math.max(match > 0 ? match + 1 : next, log.firstIndex())); // it may have got a snapshot since
+        // it may have installed a snapshot in the meantime
+        probe(Math.max(match > 0 ? match + 1 : next, log.firstIndex()));
     }
 
     void disconnected() {
@@ -98,7 +98,7 @@ final class Progress {
         pinned = index;
     }
 
-    /** Whether it is being sent a snapshot: also one that is away for a moment goes on with it. */
+    /** Returns whether a snapshot transfer is in progress. A transfer survives a brief disconnect. */
     boolean isPinned() {
         return pinned > 0;
     }
@@ -109,7 +109,10 @@ final class Progress {
         }
     }
 
-    /** Up to where it does not need the log. While it is away, nothing is kept for it, a snapshot's rest apart. */
+    /**
+     * Returns the index up to which it does not need the log. A disconnected follower retains only the entries after a
+     * snapshot in transfer.
+     */
     long releasable() {
         if (pinned > 0) {
             return Math.max(pinned, match);
@@ -117,7 +120,7 @@ final class Progress {
         if (!connected || lag.isLeft()) {
             return Long.MAX_VALUE;
         }
-        return mode == Mode.BEHIND ? log.firstIndex() - 1 : match;
+        return mode == Mode.SNAPSHOT ? log.firstIndex() - 1 : match;
     }
 
     void accepted(long index, Effects out, long nowNanos) {
@@ -129,22 +132,22 @@ final class Progress {
             if (match > 0) {
                 lag.took(log.bytesBehind(match) - log.bytesBehind(index), nowNanos);
             } else {
-                lag.clear(); // now it is known where it is
+                lag.clear(); // its position is now known
             }
             match = index;
             waitingSinceNanos = nowNanos;
         }
         while (!inFlight.isEmpty() && inFlight.getFirst().lastIndex <= match) {
             inFlightBytes -= inFlight.removeFirst().bytes;
-            full = false;
+            windowFull = false;
         }
         next = Math.max(next, match + 1);
         if (mode == Mode.PROBE && match == next - 1) {
             mode = Mode.STREAM;
-            probeOut = false;
+            probeInFlight = false;
         }
-        if (mode == Mode.BEHIND && match >= log.firstIndex() - 1) {
-            probe(match + 1); // what made it seem so was late
+        if (mode == Mode.SNAPSHOT && match >= log.firstIndex() - 1) {
+            probe(match + 1); // the rejection that triggered the snapshot was stale
         }
         if (pinned > 0 && match >= pinned) {
             pinned = 0;
@@ -153,104 +156,106 @@ final class Progress {
     }
 
     void rejected(long previousIndex, long hint, Effects out) {
-        boolean late = mode == Mode.PROBE ? previousIndex != next - 1 : previousIndex <= match || previousIndex >= next;
-        if (late || mode == Mode.BEHIND) {
+        boolean stale = mode == Mode.PROBE ? previousIndex != next - 1 : previousIndex <= match || previousIndex >= next;
+        if (stale || mode == Mode.SNAPSHOT) {
             return;
         }
         if (previousIndex < log.firstIndex()) {
-            behind(out);
+            requestSnapshot(out);
             return;
         }
         long lower = Math.min(hint, previousIndex);
-        if (previousIndex <= match) { // with durability "os" a power cut may have taken it [R1]
-            LOG.warn("follower={} has lost what it acknowledged: entries {} to {}", member, lower, match);
+        if (previousIndex <= match) { // with durability "os", a power failure can lose acknowledged entries [R1]
+            LOG.warn("follower={} has lost acknowledged entries {} to {}", member, lower, match);
             match = lower - 1;
         }
         lower = Math.max(match + 1, lower);
         probe(Math.max(lower, log.firstIndex()));
     }
 
-    /** Sends what may be sent. */
-    void pump(long commitIndex, Thrift thrift, Effects out, long nowNanos) {
+    /** Sends as many requests as the mode and the in-flight limit allow. */
+    void pump(long commitIndex, Thrift selector, Effects out, long nowNanos) {
         if (!connected) {
             return;
         }
-        followLog();
-        if (mode == Mode.PROBE && !probeOut) {
-            probeOut = true;
+        skipCompacted();
+        if (mode == Mode.PROBE && !probeInFlight) {
+            probeInFlight = true;
             sendEmpty(commitIndex, out, nowNanos);
         }
-        while (mode == Mode.STREAM && !full && next <= log.last().index() && !groups(thrift, nowNanos)) {
+        while (mode == Mode.STREAM && !windowFull && next <= log.last().index() && !shouldDelay(selector, nowNanos)) {
             stream(commitIndex, out, nowNanos);
         }
     }
 
-    /** Whether what could be sent waits for more to go with it. Writes may wait for a follower that lacks more [R7]. */
-    private boolean groups(Thrift thrift, long nowNanos) {
-        boolean groups =
-                thrift.spares(this) && nowNanos < groupEndsNanos && log.bytesBehind(match) < Thrift.GROUP_BYTES;
-        groupEndsNanos = groups ? Math.min(groupEndsNanos, nowNanos + Thrift.GROUP_NANOS) : Long.MAX_VALUE;
-        return groups;
+    /**
+     * Returns whether to delay sending in order to batch entries. A follower that lacks many bytes is never delayed,
+     * because it may be throttling writes [R7].
+     */
+    private boolean shouldDelay(Thrift selector, long nowNanos) {
+        boolean delay = selector.spares(this) && nowNanos < batchDeadlineNanos && log.bytesBehind(match) < Thrift.GROUP_BYTES;
+        batchDeadlineNanos = delay ? Math.min(batchDeadlineNanos, nowNanos + Thrift.GROUP_NANOS) : Long.MAX_VALUE;
+        return delay;
     }
 
     /**
-     * Ends every step: how far it is behind. One that is here and has not said where it is may lack all that there is; one that
-     * is left stays so when the log goes on without it.
+     * Updates the lag after every event. A connected follower whose position is unknown is assumed to lack the whole
+     * log. An abandoned follower stays abandoned when the log is compacted past it.
      */
     void observe(long nowNanos) {
-        if (!isPlaced() && (!connected || mode == Mode.BEHIND)) {
+        if (!hasKnownPosition() && (!connected || mode == Mode.SNAPSHOT)) {
             lag.pause(nowNanos);
         } else if (!lag.isLeft() || Math.max(match, pinned) >= log.firstIndex() - 1) {
-            lag.observe(bytesBehind(), nowNanos);
+            lag.observe(lagBytes(), nowNanos);
         }
     }
 
-    /** How much may be proposed before it is too far behind [R7]. */
+    /** Returns how many bytes may be proposed before this follower lags too far [R7]. */
     long room() {
-        return isPlaced() ? lag.room(bytesBehind()) : Long.MAX_VALUE;
+        return hasKnownPosition() ? lag.room(lagBytes()) : Long.MAX_VALUE;
     }
 
-    /** Whether it is here and known where it is; or will be, when it has its snapshot. */
-    private boolean isPlaced() {
-        return connected && (pinned > 0 || (mode != Mode.BEHIND && match > 0));
+    /** Returns whether the follower is connected and its position is known, or will be after its snapshot. */
+    private boolean hasKnownPosition() {
+        return connected && (pinned > 0 || (mode != Mode.SNAPSHOT && match > 0));
     }
 
-    private long bytesBehind() {
+    private long lagBytes() {
         return log.bytesBehind(Math.max(match, pinned));
     }
 
-    /** The log may have gone on without it [R7]: what is sent next lies in the log. */
-    private void followLog() {
-        if (mode != Mode.BEHIND && next < log.firstIndex()) {
+    /** Restarts probing if the log was compacted past the next index [R7]. */
+    private void skipCompacted() {
+        if (mode != Mode.SNAPSHOT && next < log.firstIndex()) {
             probe(log.firstIndex());
         }
     }
 
-    /** Asks again when an answer is overdue. */
+    /** Retries if a response is overdue. */
     void tick(long commitIndex, Effects out, long nowNanos) {
-        followLog();
+        skipCompacted();
         if (nowNanos >= retryNanos()) {
             sendEmpty(commitIndex, out, nowNanos);
         }
     }
 
     long deadlineNanos() {
-        return Math.min(groupEndsNanos, Math.min(retryNanos(), lag.leftNanos()));
+        return Math.min(batchDeadlineNanos, Math.min(retryNanos(), lag.leftNanos()));
     }
 
     private long retryNanos() {
-        boolean waiting = connected && (probeOut || !inFlight.isEmpty());
+        boolean waiting = connected && (probeInFlight || !inFlight.isEmpty());
         return waiting ? waitingSinceNanos + local.options.retryNanos() : Long.MAX_VALUE;
     }
 
     ReplicationView.Progress view() {
-        return new ReplicationView.Progress(member, match, next, inFlightBytes, connected, isPlaced() && lag.isOver());
+        return new ReplicationView.Progress(member, match, next, inFlightBytes, connected, hasKnownPosition() && lag.isOver());
     }
 
     private void stream(long commitIndex, Effects out, long nowNanos) {
         long room = local.options.maxInFlightBytes() - inFlightBytes;
         if (room <= 0 && !inFlight.isEmpty()) {
-            full = true;
+            windowFull = true;
             return;
         }
         List<LogEntry> entries = log.entries(next, Math.min(local.options.maxBatchBytes(), Math.max(room, 1)));
@@ -259,7 +264,7 @@ final class Progress {
             bytes += entry.size();
         }
         if (bytes > room && !inFlight.isEmpty()) {
-            full = true; // one entry is greater than the room; alone it may pass
+            windowFull = true; // an oversized entry is sent only when nothing else is in flight
             return;
         }
         if (inFlight.isEmpty()) {
@@ -267,7 +272,7 @@ final class Progress {
         }
         out.send(member, new ReplicationRequest(epoch, previous(), commitIndex, entries));
         next += entries.size();
-        inFlight.add(new Sent(next - 1, bytes));
+        inFlight.add(new InFlightRequest(next - 1, bytes));
         inFlightBytes += bytes;
     }
 
@@ -276,23 +281,26 @@ final class Progress {
         out.send(member, new ReplicationRequest(epoch, previous(), commitIndex, List.of()));
     }
 
-    /** Tells it what the leader's disk has, if only its own disk is missing: then it knows at once what is committed [R5]. */
+    /**
+     * Announces the leader's flushed index if the follower was sent those entries but has not acknowledged them. The
+     * follower can then commit as soon as its own flush completes [R5].
+     */
     long showOwnDisk(Effects out) {
         long flushed = log.flushedIndex();
-        if (connected && mode == Mode.STREAM && flushed > Math.max(match, shown) && flushed < next) {
-            shown = flushed;
+        if (connected && mode == Mode.STREAM && flushed > Math.max(match, announcedFlushedIndex) && flushed < next) {
+            announcedFlushedIndex = flushed;
             out.send(member, new ReplicationAck(epoch, local.self.storage(), true, flushed, 0));
         }
-        return shown;
+        return announcedFlushedIndex;
     }
 
-    /** It knows by itself what is committed up to an index. */
+    /** Records that the follower has derived the commit index up to the given index itself. */
     void knows(long index) {
-        known = Math.max(known, index);
+        knownCommitIndex = Math.max(knownCommitIndex, index);
     }
 
     long knownIndex() {
-        return known;
+        return knownCommitIndex;
     }
 
     private LogPosition previous() {
@@ -305,20 +313,20 @@ final class Progress {
         clear();
     }
 
-    private void behind(Effects out) {
-        mode = Mode.BEHIND;
+    private void requestSnapshot(Effects out) {
+        mode = Mode.SNAPSHOT;
         clear();
         out.tell(new ReplicationEffect.SnapshotNeeded(member));
         LOG.info(
-                "follower={} state=behind firstIndex={}: it needs a snapshot, this log no longer has what it lacks",
+                "follower={} state=behind firstIndex={}: it needs a snapshot because the entries it lacks have been compacted",
                 member,
                 log.firstIndex());
     }
 
     private void clear() {
-        probeOut = false;
-        full = false;
-        groupEndsNanos = Long.MAX_VALUE;
+        probeInFlight = false;
+        windowFull = false;
+        batchDeadlineNanos = Long.MAX_VALUE;
         inFlight.clear();
         inFlightBytes = 0;
     }
@@ -326,8 +334,8 @@ final class Progress {
     private enum Mode {
         PROBE,
         STREAM,
-        BEHIND
+        SNAPSHOT
     }
 
-    private record Sent(long lastIndex, long bytes) {}
+    private record InFlightRequest(long lastIndex, long bytes) {}
 }

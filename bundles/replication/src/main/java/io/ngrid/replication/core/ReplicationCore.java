@@ -18,14 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicated log of one node: hands each event to the role that it concerns.
+ * The replication state machine of one node. Dispatches each event to the current role.
  *
  * <pre>
  * follower(e)  Follow(e or higher) -> follower     Lead(higher, or e if never led) -> leader
  * leader(e)    Follow(e or higher) -> follower     Lead(higher)                    -> leader
  * </pre>
  *
- * <p>Everything else is refused by an IllegalStateException: an epoch never goes back, and is led once.
+ * <p>Any other transition throws {@link IllegalStateException}: the epoch never decreases, and each epoch is led only
+ * once.
  */
 public final class ReplicationCore implements Replication {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationCore.class);
@@ -39,11 +40,11 @@ public final class ReplicationCore implements Replication {
     private @Nullable Leader leader;
 
     /**
-     * Makes a core; it follows nobody until it is told.
+     * Creates the state machine as a follower without a leader.
      *
-     * @param options what it starts from
-     * @param log reads the log
-     * @param nowNanos monotonic time
+     * @param options the initial state and settings
+     * @param log read access to the log
+     * @param nowNanos the current monotonic time
      */
     public ReplicationCore(ReplicationOptions options, LogReader log, long nowNanos) {
         local = new LocalLog(options, log, nowNanos);
@@ -79,15 +80,15 @@ public final class ReplicationCore implements Replication {
         } else if (event instanceof ReplicationEvent.DeadlineSet set) {
             local.deadline(set.logTime());
         } else if (event instanceof ReplicationEvent.Proposed proposed) {
-            leading(proposed).proposed(proposed.proposals(), connected.values(), out, nowNanos);
+            requireLeader(proposed).proposed(proposed.proposals(), connected.values(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.PrepareTransfer handOver) {
-            leading(handOver).handOver(handOver.voter(), out, nowNanos);
+            requireLeader(handOver).handOver(handOver.voter(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.WritesRefused writes) {
-            leading(writes).writesRefused(writes.refused(), out, nowNanos);
+            requireLeader(writes).writesRefused(writes.refused(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.ReadRequested read) {
-            leading(read).readRequested(read.read(), read.round());
+            requireLeader(read).readRequested(read.read(), read.round());
         } else if (leader != null) {
-            leaderOnly(leader, event, out, nowNanos);
+            handleAsLeader(leader, event, out, nowNanos);
         } else if (event instanceof ReplicationEvent.Acked acked) {
             follower.leaderFlushed(acked.from(), acked.ack(), out);
         }
@@ -97,8 +98,10 @@ public final class ReplicationCore implements Replication {
         return out.list();
     }
 
-    /** Answers to a leader that is none any more are late, and dropped. */
-    private static void leaderOnly(Leader leader, ReplicationEvent event, Effects out, long nowNanos) {
+    /**
+     * Handles the events that concern only a leader. On a node that has stepped down they are stale and are dropped.
+     */
+    private static void handleAsLeader(Leader leader, ReplicationEvent event, Effects out, long nowNanos) {
         if (event instanceof ReplicationEvent.Acked acked) {
             leader.acked(acked.from(), acked.ack(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.Echoed echoed) {
@@ -142,7 +145,7 @@ public final class ReplicationCore implements Replication {
         }
         if (leader != null || newEpoch > epoch) {
             epoch = newEpoch;
-            leader = null; // and with it the reads that wait
+            leader = null; // drops the pending reads too
             follower = new Follower(local, epoch, newLeader);
             LOG.debug(
                     "node={} role=follower epoch={} leader={} last={}",
@@ -189,7 +192,7 @@ public final class ReplicationCore implements Replication {
         follower.requested(event.from(), event.request(), out, nowNanos);
     }
 
-    /** [E4] The sender's epoch is promised before its entries come into the log. */
+    /** [E4] This node must have persisted the sender's epoch before it appends the sender's entries. */
     private void entriesFetched(LogEntries fetched, Effects out, long nowNanos) {
         if (leader != null || fetched.epoch() > epoch) {
             throw new IllegalStateException("entries fetched from a node in epoch " + fetched.epoch() + " at one that "
@@ -212,7 +215,7 @@ public final class ReplicationCore implements Replication {
         }
     }
 
-    private Leader leading(ReplicationEvent event) {
+    private Leader requireLeader(ReplicationEvent event) {
         if (leader == null) {
             throw new IllegalStateException(
                     event.getClass().getSimpleName() + " at a node that does not lead epoch " + epoch);

@@ -5,7 +5,7 @@ import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.message.ReplicationRequest;
 import java.util.List;
 
-/** Entries from another node follow each other without gaps; neither epochs nor times fall. */
+/** Validates entries from a peer: indexes must be consecutive, and epochs and times must not decrease. */
 final class RequestShape {
     private RequestShape() {}
 
@@ -16,7 +16,7 @@ final class RequestShape {
     static void check(long epoch, LogPosition previous, List<LogEntry> entries) {
         String fault = LogEntry.findViolation(epoch, previous, entries);
         if (fault != null) {
-            throw new IllegalStateException("a request makes no sense: " + fault);
+            throw new IllegalStateException("malformed replication request: " + fault);
         }
     }
 }

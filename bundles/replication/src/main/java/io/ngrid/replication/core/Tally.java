@@ -8,16 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Counts how far the voters of one set are; this node's own part counts if it is one of them [M3]. */
+/** Computes quorum progress for one voter set. The local node counts only if it is in the set [M3]. */
 final class Tally {
     final Quorums quorums;
     private final boolean countsSelf;
     final List<Progress> others;
 
     /**
-     * A tally of some voters.
-     *
-     * @param followers all of them but this node, perhaps with more
+     * @param followers the progress of at least all voters other than the local node
      */
     Tally(VoterSet voters, Member self, Map<Member, Progress> followers) {
         quorums = voters.quorums();
@@ -28,7 +26,7 @@ final class Tally {
                 .toList();
     }
 
-    /** The greatest value that so many voters have reached, present or not. */
+    /** Returns the highest value that {@code count} voters have reached, whether or not they are connected. */
     long reachedBy(int count, long own, ToLongFunction<Progress> value) {
         long[] reached = new long[others.size() + (countsSelf ? 1 : 0)];
         int next = 0;

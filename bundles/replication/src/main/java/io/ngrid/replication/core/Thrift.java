@@ -9,110 +9,112 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which followers get each entry at once [R4]: only as many as are needed. They are chosen by a few entries that all get: whoever
- * has them first, and before others the node whose callers write, if it is among the first at times. What the others get is
- * grouped, which saves messages and fsyncs. When commitment takes longer than usual, all get what there is, and when that happens
- * again and again, the choice is made anew.
+ * Selects the followers that receive each entry immediately [R4]: only as many as the replication quorum needs. Entries
+ * for the other followers are batched, which saves messages and fsyncs.
+ *
+ * <p>The selection samples a few entries that are sent to everyone, and picks the followers that acknowledge first. The
+ * node whose clients write the most is preferred if it is sometimes among the fastest. When a commit takes longer than
+ * usual, all followers are sent their entries immediately. If that happens repeatedly, the selection starts again.
  */
 final class Thrift {
-    /** So long entries for the others wait for more to go with them. */
+    /** Maximum time that entries for the other followers are held back for batching. */
     static final long GROUP_NANOS = 5_000_000L;
 
-    /** A follower that lacks so many bytes gets the next ones at once. */
+    /** A follower that lacks this many bytes is sent entries immediately. */
     static final long GROUP_BYTES = 32 << 10;
 
-    private static final int RACES = 8;
-    private static final int ENOUGH_FOR_CALLERS = 2;
-    private static final int LATE = 8;
-    private static final int TOO_LATE = 2 * LATE;
-    private static final long LEAST_PATIENCE_NANOS = 1_000_000L;
-    private static final long MOST_PATIENCE_NANOS = 20_000_000L;
+    private static final int SAMPLES = 8;
+    private static final int MIN_WINS_IF_PREFERRED = 2;
+    private static final int TIMEOUT_PENALTY = 8;
+    private static final int MAX_PENALTY = 2 * TIMEOUT_PENALTY;
+    private static final long MIN_TIMEOUT_NANOS = 1_000_000L;
+    private static final long MAX_TIMEOUT_NANOS = 20_000_000L;
     private static final long PAUSE_NANOS = 100_000_000L;
 
     private final Map<Progress, Integer> wins = new HashMap<>();
-    private int races;
-    private List<Progress> chosen = List.of();
+    private int samples;
+    private List<Progress> selected = List.of();
     private @Nullable Member preferred;
     private long pausedUntilNanos;
     private long answerable;
-    private long movedNanos;
-    private boolean waits;
+    private long lastProgressNanos;
+    private boolean outstanding;
 
-    /** Whether the chosen ones are late now. */
-    private boolean late;
+    /** Whether the selected followers are currently overdue. */
+    private boolean overdue;
 
-    /** Rises when they are late, and falls with each progress. */
-    private int lateness;
+    /** A penalty that rises on each timeout and decays with progress. */
+    private int penalty;
 
-    /** How long entries wait for the next progress, on the average of the last few. */
-    private long usualNanos;
+    /** Moving average of the time between advances of the replicated index. */
+    private long averageNanos;
 
     Thrift(long nowNanos) {
         pause(nowNanos);
     }
 
-    /** All followers get everything at once, for a while. */
+    /** Disables batching for a while. */
     private void pause(long nowNanos) {
-        chooseAnew();
+        resetSelection();
         pausedUntilNanos = nowNanos + PAUSE_NANOS;
     }
 
-    private void chooseAnew() {
-        chosen = List.of();
+    private void resetSelection() {
+        selected = List.of();
         wins.clear();
-        races = 0;
-        lateness = 0;
+        samples = 0;
+        penalty = 0;
     }
 
-    /** A node's callers write more than others. */
+    /** Prefers the node whose clients write the most, and restarts the selection. */
     void prefer(Member node) {
         preferred = node;
-        chooseAnew();
+        resetSelection();
     }
 
     /**
-     * Ends every step of a leader.
+     * Updates the selection after every leader event.
      *
-     * @param voters the others; empty while none may be spared
-     * @param needed how many of them have to have an entry before it is answered
-     * @param reached index up to which so many have the log
-     * @param last index of the last entry
+     * @param voters the other voters, or an empty collection to disable batching
+     * @param needed how many of them must store an entry before it is acknowledged
+     * @param reached the index that this many voters have stored
+     * @param last the index of the last entry
      */
     void observe(Collection<Progress> voters, int needed, long reached, long last, long nowNanos) {
-        boolean moved = reached > answerable;
-        if (moved && waits) {
-            usualNanos += (nowNanos - movedNanos - usualNanos) / 8;
+        boolean advanced = reached > answerable;
+        if (advanced && outstanding) {
+            averageNanos += (nowNanos - lastProgressNanos - averageNanos) / 8;
         }
-        if (moved || !waits) {
-            movedNanos = nowNanos;
+        if (advanced || !outstanding) {
+            lastProgressNanos = nowNanos;
         }
-        if (moved) {
-            late = false;
-            lateness = Math.max(0, lateness - 1);
+        if (advanced) {
+            overdue = false;
+            penalty = Math.max(0, penalty - 1);
         }
         answerable = Math.max(answerable, reached);
-        waits = reached < last;
+        outstanding = reached < last;
         if (voters.isEmpty()) {
             pause(nowNanos);
         } else if (nowNanos >= patienceEndsNanos()) {
-            late = true;
-            lateness += LATE;
-            if (lateness > TOO_LATE) {
-                chooseAnew();
+            overdue = true;
+            penalty += TIMEOUT_PENALTY;
+            if (penalty > MAX_PENALTY) {
+                resetSelection();
             }
-        } else if (moved && chosen.isEmpty() && nowNanos >= pausedUntilNanos) {
-            race(voters, needed, reached);
+        } else if (advanced && selected.isEmpty() && nowNanos >= pausedUntilNanos) {
+            sample(voters, needed, reached);
         }
     }
 
-    private void race(Collection<Progress> voters, int needed, long reached) {
+    private void sample(Collection<Progress> voters, int needed, long reached) {
         for (Progress voter : voters) {
             if (voter.match() >= reached) {
                 wins.merge(voter, 1, Integer::sum);
             }
         }
-        if (++races == RACES) {
-            chosen = voters.stream()
+        if (++samples == SAMPLES) {
+            selected = voters.stream()
                     .sorted(Comparator.comparing(this::rank).reversed())
                     .limit(needed)
                     .toList();
@@ -121,22 +123,22 @@ final class Thrift {
 
     private int rank(Progress voter) {
         int won = wins.getOrDefault(voter, 0);
-        return won >= ENOUGH_FOR_CALLERS && voter.member().equals(preferred) ? RACES + 1 : won;
+        return won >= MIN_WINS_IF_PREFERRED && voter.member().equals(preferred) ? SAMPLES + 1 : won;
     }
 
-    /** When all are to get what only some have got, unless there is progress. */
+    /** Returns when batching will be suspended unless the replicated index advances. */
     long patienceEndsNanos() {
-        long patienceNanos = Math.max(LEAST_PATIENCE_NANOS, Math.min(4 * usualNanos, MOST_PATIENCE_NANOS));
-        return waits && !late && !chosen.isEmpty() ? movedNanos + patienceNanos : Long.MAX_VALUE;
+        long timeoutNanos = Math.max(MIN_TIMEOUT_NANOS, Math.min(4 * averageNanos, MAX_TIMEOUT_NANOS));
+        return outstanding && !overdue && !selected.isEmpty() ? lastProgressNanos + timeoutNanos : Long.MAX_VALUE;
     }
 
-    /** Those that get everything at once; none if all do. */
+    /** Returns the selected followers, or an empty list if all followers are sent entries immediately. */
     List<Progress> chosen() {
-        return chosen;
+        return selected;
     }
 
-    /** Whether what a follower is to get may wait for more. */
+    /** Returns whether entries for the given follower may be held back for batching. */
     boolean spares(Progress follower) {
-        return !late && !chosen.isEmpty() && !chosen.contains(follower);
+        return !overdue && !selected.isEmpty() && !selected.contains(follower);
     }
 }

@@ -1,7 +1,7 @@
 /**
- * The replicated log: a pure function of state, event and time.
+ * The replicated log, implemented as a deterministic state machine over events and time.
  *
- * <p>Numbers such as [R1] are the rules of docs/protocol.md.
+ * <p>Tags such as [R1] refer to rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.replication.core;
