@@ -13,7 +13,7 @@ final class Cursor {
     /** Maximum number of released ranges that fit in a slot. */
     static final int MAX_RANGES = 4000;
 
-    static final int SLOT = 64 << 10;
+    static final int SLOT_BYTES = 64 << 10;
     private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
     private long head = 1;
@@ -39,7 +39,8 @@ final class Cursor {
         boolean joinsBefore = before != null && before.getValue() == sequence - 1;
         boolean joinsAfter = after != null && after.getKey() == sequence + 1;
         if (sequence != head && !joinsBefore && !joinsAfter && ranges.size() >= MAX_RANGES) {
-            throw new IllegalStateException("more than " + MAX_RANGES + " gaps in the queue: release elements at the head first");
+            throw new IllegalStateException(
+                    "more than " + MAX_RANGES + " gaps in the queue: release elements at the head first");
         }
         long first = joinsBefore ? before.getKey() : sequence;
         long last = joinsAfter ? after.getValue() : sequence;
@@ -75,12 +76,12 @@ final class Cursor {
     }
 
     /** Returns whether any element in {@code [first, last]} may have been consumed. */
-    boolean touches(long first, long last) {
+    boolean mayHaveConsumed(long first, long last) {
         return first < head || hasRanges(first, last);
     }
 
     /** Discards the released ranges from the given sequence onwards. Returns whether there were any. */
-    boolean cut(long fromSequence) {
+    boolean truncate(long fromSequence) {
         Map.Entry<Long, Long> last = ranges.lastEntry();
         if (last == null || last.getValue() < fromSequence) {
             return false;

@@ -72,7 +72,7 @@ final class ElementCache {
     }
 
     /** Removes all elements from the given sequence onwards. Their sequences may be reused. */
-    void cut(long fromSequence) {
+    void truncate(long fromSequence) {
         while (count > 0 && sequences[slot(count - 1)] >= fromSequence) {
             drop(--count);
             removed--;

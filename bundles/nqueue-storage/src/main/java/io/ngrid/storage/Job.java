@@ -23,10 +23,10 @@ final class Job<T> extends Waiter {
     /** The exceptions caught here leave the queue unchanged, so they fail only this call. */
     void run(QueueCore core, Disk disk) throws IOException {
         try {
-            result = call.on(core);
+            result = call.apply(core);
         } catch (CorruptionException | IllegalStateException | IllegalArgumentException e) {
             rejection = e;
-        } catch (RefusedException e) {
+        } catch (RetriableShortageException e) {
             rejection = StorageFailures.unfinished(disk, "use the queue", e);
         }
     }

@@ -111,7 +111,7 @@ public final class NQueue implements AutoCloseable {
             if (disk.exists(QueueThread.LOCK) && !disk.lock(QueueThread.LOCK)) {
                 throw new ConfigurationException("the queue in " + disk.root() + " is open: close it first");
             }
-            return new QueueCheck(disk).run();
+            return new QueueVerifier(disk).run();
         }
     }
 
@@ -180,8 +180,8 @@ public final class NQueue implements AutoCloseable {
         long bytes = 0;
         for (byte[] body : bodies) {
             if (body.length > MAX_ELEMENT_BYTES) {
-                throw new IllegalArgumentException(
-                        "an element of " + body.length + " bytes exceeds the maximum of " + MAX_ELEMENT_BYTES + " bytes");
+                throw new IllegalArgumentException("an element of " + body.length + " bytes exceeds the maximum of "
+                        + MAX_ELEMENT_BYTES + " bytes");
             }
             bytes += body.length;
         }
@@ -190,12 +190,13 @@ public final class NQueue implements AutoCloseable {
                     + " bytes exceed the capacity: the queue in " + name + " holds at most " + options.maxElements()
                     + " elements and " + options.maxBytes() + " bytes");
         }
-        return thread.appends().append(sequence, bodies, bytes, waitNanos);
+        return thread.appender().append(sequence, bodies, bytes, waitNanos);
     }
 
     private QueueFullException fullException() {
         return new QueueFullException("the queue in " + name + " is full: it holds " + size() + " elements of "
-                + bytes() + " bytes; the limits are " + options.maxElements() + " elements and " + options.maxBytes() + " bytes");
+                + bytes() + " bytes; the limits are " + options.maxElements() + " elements and " + options.maxBytes()
+                + " bytes");
     }
 
     /**
@@ -300,7 +301,7 @@ public final class NQueue implements AutoCloseable {
      * @return the number of unconsumed elements
      */
     public long size() {
-        return thread.look(QueueCore::size);
+        return thread.inspect(QueueCore::size);
     }
 
     /**
@@ -309,7 +310,7 @@ public final class NQueue implements AutoCloseable {
      * @return the total length of all unconsumed elements, in bytes
      */
     public long bytes() {
-        return thread.look(QueueCore::bytes);
+        return thread.inspect(QueueCore::bytes);
     }
 
     /** Makes all earlier changes durable, regardless of the configured durability. */

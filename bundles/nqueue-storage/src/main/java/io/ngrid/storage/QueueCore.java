@@ -40,17 +40,22 @@ final class QueueCore {
     private final QueueStore store;
     private final SlotFile cursorFile;
     private final Cursor cursor;
-    private final Reclaiming reclaimer;
-    private final Commits commits;
+    private final SegmentReclaimer reclaimer;
+    private final Committer committer;
     private final Deque<Element> readAhead = new ArrayDeque<>();
     private ElementCache tail;
-    private long next;
+    private long nextSequence;
     private long live;
     private long liveBytes;
     private long truncations;
 
     private QueueCore(
-            Disk disk, NQueueOptions options, long seed, int maxUnsyncedSegments, SlotFile cursorFile, byte[] consumed) {
+            Disk disk,
+            NQueueOptions options,
+            long seed,
+            int maxUnsyncedSegments,
+            SlotFile cursorFile,
+            byte[] consumed) {
         this.options = options;
         this.cursorFile = cursorFile;
         this.cursor = Cursor.decode(CURSOR, consumed);
@@ -63,16 +68,16 @@ final class QueueCore {
                 options.segmentBytes(),
                 preallocation(options.durability()),
                 maxUnsyncedSegments,
-                ByteBuffer.allocate(RecordWriter.BUFFER));
-        this.reclaimer = new Reclaiming(store, cursor, options.cacheBytes());
-        this.commits = new Commits(options, store, cursor, cursorFile, reclaimer);
+                ByteBuffer.allocate(RecordWriter.BUFFER_BYTES));
+        this.reclaimer = new SegmentReclaimer(store, cursor, options.cacheBytes());
+        this.committer = new Committer(options, store, cursor, cursorFile, reclaimer);
     }
 
-    private static Preallocation.Use preallocation(Durability durability) {
+    private static Preallocation.Mode preallocation(Durability durability) {
         return switch (durability) {
-            case FSYNC -> Preallocation.Use.FOR_FSYNCS;
-            case OS -> Preallocation.Use.FOR_WRITES;
-            case INTERVAL -> Preallocation.Use.NEVER;
+            case FSYNC -> Preallocation.Mode.FOR_FSYNCS;
+            case OS -> Preallocation.Mode.FOR_WRITES;
+            case INTERVAL -> Preallocation.Mode.NEVER;
         };
     }
 
@@ -92,9 +97,9 @@ final class QueueCore {
             if (!disk.list(SEGMENTS).isEmpty()) { // a new cursor would resurrect consumed elements
                 throw new CorruptionException(CURSOR, 0, "the file is missing although segments exist");
             }
-            SlotFile.create(disk, "", CURSOR, MAGIC, Cursor.SLOT, new Cursor().encode());
+            SlotFile.create(disk, "", CURSOR, MAGIC, Cursor.SLOT_BYTES, new Cursor().encode());
         }
-        SlotFile file = SlotFile.open(disk, CURSOR, MAGIC, Cursor.SLOT);
+        SlotFile file = SlotFile.open(disk, CURSOR, MAGIC, Cursor.SLOT_BYTES);
         return new QueueCore(disk, options, seed, maxUnsyncedSegments, file, file.value()).recovered(true);
     }
 
@@ -113,8 +118,9 @@ final class QueueCore {
      * consumes nothing.
      */
     QueueCore resume(Disk disk, long seed) throws IOException {
-        SlotFile file = SlotFile.open(disk, CURSOR, MAGIC, Cursor.SLOT);
-        return new QueueCore(disk, options, seed, maxUnsyncedSegments(options), file, cursorFile.value()).recovered(false);
+        SlotFile file = SlotFile.open(disk, CURSOR, MAGIC, Cursor.SLOT_BYTES);
+        return new QueueCore(disk, options, seed, maxUnsyncedSegments(options), file, cursorFile.value())
+                .recovered(false);
     }
 
     private QueueCore recovered(boolean fsyncMayHaveFailed) throws IOException {
@@ -139,20 +145,20 @@ final class QueueCore {
                     0,
                     "earlier segments are missing: the first unconsumed element is " + cursor.head());
         }
-        next = Math.max(store.lastSequence() + 1, cursor.head());
-        tail = new ElementCache(options.cacheBytes(), next - 1);
-        if (cursor.cut(next) || !Arrays.equals(cursor.encode(), cursorFile.value())) {
+        nextSequence = Math.max(store.lastSequence() + 1, cursor.head());
+        tail = new ElementCache(options.cacheBytes(), nextSequence - 1);
+        if (cursor.truncate(nextSequence) || !Arrays.equals(cursor.encode(), cursorFile.value())) {
             cursorFile.write(cursor.encode()); // must be durable before these sequences are reused
         }
         for (QueueSegment segment : store.segments()) {
-            liveBytes += reclaimer.count(segment);
+            liveBytes += reclaimer.recount(segment);
             live += segment.live();
         }
-        commits.reclaim(cursor);
+        committer.reclaim(cursor);
     }
 
-    Commits commits() {
-        return commits;
+    Committer committer() {
+        return committer;
     }
 
     QueueStore store() {
@@ -170,38 +176,38 @@ final class QueueCore {
 
     /** Starts a new segment. Segments cover the sequences without gaps, starting at the head. */
     void roll() throws IOException {
-        checkNumber(0, 1); // the sequence becomes the file name
+        checkSequence(0, 1); // the sequence becomes the file name
         List<QueueSegment> all = store.segments();
         store.roll(all.isEmpty() ? cursor.head() : store.lastSequence() + 1);
         if (!all.isEmpty()) {
-            reclaimer.sealed(all.get(all.size() - 1));
+            reclaimer.onSealed(all.get(all.size() - 1));
         }
     }
 
     /** Starts a new segment before an append has changed anything, so that a shortage fails only that append. */
-    void rollAhead() throws IOException {
-        checkNumber(0, 1);
+    void rollBeforeAppend() throws IOException {
+        checkSequence(0, 1);
         store.finishSegment();
         try {
             roll();
         } catch (ShortageException e) {
-            throw new RefusedException(e);
+            throw new RetriableShortageException(e);
         }
     }
 
-    long next() {
-        return next;
+    long nextSequence() {
+        return nextSequence;
     }
 
     long append(long timeMillis, byte[] body) throws IOException {
-        return append(next, timeMillis, body);
+        return append(nextSequence, timeMillis, body);
     }
 
     /** Appends a batch starting at the given sequence, or at the next one if it is 0. Returns the first sequence. */
     long append(long sequence, List<byte[]> bodies) throws IOException {
-        checkNumber(sequence, bodies.size());
+        checkSequence(sequence, bodies.size());
         long now = System.currentTimeMillis();
-        long first = sequence == 0 ? next : sequence;
+        long first = sequence == 0 ? nextSequence : sequence;
         long at = first;
         for (byte[] body : bodies) {
             append(at++, now, body);
@@ -210,29 +216,29 @@ final class QueueCore {
     }
 
     /** Validates the sequence range of a batch. A sequence of 0 stands for the next one. */
-    void checkNumber(long sequence, int count) {
-        long first = sequence == 0 ? next : sequence;
-        if (first < next) {
+    void checkSequence(long sequence, int count) {
+        long first = sequence == 0 ? nextSequence : sequence;
+        if (first < nextSequence) {
             throw new IllegalArgumentException(
-                    "sequence " + sequence + " must be greater than the last sequence, " + (next - 1));
+                    "sequence " + sequence + " must be greater than the last sequence, " + (nextSequence - 1));
         }
         if (first > NQueue.MAX_SEQUENCE - count + 1) {
-            throw new IllegalArgumentException(
-                    count + " elements starting at sequence " + first + " would exceed the maximum sequence " + NQueue.MAX_SEQUENCE);
+            throw new IllegalArgumentException(count + " elements starting at sequence " + first
+                    + " would exceed the maximum sequence " + NQueue.MAX_SEQUENCE);
         }
     }
 
     long append(long sequence, long timeMillis, byte[] body) throws IOException {
-        checkNumber(sequence, 1);
+        checkSequence(sequence, 1);
         if (store.isFull(Records.size(body.length))) {
             roll();
         }
         store.append(sequence, timeMillis, body);
-        next = sequence + 1;
+        nextSequence = sequence + 1;
         live++;
         liveBytes += body.length;
         tail.add(new Element(sequence, timeMillis, body));
-        commits.appended();
+        committer.appended();
         return sequence;
     }
 
@@ -282,7 +288,7 @@ final class QueueCore {
             for (Element element; polled.size() < max && (element = poll()) != null; ) {
                 polled.add(element);
             }
-        } catch (CorruptionException | RefusedException e) {
+        } catch (CorruptionException | RetriableShortageException e) {
             if (polled.isEmpty()) {
                 throw e;
             }
@@ -364,15 +370,15 @@ final class QueueCore {
 
     private void consume(long sequence, int bytes) {
         cursor.consume(sequence);
-        reclaimer.consumed(sequence);
+        reclaimer.onConsumed(sequence);
         live--;
         liveBytes -= bytes;
         tail.remove(sequence);
-        commits.consumed();
+        committer.consumed();
     }
 
     byte @Nullable [] read(long sequence) throws IOException {
-        if (sequence >= next || cursor.isConsumed(sequence)) {
+        if (sequence >= nextSequence || cursor.isConsumed(sequence)) {
             return null;
         }
         Element element = tail.get(sequence);
@@ -383,7 +389,7 @@ final class QueueCore {
         try {
             return store.read(sequence);
         } catch (ShortageException e) {
-            throw new RefusedException(e);
+            throw new RetriableShortageException(e);
         }
     }
 
@@ -392,7 +398,7 @@ final class QueueCore {
         store.write();
         long from = Math.max(fromSequence, cursor.head());
         List<Element> found = new ArrayList<>();
-        while (found.isEmpty() && from < next) {
+        while (found.isEmpty() && from < nextSequence) {
             List<Element> page = range(from);
             if (page.isEmpty()) {
                 break;
@@ -407,14 +413,14 @@ final class QueueCore {
         try {
             return store.range(fromSequence, options.cacheBytes(), Element::new);
         } catch (ShortageException e) {
-            throw new RefusedException(e);
+            throw new RetriableShortageException(e);
         }
     }
 
     /** Durably removes the elements from the given sequence onwards: first from the segments, then from the cursor. */
     void truncateTail(long fromSequence) throws IOException {
         long from = Math.max(fromSequence, cursor.head());
-        if (from >= next) {
+        if (from >= nextSequence) {
             return;
         }
         store.force();
@@ -426,14 +432,14 @@ final class QueueCore {
             page = page(page.get(page.size() - 1).sequence() + 1);
         }
         List<QueueSegment> before = store.segments();
-        store.cut(from);
+        store.truncate(from);
         live -= removed;
         liveBytes -= removedBytes;
-        cursor.cut(from);
+        cursor.truncate(from);
         cursorFile.write(cursor.encode());
         truncations++;
-        next = from;
-        tail.cut(from);
+        nextSequence = from;
+        tail.truncate(from);
         readAhead.clear();
         recountLast(before);
     }
@@ -447,24 +453,24 @@ final class QueueCore {
     private void recountLast(List<QueueSegment> before) throws IOException {
         List<QueueSegment> segments = store.segments();
         if (!before.containsAll(segments)) {
-            reclaimer.count(segments.get(segments.size() - 1));
+            reclaimer.recount(segments.get(segments.size() - 1));
         }
     }
 
     /** Persists all changes as the durability setting requires. */
     void commit(long nowNanos) throws IOException {
-        Commits.Sync sync = commits.start(nowNanos);
+        Committer.Sync sync = committer.start(nowNanos);
         if (sync != null) {
             sync.perform();
-            commits.finish(sync);
+            committer.finish(sync);
         }
     }
 
     /** Makes all changes durable, elements before the cursor. */
     void sync() throws IOException {
-        Commits.Sync sync = commits.startSync();
+        Committer.Sync sync = committer.startSync();
         sync.perform();
-        commits.finish(sync);
+        committer.finish(sync);
     }
 
     boolean fits(int count, long bytes) {
@@ -492,7 +498,7 @@ final class QueueCore {
     void close() throws IOException {
         try {
             sync();
-            commits.seal();
+            committer.seal();
             store.trim();
         } finally {
             closeFiles();

@@ -34,7 +34,7 @@ final class QueueThread {
     @FunctionalInterface
     interface Call<T> {
         @Nullable
-        T on(QueueCore core) throws IOException;
+        T apply(QueueCore core) throws IOException;
     }
 
     private final Disk disk;
@@ -44,7 +44,7 @@ final class QueueThread {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition workAvailable = lock.newCondition();
-    private final Appends appends;
+    private final Appender appender;
 
     // Guarded by the lock.
     private final Deque<Job<?>> jobs = new ArrayDeque<>();
@@ -60,13 +60,13 @@ final class QueueThread {
     QueueThread(Disk disk, NQueueOptions options) {
         this.disk = disk;
         this.options = options;
-        this.appends = new Appends(this, options, disk.root(), lock);
+        this.appender = new Appender(this, options, disk.root(), lock);
         this.thread = new Thread(this::run, "ngrid-nqueue");
         thread.setDaemon(true);
     }
 
-    Appends appends() {
-        return appends;
+    Appender appender() {
+        return appender;
     }
 
     /** Starts the thread and waits until it has opened the queue. */
@@ -84,7 +84,7 @@ final class QueueThread {
     void sync() {
         submit(new Job<>(
                 queue -> {
-                    queue.commits().askSync();
+                    queue.committer().requestSync();
                     return true;
                 },
                 true));
@@ -93,7 +93,7 @@ final class QueueThread {
     private <T> @Nullable T submit(Job<T> job) {
         lock.lock();
         try {
-            open();
+            requireOpen();
             jobs.add(job);
             wake();
         } finally {
@@ -103,10 +103,10 @@ final class QueueThread {
     }
 
     /** Reads in-memory state under the lock. */
-    <T> T look(java.util.function.Function<QueueCore, T> call) {
+    <T> T inspect(java.util.function.Function<QueueCore, T> call) {
         lock.lock();
         try {
-            return call.apply(open());
+            return call.apply(requireOpen());
         } finally {
             lock.unlock();
         }
@@ -118,18 +118,18 @@ final class QueueThread {
         Element element;
         lock.lock();
         try {
-            QueueCore queue = open();
+            QueueCore queue = requireOpen();
             if (!queue.headInMemory()) {
                 element = null;
                 waiter = null;
             } else {
-                boolean wasIdle = queue.commits().isSettled();
+                boolean wasIdle = queue.committer().isIdle();
                 try {
                     element = queue.poll();
                     if (element == null) {
                         return null;
                     }
-                    waiter = changed(queue, wasIdle);
+                    waiter = afterChange(queue, wasIdle);
                 } catch (IOException | RuntimeException | Error e) {
                     throw fail(e);
                 }
@@ -182,7 +182,7 @@ final class QueueThread {
      * Returns the queue, or throws if it is closed or has failed. Requires the lock, and releases it while a suspended
      * queue resumes.
      */
-    QueueCore open() {
+    QueueCore requireOpen() {
         if (suspension != null && terminalError == null && !closing) {
             Waiter waiter = new Waiter();
             resumeWaiters.add(waiter);
@@ -216,8 +216,8 @@ final class QueueThread {
 
     /** Persists a change made on a caller's thread. Returns the waiter to await, or null if no fsync is required. */
     @Nullable
-    Waiter changed(QueueCore queue, boolean wasIdle) throws IOException {
-        appends.roomInQueue();
+    Waiter afterChange(QueueCore queue, boolean wasIdle) throws IOException {
+        appender.signalNotFull();
         if (options.durability() == Durability.FSYNC) {
             Waiter waiter = new Waiter();
             waiters.add(waiter);
@@ -225,9 +225,9 @@ final class QueueThread {
             return waiter;
         }
         if (options.durability() == Durability.OS) {
-            queue.commits().write();
+            queue.committer().write();
         }
-        if (wasIdle || queue.commits().wantHelp()) {
+        if (wasIdle || queue.committer().needsBackgroundWork()) {
             wake();
         }
         return null;
@@ -376,7 +376,8 @@ final class QueueThread {
 
     private QueueCore openCore() throws IOException {
         if (!disk.lock(LOCK)) {
-            throw new ConfigurationException("queue directory " + disk.root() + " is in use: each queue needs its own directory");
+            throw new ConfigurationException(
+                    "queue directory " + disk.root() + " is in use: each queue needs its own directory");
         }
         boolean done = false;
         try {
@@ -392,8 +393,8 @@ final class QueueThread {
 
     /** Serves all pending calls. Returns true if the queue should close. */
     private boolean step(QueueCore queue, List<Waiter> batch) throws IOException, InterruptedException {
-        Commits.Sync sync;
-        Preallocation.Room preallocation;
+        Committer.Sync sync;
+        Preallocation.Extent preallocation;
         boolean shouldClose;
         lock.lock();
         try {
@@ -405,25 +406,25 @@ final class QueueThread {
                 batch.add(job);
                 runJob(job, queue, batch);
             }
-            sync = queue.commits().start(System.nanoTime());
+            sync = queue.committer().start(System.nanoTime());
             batch.forEach(waiter -> waiter.written(false));
-            preallocation = queue.store().startRoom();
+            preallocation = queue.store().startPreallocation();
             if (sync == null) {
-                sync = queue.commits().startWriteBack();
+                sync = queue.committer().startWriteBack();
             }
-            appends.roomInQueue();
+            appender.signalNotFull();
         } catch (IOException | UnfinishedException e) {
             throw fail(e); // under the lock, or a caller could commit the partial change
         } finally {
             lock.unlock();
         }
         if (preallocation != null) {
-            preallocation.make();
+            preallocation.allocate();
             lock.lock();
             try {
                 queue.store().finish(preallocation);
-                wakeRequested |= queue.store().wantsRoom();
-                appends.roomInFile();
+                wakeRequested |= queue.store().needsPreallocation();
+                appender.signalPreallocated();
             } finally {
                 lock.unlock();
             }
@@ -445,7 +446,7 @@ final class QueueThread {
         }
     }
 
-    private void perform(QueueCore queue, Commits.Sync sync, List<Waiter> batch) throws IOException {
+    private void perform(QueueCore queue, Committer.Sync sync, List<Waiter> batch) throws IOException {
         boolean callersWriteCursor = options.durability() == Durability.OS;
         sync.syncElements();
         if (!callersWriteCursor) {
@@ -459,7 +460,7 @@ final class QueueThread {
             }
             batch.forEach(waiter -> waiter.written(true));
             if (suspension == null) {
-                queue.commits().finish(sync);
+                queue.committer().finish(sync);
             }
         } catch (IOException | UnfinishedException e) {
             throw fail(e);
@@ -470,7 +471,7 @@ final class QueueThread {
 
     private void awaitWork(QueueCore queue) throws InterruptedException {
         while (!wakeRequested && terminalError == null) {
-            long due = queue.commits().nextTaskNanos();
+            long due = queue.committer().nextTaskNanos();
             long remainingNanos = due - System.nanoTime();
             awake = false;
             if (due == Long.MAX_VALUE) {
@@ -489,7 +490,7 @@ final class QueueThread {
         batch.addAll(waiters);
         jobs.clear();
         waiters.clear();
-        appends.ended();
+        appender.signalAll();
     }
 
     private void terminate(RuntimeException reason, List<Waiter> batch) {

@@ -66,15 +66,14 @@ public final class VerifyDirectory {
             if (disk.exists(Manifest.NAME)) {
                 return new StorageReport(BackupCheck.files(disk, onFile));
             }
-            if (!DirectoryCheck.isNodes(disk)) {
+            if (!DirectoryCheck.isNodeDirectory(disk)) {
                 boolean isQueue = disk.exists(QueueCore.CURSOR);
                 throw new IOException(directory + " is not a node's data directory: it contains neither "
                         + IdentityFile.NAME + " nor " + NodeGroup.DIRECTORY
                         + (isQueue ? "; it is an NQueue directory, so use NQueue.verify" : ""));
             }
             if (disk.exists(NodeStorage.LOCK) && !disk.lock(NodeStorage.LOCK)) {
-                throw new IOException(
-                        directory + " is in use: stop the node, or run ngrid:log-verify on it");
+                throw new IOException(directory + " is in use: stop the node, or run ngrid:log-verify on it");
             }
             return new DirectoryCheck(disk, onFile).verifyOffline().report();
         }

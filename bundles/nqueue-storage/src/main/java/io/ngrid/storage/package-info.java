@@ -9,12 +9,12 @@
  *
  * <ul>
  *   <li>{@link QueueThread} is the I/O thread. Callers wait for it as a {@link Waiter} or submit a {@link Job}.
- *   <li>{@link Appends} is the append path, including backpressure.
+ *   <li>{@link Appender} is the append path, including backpressure.
  *   <li>{@link QueueCore} holds the queue's state, including the {@link Cursor} of consumed elements and the
  *       {@link ElementCache}.
- *   <li>{@link Commits} decides when changes are written and synced.
- *   <li>{@link Reclaiming} frees the space of consumed elements.
- *   <li>{@link QueueCheck} verifies a closed queue.
+ *   <li>{@link Committer} decides when changes are written and synced.
+ *   <li>{@link SegmentReclaimer} frees the space of consumed elements.
+ *   <li>{@link QueueVerifier} verifies a closed queue.
  * </ul>
  *
  * <p>Tags such as [D3] refer to rules in docs/protocol.md.

@@ -76,7 +76,7 @@ class ElementCacheTest {
                 map.remove(removed);
             } else {
                 next = Math.max(1, next - random.nextInt(100));
-                cache.cut(next);
+                cache.truncate(next);
                 map.tailMap(next, true).clear();
                 evicted = Math.min(evicted, next - 1);
             }

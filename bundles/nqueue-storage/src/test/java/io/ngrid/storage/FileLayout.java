@@ -3,7 +3,7 @@ package io.ngrid.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.spi.storage.CorruptionException;
-import io.ngrid.storage.checkpoint.Current;
+import io.ngrid.storage.checkpoint.CurrentFile;
 import io.ngrid.storage.file.BlockOutput;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.SegmentHeader;
@@ -30,7 +30,7 @@ public final class FileLayout {
         if (path.endsWith(LogFiles.SUFFIX) || path.endsWith(QueueSegment.SUFFIX)) {
             return record(ByteBuffer.wrap(sound), at);
         }
-        if (path.contains("/" + Current.CHECKPOINT)) {
+        if (path.contains("/" + CurrentFile.CHECKPOINT)) {
             return block(ByteBuffer.wrap(sound), at);
         }
         if (path.endsWith(VoteFile.NAME)) {

@@ -187,10 +187,10 @@ class NQueueFilesTest {
                 core.release(i);
             }
         }
-        Commits.Sync sync = core.commits().start(1);
+        Committer.Sync sync = core.committer().start(1);
         sync.perform();
         core.release(30); // by another caller; nobody was told yet
-        core.commits().finish(sync);
+        core.committer().finish(sync);
         assertThat(segments(disk)).hasSizeLessThan(4);
         List<Long> after = sequences(open(disk.copyAfterPowerCut(), Durability.FSYNC));
         assertThat(after).hasSize(22).contains(1L, 30L, 81L);
@@ -226,7 +226,7 @@ class NQueueFilesTest {
         }
         assertThat(disk.content(rotten)).hasSize((int) whole);
         assertThat(disk.content(files.get(3)).length).isLessThan(SEGMENT / 4); // another one is copied on
-        assertThat(disk.files()).noneMatch(file -> file.endsWith(QueueSegment.UNFINISHED));
+        assertThat(disk.files()).noneMatch(file -> file.endsWith(QueueSegment.TEMP_SUFFIX));
         assertThat(core.read(firsts.get(4) - 1)).isEqualTo(BODY);
         assertThatThrownBy(() -> core.read(firsts.get(2) - 1))
                 .isInstanceOf(CorruptionException.class)
@@ -262,13 +262,13 @@ class NQueueFilesTest {
         }
         core.commit(5);
         long forced = disk.content(segments(disk).get(0)).length;
-        Commits.Sync sync = core.commits().startSync();
+        Committer.Sync sync = core.committer().startSync();
         for (int i = 6; segments(disk).size() < 2; i++) { // meanwhile, so that only the second segment can tell
             core.append(i, BODY);
             core.commit(i);
         }
         sync.perform();
-        core.commits().finish(sync);
+        core.committer().finish(sync);
         core.append(0, BODY);
         core.commit(100);
         String left = segments(disk).get(0);
@@ -326,16 +326,16 @@ class NQueueFilesTest {
         for (int full = 0; full < 64; full++) {
             core.append(0, BODY);
             core.roll();
-            assertThat(core.commits().startWriteBack()).isNull();
+            assertThat(core.committer().startWriteBack()).isNull();
         }
         core.append(0, BODY);
         core.roll();
         disk.onForce(forced::add);
-        Commits.Sync oldest = core.commits().startWriteBack();
+        Committer.Sync oldest = core.committer().startWriteBack();
         oldest.perform();
-        core.commits().finish(oldest);
+        core.committer().finish(oldest);
         assertThat(forced).containsExactly("segments/0000000000000001.seg");
-        assertThat(core.commits().startWriteBack()).isNull();
+        assertThat(core.committer().startWriteBack()).isNull();
         for (int full = 0; full < 9; full++) { // nobody does it beside: who begins the ninth one more does
             core.append(0, BODY);
             core.commit(1);

@@ -373,14 +373,14 @@ class NQueueTest {
     void anIntervalIsKeptForTheNextChangeToo() throws Exception {
         QueueCore core = QueueCore.open(new MemoryDisk(5), SMALL.with(Durability.INTERVAL), 1);
         core.append(0, body(1));
-        assertThat(core.commits().isSettled()).isFalse();
+        assertThat(core.committer().isIdle()).isFalse();
         core.commit(0);
-        assertThat(core.commits().isSettled()).isFalse();
+        assertThat(core.committer().isIdle()).isFalse();
         core.commit(SMALL.interval().toNanos());
-        assertThat(core.commits().isSettled()).isTrue();
-        assertThat(core.commits().nextTaskNanos()).isLessThan(Long.MAX_VALUE);
+        assertThat(core.committer().isIdle()).isTrue();
+        assertThat(core.committer().nextTaskNanos()).isLessThan(Long.MAX_VALUE);
         core.append(0, body(2));
-        assertThat(core.commits().isSettled()).isFalse();
+        assertThat(core.committer().isIdle()).isFalse();
         core.close();
     }
 
@@ -465,7 +465,7 @@ class NQueueTest {
                 for (int i = many ? 40 : 1 + random.nextInt(8); i > 0; i--) {
                     core.append(0, new byte[1_000 + random.nextInt(2_000)]);
                 }
-                leftSegments += core.commits().wantHelp() ? 1 : 0;
+                leftSegments += core.committer().needsBackgroundWork() ? 1 : 0;
                 core.sync();
             } catch (StorageException e) {
                 failed++;

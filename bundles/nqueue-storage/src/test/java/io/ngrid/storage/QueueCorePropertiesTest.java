@@ -117,53 +117,53 @@ class QueueCorePropertiesTest {
                 QueueCore.open(new MemoryDisk(1), options(Durability.OS).withSizes(2 << 20, 2000), 1);
         List<byte[]> one = List.of(new byte[100]);
         core.append(0, one.get(0));
-        core.commits().write();
+        core.committer().write();
 
-        Preallocation.Room first = core.store().startRoom();
-        assertThat(core.store().startRoom()).as("one at a time").isNull();
+        Preallocation.Extent first = core.store().startPreallocation();
+        assertThat(core.store().startPreallocation()).as("one at a time").isNull();
         assertThat(core.store().mustWait(QueueCore.size(one))).isTrue();
-        first.make();
+        first.allocate();
         core.store().finish(first);
         assertThat(core.store().mustWait(QueueCore.size(one))).isFalse();
 
-        Preallocation.Room second = core.store().startRoom();
+        Preallocation.Extent second = core.store().startPreallocation();
         assertThat(core.store().mustWait(QueueCore.size(one)))
                 .as("there is some of the first")
                 .isFalse();
         assertThat(core.store().mustWait(QueueCore.size(List.of(new byte[600 << 10]))))
                 .isTrue();
-        second.make();
+        second.allocate();
         core.store().finish(second);
-        assertThat(core.store().startRoom()).as("all of the segment").isNull();
+        assertThat(core.store().startPreallocation()).as("all of the segment").isNull();
         core.close();
     }
 
     private static void change(QueueCore core, Model model, Random random) throws IOException {
-        Preallocation.Room room = random.nextInt(3) == 0 ? core.store().startRoom() : null;
+        Preallocation.Extent room = random.nextInt(3) == 0 ? core.store().startPreallocation() : null;
         if (room != null) {
             for (int i = 0; i < 3; i++) {
                 byte[] body = new byte[random.nextInt(100)];
                 random.nextBytes(body);
                 if (!core.store().isFull(QueueCore.size(List.of(body)))
                         && !core.store().mustWait(QueueCore.size(List.of(body)))) {
-                    append(core, model, core.next(), i, body);
-                    core.commits().write();
+                    append(core, model, core.nextSequence(), i, body);
+                    core.committer().write();
                 }
             }
-            room.make();
+            room.allocate();
             core.store().finish(room);
         }
-        Commits.Sync writeBack = core.commits().startWriteBack();
+        Committer.Sync writeBack = core.committer().startWriteBack();
         if (writeBack != null && random.nextBoolean()) {
             writeBack.perform();
-            core.commits().finish(writeBack);
+            core.committer().finish(writeBack);
         }
         int choice = random.nextInt(12);
         if (choice < 5) {
             for (int i = random.nextInt(5); i >= 0; i--) {
                 byte[] body = new byte[random.nextInt(20) == 0 ? 5000 : random.nextInt(300)];
                 random.nextBytes(body);
-                append(core, model, core.next() + (random.nextInt(4) == 0 ? random.nextInt(5) : 0), i, body);
+                append(core, model, core.nextSequence() + (random.nextInt(4) == 0 ? random.nextInt(5) : 0), i, body);
             }
         } else if (choice < 9) {
             Map.Entry<Long, byte[]> first = model.live.pollFirstEntry();

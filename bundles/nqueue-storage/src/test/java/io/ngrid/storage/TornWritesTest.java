@@ -105,7 +105,7 @@ class TornWritesTest {
                 "cursor",
                 old,
                 now,
-                Cursor.SLOT,
+                Cursor.SLOT_BYTES,
                 torn -> assertThat(sequences(QueueCore.open(torn, QUEUE, 3))).isIn(without, withIt));
     }
 

@@ -51,7 +51,12 @@ public final class BackupCheck {
         String content = name.endsWith(".seg") ? "elements" : "checkpoint";
         if (!disk.exists(name)) {
             return new FileCheck(
-                    name, content, 0, 0, Verdict.CORRUPT, "the file is missing although " + Manifest.NAME + " lists it");
+                    name,
+                    content,
+                    0,
+                    0,
+                    Verdict.CORRUPT,
+                    "the file is missing although " + Manifest.NAME + " lists it");
         }
         try (DiskFile file = disk.open(name, false)) {
             long size = file.size();

@@ -54,7 +54,8 @@ public final class BackupWriter {
             throw new IllegalArgumentException(directory + " already exists: specify a new directory", e);
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException(
-                    "cannot create " + directory.getFileName() + " because the directory " + directory.getParent() + " does not exist: create it, or mount its disk",
+                    "cannot create " + directory.getFileName() + " because the directory " + directory.getParent()
+                            + " does not exist: create it, or mount its disk",
                     e);
         } catch (IOException e) {
             throw new UnfinishedException("cannot create the directory " + directory + ": " + e, e);
@@ -77,7 +78,9 @@ public final class BackupWriter {
             return backup;
         } catch (IOException e) {
             throw new UnfinishedException(
-                    "cannot write the backup " + disk.root() + ": " + e.getMessage() + "; the partial backup was removed", e);
+                    "cannot write the backup " + disk.root() + ": " + e.getMessage()
+                            + "; the partial backup was removed",
+                    e);
         } finally {
             if (!done) {
                 discard(disk);

@@ -14,9 +14,9 @@ import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.Preallocation;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
+import io.ngrid.storage.segment.SegmentCompactor.Compaction;
 import io.ngrid.storage.segment.SegmentFiles;
-import io.ngrid.storage.segment.SparseSegments.Copied;
 import io.ngrid.storage.segment.StoreMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -57,17 +57,17 @@ public final class BodyStore implements Bodies {
 
     private static final class Queue {
         final QueueStore store;
-        final WaitingBodies memory;
+        final PendingBodies memory;
         long lastPut;
 
         Queue(QueueStore store, AtomicLong memoryBytes) {
             this.store = store;
-            this.memory = new WaitingBodies(memoryBytes);
+            this.memory = new PendingBodies(memoryBytes);
         }
     }
 
     /** Maximum number of bodies released per lock acquisition. */
-    static final int RELEASED_AT_ONCE = 1_000;
+    static final int RELEASE_BATCH_SIZE = 1_000;
 
     private record ReleasedRange(long queue, long first, long last) {}
 
@@ -76,8 +76,8 @@ public final class BodyStore implements Bodies {
     private final String directory;
     private final long seed;
     private final long segmentBytes;
-    private final Pins pins;
-    private final ByteBuffer buffer = ByteBuffer.allocate(RecordWriter.BUFFER);
+    private final PinnedFiles pins;
+    private final ByteBuffer buffer = ByteBuffer.allocate(RecordWriter.BUFFER_BYTES);
     private final Map<Long, Queue> queues = new ConcurrentHashMap<>();
 
     private final AtomicLong memoryBytes = new AtomicLong();
@@ -90,7 +90,7 @@ public final class BodyStore implements Bodies {
     /**
      * @param pins the files that must not be deleted
      */
-    public BodyStore(Disk disk, String directory, long seed, long segmentBytes, Pins pins) {
+    public BodyStore(Disk disk, String directory, long seed, long segmentBytes, PinnedFiles pins) {
         this.disk = disk;
         this.files = new SegmentFiles(disk, MAX_IDLE_FILES);
         this.pins = pins;
@@ -100,8 +100,8 @@ public final class BodyStore implements Bodies {
     }
 
     /** Opens the segments listed in a checkpoint and deletes all others. Must be called first. */
-    void restore(Map<Long, List<Listed>> listed) throws IOException {
-        for (Map.Entry<Long, List<Listed>> entry : listed.entrySet()) {
+    void restore(Map<Long, List<ListedSegment>> listed) throws IOException {
+        for (Map.Entry<Long, List<ListedSegment>> entry : listed.entrySet()) {
             Queue queue = new Queue(store(entry.getKey()), memoryBytes);
             queues.put(entry.getKey(), queue); // register first, so that its files are closed on failure
             queue.store.restore(entry.getValue());
@@ -127,7 +127,8 @@ public final class BodyStore implements Bodies {
     public synchronized void put(long queue, long first, byte[] data, int[] bounds) {
         Queue to = queues.computeIfAbsent(queue, q -> new Queue(store(q), memoryBytes));
         if (first <= to.lastPut) {
-            throw new IllegalStateException("queue " + queue + ": body " + first + " is not after the last body " + to.lastPut);
+            throw new IllegalStateException(
+                    "queue " + queue + ": body " + first + " is not after the last body " + to.lastPut);
         }
         to.lastPut = first + bounds.length - 2;
         to.memory.put(first, data, bounds);
@@ -213,7 +214,7 @@ public final class BodyStore implements Bodies {
      * checkpoint must list. An {@code IOException} rolls the writes back. This method and those below run on the
      * checkpoint thread only.
      */
-    Map<Long, List<Listed>> write(FrozenBounds frozen, LiveBodies live) throws IOException {
+    Map<Long, List<ListedSegment>> write(FrozenBounds frozen, LiveBodies live) throws IOException {
         synchronized (this) {
             if (activeFreeze != frozen) {
                 throw new IllegalStateException("the freeze at index " + frozen.index() + " is not the latest");
@@ -227,9 +228,7 @@ public final class BodyStore implements Bodies {
                 if (queue != null && written < bound.getValue()) {
                     marks.put(queue.store, queue.store.mark());
                     queue.memory.read(
-                            written,
-                            bound.getValue(),
-                            (sequence, body) -> append(queue.store, sequence, frozen, body));
+                            written, bound.getValue(), (sequence, body) -> append(queue.store, sequence, frozen, body));
                     queue.store.force();
                 }
             }
@@ -268,7 +267,7 @@ public final class BodyStore implements Bodies {
             for (QueueSegment sparse = store.sparse().first(isLive);
                     sparse != null;
                     sparse = store.sparse().first(isLive)) {
-                Copied copied = store.sparse().copyBeside(sparse, isLive);
+                Compaction copied = store.sparse().compactToNewFile(sparse, isLive);
                 if (!replace(frozen, store, copied)) {
                     store.sparse().drop(copied.copy());
                     throw new IllegalStateException("queue " + number + ": of " + copied.run() + " "
@@ -280,8 +279,8 @@ public final class BodyStore implements Bodies {
         }
     }
 
-    private synchronized boolean replace(FrozenBounds frozen, QueueStore store, Copied copied) {
-        boolean valid = activeFreeze == frozen && copied.isWhole(); // releases are deferred while frozen
+    private synchronized boolean replace(FrozenBounds frozen, QueueStore store, Compaction copied) {
+        boolean valid = activeFreeze == frozen && copied.isComplete(); // releases are deferred while frozen
         if (valid) {
             store.sparse().replace(copied);
         }
@@ -299,18 +298,18 @@ public final class BodyStore implements Bodies {
         }
     }
 
-    private synchronized Map<Long, List<Listed>> list(FrozenBounds frozen) {
+    private synchronized Map<Long, List<ListedSegment>> list(FrozenBounds frozen) {
         if (activeFreeze != frozen) { // some releases were not deferred
             throw new IllegalStateException("a concurrent freeze occurred while writing checkpoint " + frozen.index());
         }
-        Map<Long, List<Listed>> listed = new TreeMap<>();
+        Map<Long, List<ListedSegment>> listed = new TreeMap<>();
         for (Long number : frozen.bounds().keySet()) {
             Queue queue = queues.get(number);
-            List<Listed> segments = queue == null
+            List<ListedSegment> segments = queue == null
                     ? List.of()
                     : queue.store.segments().stream()
                             .filter(s -> s.live() > 0)
-                            .map(s -> new Listed(s.first(), s.copy(), s.length(), s.isSealed(), s.live()))
+                            .map(s -> new ListedSegment(s.first(), s.copy(), s.length(), s.isSealed(), s.live()))
                             .toList();
             if (!segments.isEmpty()) {
                 listed.put(number, segments);
@@ -322,7 +321,7 @@ public final class BodyStore implements Bodies {
     /**
      * Called after a checkpoint is published. Evicts the bodies it persisted and deletes the segments it does not list.
      */
-    void published(FrozenBounds frozen, Map<Long, List<Listed>> listed) {
+    void onPublished(FrozenBounds frozen, Map<Long, List<ListedSegment>> listed) {
         frozen.bounds().forEach((number, bound) -> {
             Queue queue = queues.get(number);
             if (queue != null) {
@@ -338,8 +337,8 @@ public final class BodyStore implements Bodies {
         }
     }
 
-    private void deleteUnlisted(long number, Queue queue, List<Listed> needed) {
-        Set<Long> firsts = needed.stream().map(Listed::first).collect(Collectors.toSet());
+    private void deleteUnlisted(long number, Queue queue, List<ListedSegment> needed) {
+        Set<Long> firsts = needed.stream().map(ListedSegment::first).collect(Collectors.toSet());
         try {
             for (QueueSegment segment : queue.store.segments()) {
                 if (!firsts.contains(segment.first()) && !pins.contains(segment.path())) {
@@ -390,7 +389,7 @@ public final class BodyStore implements Bodies {
     private void releaseAllDeferred(FrozenBounds frozen) {
         boolean more = true;
         while (more) {
-            more = releasePutOff(frozen);
+            more = releaseDeferredBatch(frozen);
         }
     }
 
@@ -399,11 +398,11 @@ public final class BodyStore implements Bodies {
      *
      * @return whether the freeze is still active
      */
-    synchronized boolean releasePutOff(FrozenBounds frozen) {
+    synchronized boolean releaseDeferredBatch(FrozenBounds frozen) {
         if (activeFreeze != frozen) {
             return false;
         }
-        long more = RELEASED_AT_ONCE;
+        long more = RELEASE_BATCH_SIZE;
         while (more > 0) {
             ReleasedRange next = deferred.poll();
             if (next == null) {
@@ -436,7 +435,7 @@ public final class BodyStore implements Bodies {
                 queue,
                 seed + queue * SEED_STEP,
                 segmentBytes,
-                Preallocation.Use.NEVER,
+                Preallocation.Mode.NEVER,
                 0,
                 buffer);
     }

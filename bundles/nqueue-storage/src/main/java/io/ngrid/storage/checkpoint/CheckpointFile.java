@@ -49,7 +49,11 @@ public final class CheckpointFile {
 
     /** Writes and syncs a checkpoint file and returns its length. The caller must sync the directory. */
     static long write(
-            Disk disk, String path, FrozenBounds at, Map<Long, List<QueueStore.Listed>> queues, StateWriter state)
+            Disk disk,
+            String path,
+            FrozenBounds at,
+            Map<Long, List<QueueStore.ListedSegment>> queues,
+            StateWriter state)
             throws IOException {
         disk.delete(path);
         try (DiskFile file = disk.open(path, true)) {
@@ -111,7 +115,9 @@ public final class CheckpointFile {
     public void checkLog(String directory, long firstIndex, long lastIndex, LongUnaryOperator epochAt) {
         if (lastIndex < index || firstIndex > index + 1) {
             throw new CorruptionException(
-                    directory, 0, "the log holds entries " + firstIndex + ".." + lastIndex + ", but the checkpoint is at " + index);
+                    directory,
+                    0,
+                    "the log holds entries " + firstIndex + ".." + lastIndex + ", but the checkpoint is at " + index);
         }
         long found = epochAt.applyAsLong(index);
         if (found != epoch) {
@@ -125,7 +131,7 @@ public final class CheckpointFile {
     }
 
     /** Returns the segments that the state refers to, by queue. */
-    public Map<Long, List<QueueStore.Listed>> queues() throws IOException {
+    public Map<Long, List<QueueStore.ListedSegment>> queues() throws IOException {
         try (DataInputStream in = input()) {
             return readQueues(in);
         }
@@ -147,13 +153,13 @@ public final class CheckpointFile {
         return new DataInputStream(new BlockInput(path, disk.open(path, false), HEADER, end, index));
     }
 
-    private static void writeQueues(DataOutputStream out, Map<Long, List<QueueStore.Listed>> queues)
+    private static void writeQueues(DataOutputStream out, Map<Long, List<QueueStore.ListedSegment>> queues)
             throws IOException {
         out.writeInt(queues.size());
-        for (Map.Entry<Long, List<QueueStore.Listed>> queue : queues.entrySet()) {
+        for (Map.Entry<Long, List<QueueStore.ListedSegment>> queue : queues.entrySet()) {
             out.writeLong(queue.getKey());
             out.writeInt(queue.getValue().size());
-            for (QueueStore.Listed segment : queue.getValue()) {
+            for (QueueStore.ListedSegment segment : queue.getValue()) {
                 out.writeLong(segment.first());
                 out.writeInt(segment.copy());
                 out.writeLong(segment.length());
@@ -163,13 +169,13 @@ public final class CheckpointFile {
         }
     }
 
-    private static Map<Long, List<QueueStore.Listed>> readQueues(DataInputStream in) throws IOException {
-        Map<Long, List<QueueStore.Listed>> queues = new TreeMap<>();
+    private static Map<Long, List<QueueStore.ListedSegment>> readQueues(DataInputStream in) throws IOException {
+        Map<Long, List<QueueStore.ListedSegment>> queues = new TreeMap<>();
         for (int left = in.readInt(); left > 0; left--) {
             long queue = in.readLong();
-            List<QueueStore.Listed> segments = new ArrayList<>();
+            List<QueueStore.ListedSegment> segments = new ArrayList<>();
             for (int more = in.readInt(); more > 0; more--) {
-                segments.add(new QueueStore.Listed(
+                segments.add(new QueueStore.ListedSegment(
                         in.readLong(), in.readInt(), in.readLong(), in.readBoolean(), in.readLong()));
             }
             queues.put(queue, segments);

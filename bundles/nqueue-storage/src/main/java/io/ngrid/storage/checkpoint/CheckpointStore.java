@@ -11,7 +11,7 @@ import io.ngrid.spi.storage.StorageException;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.SegmentedLog;
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class CheckpointStore implements Checkpoints {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointStore.class);
 
-    private record Written(FrozenBounds frozen, Map<Long, List<Listed>> queues, long bytes) {}
+    private record Written(FrozenBounds frozen, Map<Long, List<ListedSegment>> queues, long bytes) {}
 
     private final Disk disk;
     private final String group;
@@ -37,7 +37,7 @@ public final class CheckpointStore implements Checkpoints {
 
     private final SegmentedLog log;
     private final BodyStore bodies;
-    private final Pins pins;
+    private final PinnedFiles pins;
     private final AtomicLong index;
     private final List<String> obsoleteFiles = new ArrayList<>();
     private @Nullable CheckpointFile current;
@@ -48,7 +48,13 @@ public final class CheckpointStore implements Checkpoints {
     private volatile long bytes;
 
     private CheckpointStore(
-            Disk disk, String group, int generation, SegmentedLog log, BodyStore bodies, Pins pins, AtomicLong index) {
+            Disk disk,
+            String group,
+            int generation,
+            SegmentedLog log,
+            BodyStore bodies,
+            PinnedFiles pins,
+            AtomicLong index) {
         this.disk = disk;
         this.group = group;
         this.generation = generation;
@@ -59,9 +65,9 @@ public final class CheckpointStore implements Checkpoints {
     }
 
     public static void createDirectories(Disk disk, String group, int generation) throws IOException {
-        disk.createDirectory(Current.bodies(group, generation));
+        disk.createDirectory(CurrentFile.bodies(group, generation));
         StorageFailures.forceDirectory(disk, group);
-        StorageFailures.forceDirectory(disk, Segments.path(group, Current.directory(generation)));
+        StorageFailures.forceDirectory(disk, Segments.path(group, CurrentFile.directory(generation)));
     }
 
     /**
@@ -73,16 +79,16 @@ public final class CheckpointStore implements Checkpoints {
     public static CheckpointStore open(
             Disk disk,
             String group,
-            @Nullable Current current,
+            @Nullable CurrentFile current,
             SegmentedLog log,
             BodyStore bodies,
-            Pins pins,
+            PinnedFiles pins,
             AtomicLong index)
             throws IOException {
         int generation = current == null ? 1 : current.generation();
         CheckpointStore store = new CheckpointStore(disk, group, generation, log, bodies, pins, index);
         if (current == null) {
-            Current.mayBeMissing(group, log.firstIndex());
+            CurrentFile.checkMayBeMissing(group, log.firstIndex());
             bodies.restore(Map.of());
         } else {
             CheckpointFile file = CheckpointFile.open(disk, current.path(group));
@@ -96,12 +102,12 @@ public final class CheckpointStore implements Checkpoints {
         return store;
     }
 
-    private void deleteOthers(@Nullable Current named) throws IOException {
+    private void deleteOthers(@Nullable CurrentFile named) throws IOException {
         boolean deleted = false;
         for (String found : disk.list(directory())) {
-            boolean old = found.startsWith(Current.CHECKPOINT)
+            boolean old = found.startsWith(CurrentFile.CHECKPOINT)
                     && Segments.isNumbered(found)
-                    && (named == null || !found.equals(Current.name(named.index())));
+                    && (named == null || !found.equals(CurrentFile.name(named.index())));
             if (old || found.equals(ReceivedSnapshot.SOURCE)) {
                 disk.delete(Segments.path(directory(), found));
                 deleted = true;
@@ -111,11 +117,11 @@ public final class CheckpointStore implements Checkpoints {
             StorageFailures.forceDirectory(disk, directory());
         }
         for (String found : disk.list(group)) {
-            if (found.equals(Current.directory(generation + 1))) {
+            if (found.equals(CurrentFile.directory(generation + 1))) {
                 hasPartialSnapshot = true; // a peer may resume this snapshot transfer
-            } else if (found.startsWith(Current.GENERATION)
+            } else if (found.startsWith(CurrentFile.GENERATION)
                     && Segments.isNumbered(found)
-                    && !found.equals(Current.directory(generation))) {
+                    && !found.equals(CurrentFile.directory(generation))) {
                 Segments.deleteTree(disk, Segments.path(group, found));
             }
         }
@@ -141,7 +147,8 @@ public final class CheckpointStore implements Checkpoints {
         checkFailure();
         FrozenBounds at = (FrozenBounds) frozen;
         if (at.index() < index.get()) {
-            throw new IllegalStateException("checkpoint at " + at.index() + " is older than the current one at " + index.get());
+            throw new IllegalStateException(
+                    "checkpoint at " + at.index() + " is older than the current one at " + index.get());
         }
         written = null;
         if (at.index() == index.get()) { // nothing has changed; never overwrite the file that CURRENT points to
@@ -149,7 +156,7 @@ public final class CheckpointStore implements Checkpoints {
         }
         try {
             long before = bodies.diskBytes();
-            Map<Long, List<Listed>> queues = bodies.write(at, live);
+            Map<Long, List<ListedSegment>> queues = bodies.write(at, live);
             long size = writeFile(at, queues, state);
             StorageFailures.forceDirectory(disk, directory());
             written = new Written(at, queues, size);
@@ -162,8 +169,9 @@ public final class CheckpointStore implements Checkpoints {
         }
     }
 
-    private long writeFile(FrozenBounds at, Map<Long, List<Listed>> queues, StateWriter state) throws IOException {
-        String path = Segments.path(directory(), Current.name(at.index()));
+    private long writeFile(FrozenBounds at, Map<Long, List<ListedSegment>> queues, StateWriter state)
+            throws IOException {
+        String path = Segments.path(directory(), CurrentFile.name(at.index()));
         boolean done = false;
         try {
             long size = CheckpointFile.write(disk, path, at, queues, state);
@@ -192,7 +200,7 @@ public final class CheckpointStore implements Checkpoints {
         CheckpointFile verified;
         try {
             log.forceUpTo(at.index());
-            Current named = new Current(generation, at.index(), false);
+            CurrentFile named = new CurrentFile(generation, at.index(), false);
             verified = CheckpointFile.open(disk, named.path(group));
             named.write(disk, group);
         } catch (IOException e) { // [D3] can be retried
@@ -217,7 +225,7 @@ public final class CheckpointStore implements Checkpoints {
     private synchronized void release(
             FrozenBounds at, Written next, @Nullable CheckpointFile old, CheckpointFile verified) {
         current = verified;
-        bodies.published(at, next.queues);
+        bodies.onPublished(at, next.queues);
         if (old != null) {
             obsoleteFiles.add(old.path);
         }
@@ -229,7 +237,7 @@ public final class CheckpointStore implements Checkpoints {
         if (hasPartialSnapshot) {
             hasPartialSnapshot = false;
             try {
-                Segments.deleteTree(disk, Segments.path(group, Current.directory(generation + 1)));
+                Segments.deleteTree(disk, Segments.path(group, CurrentFile.directory(generation + 1)));
             } catch (IOException e) { // retried after the next startup
                 LOG.warn("event=cleanup_failed directory={} reason=\"{}\"", group, Printable.message(e.getMessage()));
             }
@@ -253,7 +261,7 @@ public final class CheckpointStore implements Checkpoints {
     public synchronized @Nullable Snapshot pin() {
         CheckpointFile file = current;
         try {
-            return file == null ? null : PinnedSnapshot.of(disk, pins, file, Current.bodies(group, generation));
+            return file == null ? null : PinnedSnapshot.of(disk, pins, file, CurrentFile.bodies(group, generation));
         } catch (IOException e) {
             throw StorageFailures.of(disk, "read " + file.path, e);
         }
@@ -311,6 +319,6 @@ public final class CheckpointStore implements Checkpoints {
     }
 
     private String directory() {
-        return Segments.path(group, Current.directory(generation));
+        return Segments.path(group, CurrentFile.directory(generation));
     }
 }

@@ -6,7 +6,7 @@ import io.ngrid.spi.storage.Snapshot;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.QueueSegment;
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A checkpoint and its queue segments, protected from deletion until closed. */
 public final class PinnedSnapshot implements Snapshot {
     private final Disk disk;
-    private final Pins pins;
+    private final PinnedFiles pins;
     private final long index;
     private final long epoch;
     private final String bodies;
@@ -30,7 +30,13 @@ public final class PinnedSnapshot implements Snapshot {
     private boolean closed;
 
     private PinnedSnapshot(
-            Disk disk, Pins pins, long index, long epoch, String bodies, List<String> paths, List<Long> lengths) {
+            Disk disk,
+            PinnedFiles pins,
+            long index,
+            long epoch,
+            String bodies,
+            List<String> paths,
+            List<Long> lengths) {
         this.disk = disk;
         this.pins = pins;
         this.index = index;
@@ -41,11 +47,11 @@ public final class PinnedSnapshot implements Snapshot {
         this.length = lengths.stream().mapToLong(Long::longValue).sum();
     }
 
-    static PinnedSnapshot of(Disk disk, Pins pins, CheckpointFile checkpoint, String bodies) throws IOException {
+    static PinnedSnapshot of(Disk disk, PinnedFiles pins, CheckpointFile checkpoint, String bodies) throws IOException {
         List<String> paths = new ArrayList<>(List.of(checkpoint.path));
         List<Long> lengths = new ArrayList<>(List.of(checkpoint.size()));
-        for (Map.Entry<Long, List<Listed>> queue : checkpoint.queues().entrySet()) {
-            for (Listed segment : queue.getValue()) {
+        for (Map.Entry<Long, List<ListedSegment>> queue : checkpoint.queues().entrySet()) {
+            for (ListedSegment segment : queue.getValue()) {
                 paths.add(path(bodies, queue.getKey(), segment));
                 lengths.add(segment.length());
             }
@@ -72,7 +78,7 @@ public final class PinnedSnapshot implements Snapshot {
         return parts;
     }
 
-    public static String path(String bodies, long queue, Listed segment) {
+    public static String path(String bodies, long queue, ListedSegment segment) {
         return Segments.path(Segments.path(bodies, String.valueOf(queue)), segment.name());
     }
 
@@ -129,8 +135,8 @@ public final class PinnedSnapshot implements Snapshot {
             throws IOException {
         onFile.accept(path);
         CheckpointFile checkpoint = CheckpointFile.open(disk, path);
-        for (Map.Entry<Long, List<Listed>> queue : checkpoint.queues().entrySet()) {
-            for (Listed segment : queue.getValue()) {
+        for (Map.Entry<Long, List<ListedSegment>> queue : checkpoint.queues().entrySet()) {
+            for (ListedSegment segment : queue.getValue()) {
                 onFile.accept(path(bodies, queue.getKey(), segment));
                 QueueSegment.verify(
                         disk, Segments.path(bodies, String.valueOf(queue.getKey())), queue.getKey(), segment);

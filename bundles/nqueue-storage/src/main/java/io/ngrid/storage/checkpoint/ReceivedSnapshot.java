@@ -10,7 +10,7 @@ import io.ngrid.spi.storage.UnfinishedException;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.QueueSegment;
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
 
     /** An expected file. {@code segment} is null for the checkpoint. */
     private record Part(
-            String path, long length, long queue, @Nullable Listed segment) {}
+            String path, long length, long queue, @Nullable ListedSegment segment) {}
 
     private final Disk disk;
     private final String group;
@@ -149,11 +149,11 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     }
 
     /** Returns the content that {@code CURRENT} must have to install this snapshot. */
-    public Current current(boolean restartsLog) {
-        return new Current(generation, index, restartsLog);
+    public CurrentFile current(boolean restartsLog) {
+        return new CurrentFile(generation, index, restartsLog);
     }
 
-    public boolean isWhole() {
+    public boolean isComplete() {
         return file == parts.size();
     }
 
@@ -179,7 +179,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
 
     @Override
     public boolean write(byte[] bytes) {
-        if (isWhole()) {
+        if (isComplete()) {
             throw new IllegalArgumentException(bytes.length + " bytes past the end of the snapshot");
         }
         Part part = parts.get(file);
@@ -207,7 +207,7 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         } catch (IOException e) {
             throw StorageFailures.unfinished(disk, "write " + part.path + " of a snapshot", e);
         }
-        return isWhole();
+        return isComplete();
     }
 
     /** Verifies a completed file and syncs its directory. */
@@ -224,8 +224,8 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
                 throw new CorruptionException(
                         part.path,
                         0,
-                        "unexpected checkpoint: it is at entry " + checkpoint.epoch + ":" + checkpoint.index + " and has " + checkpoint.size()
-                                + " bytes");
+                        "unexpected checkpoint: it is at entry " + checkpoint.epoch + ":" + checkpoint.index
+                                + " and has " + checkpoint.size() + " bytes");
             }
             expect(checkpoint.queues());
         } else {
@@ -233,10 +233,10 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
         }
     }
 
-    private void expect(Map<Long, List<Listed>> queues) throws IOException {
-        for (Map.Entry<Long, List<Listed>> queue : queues.entrySet()) {
+    private void expect(Map<Long, List<ListedSegment>> queues) throws IOException {
+        for (Map.Entry<Long, List<ListedSegment>> queue : queues.entrySet()) {
             disk.createDirectory(queueDirectory(queue.getKey()));
-            for (Listed segment : queue.getValue()) {
+            for (ListedSegment segment : queue.getValue()) {
                 String path = PinnedSnapshot.path(bodies(), queue.getKey(), segment);
                 parts.add(new Part(path, segment.length(), queue.getKey(), segment));
             }
@@ -263,11 +263,11 @@ public final class ReceivedSnapshot implements IncomingSnapshot {
     }
 
     private String directory() {
-        return Segments.path(group, Current.directory(generation));
+        return Segments.path(group, CurrentFile.directory(generation));
     }
 
     private String bodies() {
-        return Current.bodies(group, generation);
+        return CurrentFile.bodies(group, generation);
     }
 
     private String queueDirectory(long queue) {

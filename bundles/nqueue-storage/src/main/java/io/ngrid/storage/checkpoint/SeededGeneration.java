@@ -9,7 +9,7 @@ import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.segment.Preallocation;
 import io.ngrid.storage.segment.QueueSegment;
 import io.ngrid.storage.segment.QueueStore;
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -28,16 +28,16 @@ public final class SeededGeneration {
      *
      * @return the content for {@code CURRENT}, which restarts the log after the checkpoint
      */
-    public static Current write(Disk disk, String group, Seed seed, long segmentBytes, RandomGenerator random)
+    public static CurrentFile write(Disk disk, String group, Seed seed, long segmentBytes, RandomGenerator random)
             throws IOException {
-        String bodies = Current.bodies(group, FIRST_GENERATION);
+        String bodies = CurrentFile.bodies(group, FIRST_GENERATION);
         disk.createDirectory(bodies);
-        ByteBuffer buffer = ByteBuffer.allocate(RecordWriter.BUFFER);
-        Map<Long, List<Listed>> listed = new TreeMap<>();
+        ByteBuffer buffer = ByteBuffer.allocate(RecordWriter.BUFFER_BYTES);
+        Map<Long, List<ListedSegment>> listed = new TreeMap<>();
         for (Long queue : seed.queues().keySet()) {
             String directory = Segments.path(bodies, String.valueOf(queue));
             QueueStore store = new QueueStore(
-                    disk, directory, queue, random.nextLong(), segmentBytes, Preallocation.Use.NEVER, 0, buffer);
+                    disk, directory, queue, random.nextLong(), segmentBytes, Preallocation.Mode.NEVER, 0, buffer);
             try {
                 fill(store, seed, queue);
                 if (!store.segments().isEmpty()) {
@@ -52,11 +52,11 @@ public final class SeededGeneration {
             }
         }
         StorageFailures.forceDirectory(disk, bodies);
-        Current current = new Current(FIRST_GENERATION, seed.position().index(), true);
+        CurrentFile current = new CurrentFile(FIRST_GENERATION, seed.position().index(), true);
         FrozenBounds frozen =
                 new FrozenBounds(seed.position().index(), seed.position().epoch(), seed.time(), Map.of());
         CheckpointFile.write(disk, current.path(group), frozen, listed, seed.state());
-        StorageFailures.forceDirectory(disk, Segments.path(group, Current.directory(FIRST_GENERATION)));
+        StorageFailures.forceDirectory(disk, Segments.path(group, CurrentFile.directory(FIRST_GENERATION)));
         StorageFailures.forceDirectory(disk, group);
         return current;
     }
@@ -72,7 +72,7 @@ public final class SeededGeneration {
         store.force();
     }
 
-    private static Listed listed(QueueSegment segment) {
-        return new Listed(segment.first(), segment.copy(), segment.length(), segment.isSealed(), segment.live());
+    private static ListedSegment listed(QueueSegment segment) {
+        return new ListedSegment(segment.first(), segment.copy(), segment.length(), segment.isSealed(), segment.live());
     }
 }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link Disk} backed by the file system, with owner-only permissions. An interrupt closes a {@link FileChannel}, so
  * only internal threads that are never interrupted may call it [D4]. The exception is {@link DiskFile#write}, which
- * uses a {@link CallersWriter}.
+ * uses a {@link UninterruptibleWriter}.
  *
  * <p>Without POSIX permissions (on Windows), directories are not synced and files are not memory-mapped.
  */
@@ -57,9 +57,9 @@ public final class NioDisk implements Disk {
     private final Path root;
     private final boolean posix;
     private final boolean readOnly;
-    private final Shortages shortages;
+    private final ShortageClassifier shortages;
     private final OpenFiles openFiles = new OpenFiles();
-    private final MappedSpace mappedSpace = new MappedSpace();
+    private final MappedFileReclaimer mappedSpace = new MappedFileReclaimer();
     private @Nullable FileChannel lockChannel;
     private @Nullable Path lockedFile;
 
@@ -82,7 +82,8 @@ public final class NioDisk implements Disk {
             throw e;
         } catch (IOException e) {
             throw new IOException(
-                    "data directory " + this.root + " cannot be created (" + reason(e) + "): create it or choose another one, and make it writable for the user that runs this process",
+                    "data directory " + this.root + " cannot be created (" + reason(e)
+                            + "): create it or choose another one, and make it writable for the user that runs this process",
                     e);
         }
         if (!Files.isDirectory(this.root)) {
@@ -98,7 +99,7 @@ public final class NioDisk implements Disk {
         this.root = root.toAbsolutePath().normalize();
         this.posix = posix;
         this.readOnly = readOnly;
-        this.shortages = new Shortages(this.root);
+        this.shortages = new ShortageClassifier(this.root);
     }
 
     private static boolean isPosix(Path root) {
@@ -135,10 +136,11 @@ public final class NioDisk implements Disk {
             // creates a missing file, cannot set permissions and has no typed errors.
             channel.close();
             RandomAccessFile shared = new RandomAccessFile(file.toFile(), "rw");
-            return new NioFile(file, shared.getChannel(), new CallersWriter.ByFile(shared), true, shortages, openFiles);
+            return new NioFile(
+                    file, shared.getChannel(), new UninterruptibleWriter.Direct(shared), true, shortages, openFiles);
         }
         try {
-            return new NioFile(file, channel, new CallersWriter.ByChannel(file), false, shortages, openFiles);
+            return new NioFile(file, channel, new UninterruptibleWriter.Delegating(file), false, shortages, openFiles);
         } catch (IOException e) {
             channel.close();
             throw e;
@@ -420,7 +422,8 @@ public final class NioDisk implements Disk {
             return root;
         }
         if (!isValid(path)) {
-            throw new IOException("path '" + path + "' is not allowed: names may contain only A-Z a-z 0-9 . _ - and no '..'");
+            throw new IOException(
+                    "path '" + path + "' is not allowed: names may contain only A-Z a-z 0-9 . _ - and no '..'");
         }
         return root.resolve(path);
     }
@@ -436,7 +439,9 @@ public final class NioDisk implements Disk {
 
     private FileAttribute<?>[] permissions(@Nullable String permissions) {
         return posix && permissions != null
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))}
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
                 : new FileAttribute<?>[0];
     }
 

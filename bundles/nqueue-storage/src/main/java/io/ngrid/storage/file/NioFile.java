@@ -25,9 +25,9 @@ final class NioFile implements DiskFile {
 
     private final Path path;
     private final FileChannel channel;
-    private final @Nullable CallersWriter writer;
+    private final @Nullable UninterruptibleWriter writer;
     private final boolean mappable;
-    private final Shortages shortages;
+    private final ShortageClassifier shortages;
     private final OpenFiles openFiles;
     private final OpenFiles.Entry entry;
 
@@ -44,9 +44,9 @@ final class NioFile implements DiskFile {
     NioFile(
             Path path,
             FileChannel channel,
-            @Nullable CallersWriter writer,
+            @Nullable UninterruptibleWriter writer,
             boolean mappable,
-            Shortages shortages,
+            ShortageClassifier shortages,
             OpenFiles openFiles)
             throws IOException {
         this.path = path;
@@ -182,7 +182,7 @@ final class NioFile implements DiskFile {
         try {
             fillWithZeros(Math.max(size, from), to);
             MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_WRITE, from, to - from);
-            MappedSpace.register(entry.key, bytes);
+            MappedFileReclaimer.register(entry.key, bytes);
             window = new Window(bytes, from);
             knownSize = Math.max(size, to);
             sizeChanged = true;

@@ -11,7 +11,7 @@ public final class OffsetIndex {
     private int count;
 
     /** Indexes a record if it is at least one stride after the last indexed one. Numbers must increase. */
-    public synchronized void note(long number, long offset) {
+    public synchronized void maybeAdd(long number, long offset) {
         if (count > 0 && offset - offsets[count - 1] < STRIDE) {
             return;
         }
@@ -31,7 +31,7 @@ public final class OffsetIndex {
     }
 
     /** Removes the entries from the given number onwards. */
-    public synchronized void cut(long fromNumber) {
+    public synchronized void truncate(long fromNumber) {
         while (count > 0 && numbers[count - 1] >= fromNumber) {
             count--;
         }

@@ -104,7 +104,9 @@ public final class RecordReader {
             if (!load(offset, Records.HEADER)) {
                 return -1;
             }
-            if (view.getLong(recordStart + 8) == base + offset && view.getLong(recordStart + 16) > badPosition && read(offset)) {
+            if (view.getLong(recordStart + 8) == base + offset
+                    && view.getLong(recordStart + 16) > badPosition
+                    && read(offset)) {
                 return offset;
             }
         }

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 /** Appends records to a file through a buffer. Large payloads bypass the buffer. */
 public final class RecordWriter {
     /** Recommended buffer size. */
-    public static final int BUFFER = 256 << 10;
+    public static final int BUFFER_BYTES = 256 << 10;
 
     private static final int LARGE_PAYLOAD_BYTES = 64 << 10;
     private static final byte[] PADDING = new byte[Records.ALIGNMENT];

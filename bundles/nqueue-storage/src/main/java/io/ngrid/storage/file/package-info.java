@@ -7,7 +7,7 @@
  *       {@link RecordReader} write and read it, and {@link OffsetIndex} locates records.
  *   <li>{@link BlockOutput} and {@link BlockInput} store a stream in checksummed blocks.
  *   <li>{@link SmallFile} is replaced atomically; {@link SlotFile} is updated in place.
- *   <li>{@link Shortages} and {@link StorageFailures} separate resource shortages, which can be retried, from fatal
+ *   <li>{@link ShortageClassifier} and {@link StorageFailures} separate resource shortages, which can be retried, from fatal
  *       errors such as a failed fsync.
  * </ul>
  *

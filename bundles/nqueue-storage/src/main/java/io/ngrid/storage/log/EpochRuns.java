@@ -37,13 +37,13 @@ public final class EpochRuns {
         return runs.get(low).epoch;
     }
 
-    void cut(long fromIndex) {
+    void truncate(long fromIndex) {
         while (runs.size() > 1 && runs.get(runs.size() - 1).from >= fromIndex) {
             runs.remove(runs.size() - 1);
         }
     }
 
-    void forgetBefore(long baseIndex) {
+    void discardBefore(long baseIndex) {
         Run base = new Run(baseIndex, at(baseIndex));
         int obsolete = 0;
         while (obsolete < runs.size() && runs.get(obsolete).from <= baseIndex) {

@@ -56,7 +56,7 @@ public final class LogChain {
     public boolean isClean = true;
 
     /** Whether the segments after the end of the log are free of records too. */
-    public boolean isRestClean = true;
+    public boolean trailingSegmentsClean = true;
 
     public LogChain() {
         this(path -> {});
@@ -150,7 +150,7 @@ public final class LogChain {
     }
 
     /** Returns the segments after the end of the log. */
-    public List<LogSegment> rest() {
+    public List<LogSegment> trailingSegments() {
         return files.subList(segments.size(), files.size());
     }
 
@@ -171,7 +171,7 @@ public final class LogChain {
         scan();
         LogSegment end = segments.get(segments.size() - 1);
         if ((rolled ? end.end() : end.header.base() + offset) < position) {
-            LogSegment bad = rolled ? rest().get(0) : end;
+            LogSegment bad = rolled ? trailingSegments().get(0) : end;
             throw new CorruptionException(
                     bad.path,
                     rolled ? LogSegment.FIRST_RECORD : offset,
@@ -244,22 +244,23 @@ public final class LogChain {
         lastIndex = record.index();
         lastEpoch = record.epoch();
         runs.add(lastIndex, lastEpoch);
-        segment.offsets.note(lastIndex, at);
+        segment.offsets.maybeAdd(lastIndex, at);
         return true;
     }
 
     private void checkTail() throws IOException {
         LogSegment end = segments.get(segments.size() - 1);
-        LogSegment next = rest().isEmpty() ? null : rest().get(0);
+        LogSegment next =
+                trailingSegments().isEmpty() ? null : trailingSegments().get(0);
         String badFile = rolled && next != null ? next.path : end.path;
         long badOffset = rolled && next != null ? LogSegment.FIRST_RECORD : offset;
         long badPosition = rolled ? end.end() : end.header.base() + offset;
         if (!rolled) {
             isClean = !holdsRecord(end, offset, badPosition, badFile, badOffset);
         }
-        for (LogSegment later : rest()) {
+        for (LogSegment later : trailingSegments()) {
             boolean holds = holdsRecord(later, LogSegment.FIRST_RECORD, badPosition, badFile, badOffset);
-            isRestClean &= validHeaders.get(files.indexOf(later)) && !holds;
+            trailingSegmentsClean &= validHeaders.get(files.indexOf(later)) && !holds;
         }
     }
 

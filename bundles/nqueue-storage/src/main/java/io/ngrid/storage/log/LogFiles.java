@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogFiles {
     public static final String SUFFIX = ".log";
-    static final String UNFINISHED = ".new";
+    static final String TEMP_SUFFIX = ".new";
     private static final String RECYCLED_PREFIX = "left-";
 
     /** Maximum number of segments kept for recycling. A slow checkpoint can release this many together. */
@@ -81,7 +81,7 @@ public final class LogFiles {
     }
 
     /** Preallocates another part of the next segment. Lack of space is not fatal [D3] and is retried later. */
-    void prepare(LogSegment current, long writtenBytes) {
+    void preallocate(LogSegment current, long writtenBytes) {
         if (spare != null) {
             return;
         }
@@ -131,11 +131,11 @@ public final class LogFiles {
     }
 
     /** Enables or disables low-space mode, which preallocates less. Thread-safe. */
-    void save(boolean enabled) {
+    void setLowSpace(boolean enabled) {
         lowSpace = enabled;
     }
 
-    boolean isSaving() {
+    boolean isLowSpace() {
         return lowSpace;
     }
 
@@ -173,12 +173,12 @@ public final class LogFiles {
     }
 
     /** Durably removes a segment from the log and keeps its file for reuse if possible. It must have no readers. */
-    void leave(LogSegment segment) throws IOException {
+    void recycle(LogSegment segment) throws IOException {
         if (lowSpace || recycled.size() == MAX_RECYCLED || segment.header.size() != segmentBytes) {
             delete(segment);
             return;
         }
-        String kept = Segments.path(directory, RECYCLED_PREFIX + segment.header.number() + UNFINISHED);
+        String kept = Segments.path(directory, RECYCLED_PREFIX + segment.header.number() + TEMP_SUFFIX);
         StorageFailures.rename(disk, directory, segment.path, kept);
         recycled = Stream.concat(recycled.stream(), Stream.of(new LogSegment(kept, segment.file, segment.header)))
                 .toList();
@@ -192,7 +192,7 @@ public final class LogFiles {
     }
 
     /** Durably truncates a segment and refills it with zeros. */
-    static void cut(LogSegment segment, long offset) throws IOException {
+    static void truncate(LogSegment segment, long offset) throws IOException {
         segment.file.truncate(offset);
         StorageFailures.force(segment.file, segment.path);
         Segments.fillWithZeros(segment.file, offset, segment.header.size());
@@ -264,7 +264,7 @@ public final class LogFiles {
             forced = filled;
             return unfinished;
         }
-        String path = Segments.path(directory, Segments.name(header.number(), UNFINISHED));
+        String path = Segments.path(directory, Segments.name(header.number(), TEMP_SUFFIX));
         disk.delete(path);
         LogSegment segment = new LogSegment(path, disk.open(path, true), header);
         open.add(segment.file);

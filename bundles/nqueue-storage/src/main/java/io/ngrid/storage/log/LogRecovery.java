@@ -49,15 +49,15 @@ public final class LogRecovery {
     private void prepare() throws IOException {
         StorageFailures.forceDirectory(disk, directory); // a killed process may have left directory entries unsynced
         for (String name : disk.list(directory)) {
-            if (name.endsWith(LogFiles.UNFINISHED) && Segments.isNumbered(name)) {
+            if (name.endsWith(LogFiles.TEMP_SUFFIX) && Segments.isNumbered(name)) {
                 disk.delete(Segments.path(directory, name));
             }
         }
     }
 
     private void repairTail() throws IOException {
-        List<LogSegment> trailing = chain.rest();
-        if (chain.isClean && chain.isRestClean && trailing.size() == 1) {
+        List<LogSegment> trailing = chain.trailingSegments();
+        if (chain.isClean && chain.trailingSegmentsClean && trailing.size() == 1) {
             spare = trailing.get(0);
         } else {
             for (int i = trailing.size() - 1; i >= 0; i--) { // newest first, so that a crash leaves no gap
@@ -69,7 +69,7 @@ public final class LogRecovery {
         if (!chain.isClean) {
             LogSegment end = chain.segments.get(chain.segments.size() - 1);
             LOG.info("event=torn_tail_cut file={} offset={} lastIndex={}", end.path, chain.offset, chain.lastIndex);
-            LogFiles.cut(end, chain.offset);
+            LogFiles.truncate(end, chain.offset);
         }
         rewriteUnproven();
     }

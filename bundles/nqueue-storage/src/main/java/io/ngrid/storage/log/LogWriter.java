@@ -35,7 +35,7 @@ final class LogWriter {
         this.lastEpoch = chain.lastEpoch;
         this.flushed = chain.flushed;
         this.records = new RecordWriter(
-                ByteBuffer.allocate(RecordWriter.BUFFER),
+                ByteBuffer.allocate(RecordWriter.BUFFER_BYTES),
                 current.header.seed(),
                 current.file,
                 current.header.base(),
@@ -71,7 +71,7 @@ final class LogWriter {
         }
         byte[] payload = entry.payload();
         ensureSpace(Records.size(payload.length));
-        current.offsets.note(entry.index(), records.offset());
+        current.offsets.maybeAdd(entry.index(), records.offset());
         records.add(entry.kind().code(), entry.epoch(), entry.index(), entry.time(), flushed, payload);
         lastIndex = entry.index();
         lastEpoch = entry.epoch();
@@ -132,7 +132,7 @@ final class LogWriter {
      * Truncates the tail [R3]. Deletes later segments, newest first, and then truncates the one that holds the entry,
      * so every intermediate state is a prefix of the old log.
      */
-    void cut(long fromIndex) throws IOException {
+    void truncate(long fromIndex) throws IOException {
         files.dropSpare();
         LogSegment segment = segmentOf(segments, fromIndex);
         while (current != segment) {
@@ -153,8 +153,8 @@ final class LogWriter {
             throw new IOException(segment + " has no valid record at offset " + at + " before entry " + fromIndex);
         }
         int previousCrc = reader.previousCrc();
-        LogFiles.cut(segment, at);
-        segment.offsets.cut(fromIndex);
+        LogFiles.truncate(segment, at);
+        segment.offsets.truncate(fromIndex);
         records.moveTo(segment.file, segment.header.base(), at, previousCrc);
         lastIndex = fromIndex - 1;
         lastEpoch = epoch;
@@ -177,15 +177,15 @@ final class LogWriter {
             if (hasReaders) {
                 files.delete(oldest);
             } else {
-                files.leave(oldest);
+                files.recycle(oldest);
             }
         }
     }
 
     /** Preallocates part of the next segment once the current one is half full. */
-    void prepare(long writtenBytes) {
+    void preallocate(long writtenBytes) {
         if (records.offset() > current.header.size() / 2) {
-            files.prepare(current, writtenBytes);
+            files.preallocate(current, writtenBytes);
         }
     }
 

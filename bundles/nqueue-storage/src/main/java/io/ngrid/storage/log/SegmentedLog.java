@@ -31,7 +31,7 @@ public final class SegmentedLog implements ChangeLog {
     private final LogFiles files;
     private final LogWriter writer;
     private final LongSupplier checkpointIndex;
-    private final LogFlush flush;
+    private final LogFlusher flush;
 
     // Guarded by this.
     private final EpochRuns runs;
@@ -62,7 +62,7 @@ public final class SegmentedLog implements ChangeLog {
         this.firstIndex = found.segments.get(0).firstIndex;
         this.last = new LogPosition(found.lastEpoch, found.lastIndex);
         this.flushedIndex = found.lastIndex;
-        this.flush = new LogFlush(disk.root(), files, writer, releaseReserve);
+        this.flush = new LogFlusher(disk.root(), files, writer, releaseReserve);
     }
 
     /** Durably creates an empty log that starts after the given entry. */
@@ -99,8 +99,8 @@ public final class SegmentedLog implements ChangeLog {
         }
     }
 
-    private static LogWriter openWriter(LogFiles files, Durability durability, LogChain found, BooleanSupplier releaseReserve)
-            throws IOException {
+    private static LogWriter openWriter(
+            LogFiles files, Durability durability, LogChain found, BooleanSupplier releaseReserve) throws IOException {
         try {
             return new LogWriter(files, durability, found);
         } catch (NoSpaceException e) {
@@ -174,11 +174,11 @@ public final class SegmentedLog implements ChangeLog {
             throw new IllegalStateException(
                     "cannot truncate from " + fromIndex + " in a log of " + firstIndex + ".." + last.index());
         }
-        cache.cut(fromIndex);
+        cache.truncate(fromIndex);
         flushedIndex = Math.min(flushedIndex, fromIndex - 1);
-        runs.cut(fromIndex);
+        runs.truncate(fromIndex);
         last = fromIndex == 1 ? LogPosition.ZERO : new LogPosition(runs.at(fromIndex - 1), fromIndex - 1);
-        staged.add(new LogChange.Cut(ticket, fromIndex));
+        staged.add(new LogChange.Truncate(ticket, fromIndex));
     }
 
     @Override
@@ -188,7 +188,7 @@ public final class SegmentedLog implements ChangeLog {
                     "compaction to " + index + " beyond the checkpoint at " + checkpointIndex.getAsLong());
         }
         long first = firstIndex;
-        long kept = files.isSaving() ? 0 : keepBytes;
+        long kept = files.isLowSpace() ? 0 : keepBytes;
         List<LogSegment> segments = writer.segments();
         for (LogSegment segment : segments.subList(1, segments.size())) {
             if (segment.firstIndex - 1 <= index && flush.endPosition() - segment.header.base() >= kept) {
@@ -197,8 +197,8 @@ public final class SegmentedLog implements ChangeLog {
         }
         if (first > firstIndex) {
             firstIndex = first;
-            runs.forgetBefore(first - 1);
-            cache.forgetBefore(first);
+            runs.discardBefore(first - 1);
+            cache.discardBefore(first);
             staged.add(new LogChange.Compact(first));
         }
     }
@@ -206,7 +206,7 @@ public final class SegmentedLog implements ChangeLog {
     @Override
     public long flush(long nowNanos) {
         checkNotFailed();
-        if (flush.isWaiting(nowNanos)) {
+        if (flush.isBackingOff(nowNanos)) {
             return flush.durableTicket();
         }
         List<LogChange> changes;
@@ -216,7 +216,7 @@ public final class SegmentedLog implements ChangeLog {
         }
         try {
             // Publish the result last, so that a failed flush marks nothing as flushed [D1].
-            complete(flush.carryOut(changes, nowNanos));
+            complete(flush.process(changes, nowNanos));
             return flush.durableTicket();
         } catch (IOException e) {
             failure = e;
@@ -283,7 +283,7 @@ public final class SegmentedLog implements ChangeLog {
         long waiting;
         synchronized (this) {
             if (index >= cache.first() - 1) {
-                return cache.bytesBehind(index);
+                return cache.bytesAfter(index);
             }
             waiting = stagedBytes;
         }
@@ -296,8 +296,8 @@ public final class SegmentedLog implements ChangeLog {
      * Enables or disables low-space mode [D3], in which {@link #compact} retains nothing extra and new segments are
      * smaller. Thread-safe.
      */
-    public void save(boolean little) {
-        files.save(little);
+    public void setLowSpace(boolean little) {
+        files.setLowSpace(little);
     }
 
     /** Returns the size of the next segment. Thread-safe. */
@@ -328,23 +328,23 @@ public final class SegmentedLog implements ChangeLog {
             long truncationsBefore = -1;
             long end;
             try {
-                synchronized (flush.cutting()) {
-                    flush.reading(true);
-                    truncationsBefore = flush.cuts();
+                synchronized (flush.truncationLock()) {
+                    flush.setReading(true);
+                    truncationsBefore = flush.truncations();
                     end = flush.endPosition();
                     chain.open(disk, writer.segments());
                 }
                 chain.followTo(end);
                 return chain;
             } catch (CorruptionException e) {
-                synchronized (flush.cutting()) {
-                    if (flush.cuts() == truncationsBefore) {
+                synchronized (flush.truncationLock()) {
+                    if (flush.truncations() == truncationsBefore) {
                         throw e;
                     }
                 }
             } finally {
-                synchronized (flush.cutting()) {
-                    flush.reading(false);
+                synchronized (flush.truncationLock()) {
+                    flush.setReading(false);
                 }
                 chain.close();
             }
@@ -385,13 +385,13 @@ public final class SegmentedLog implements ChangeLog {
         lastTicket = ticket;
     }
 
-    private synchronized void complete(LogFlush.Result result) {
-        for (LogFlush.Waiting next : result.written()) {
+    private synchronized void complete(LogFlusher.Result result) {
+        for (LogFlusher.PendingEntry next : result.written()) {
             next.slot().written = true;
             stagedBytes -= next.slot().entry.size();
         }
         List<LogChange> first = new ArrayList<>();
-        for (LogFlush.Waiting next : result.left()) {
+        for (LogFlusher.PendingEntry next : result.remaining()) {
             first.add(new LogChange.Append(next.ticket(), List.of(next.slot())));
         }
         staged.addAll(0, first);
@@ -399,7 +399,7 @@ public final class SegmentedLog implements ChangeLog {
         cache.evict();
         long durable = writer.lastIndex();
         for (LogChange change : staged) {
-            if (change instanceof LogChange.Cut cut) {
+            if (change instanceof LogChange.Truncate cut) {
                 // later entries are on disk but already truncated in memory
                 durable = Math.min(durable, cut.fromIndex() - 1);
             }

@@ -58,7 +58,7 @@ final class TailCache {
     }
 
     /** Returns the size of the entries after an index, which must be at least {@code first() - 1}. */
-    long bytesBehind(long index) {
+    long bytesAfter(long index) {
         int start = (int) (index + 1 - first);
         return start >= count
                 ? 0
@@ -79,7 +79,7 @@ final class TailCache {
         return found;
     }
 
-    void cut(long fromIndex) {
+    void truncate(long fromIndex) {
         while (count > 0 && first + count > fromIndex) {
             int slot = (head + --count) & (ring.length - 1);
             bytes -= ring[slot].entry.size();
@@ -95,7 +95,7 @@ final class TailCache {
         }
     }
 
-    void forgetBefore(long index) {
+    void discardBefore(long index) {
         while (count > 0 && first < index) {
             if (!at(0).written) {
                 throw new IllegalStateException("entry " + first + " cannot be discarded before it is written");

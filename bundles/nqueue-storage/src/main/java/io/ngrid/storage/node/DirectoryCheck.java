@@ -10,7 +10,7 @@ import io.ngrid.spi.storage.SavedClock;
 import io.ngrid.spi.storage.StorageReport;
 import io.ngrid.storage.checkpoint.CheckpointFile;
 import io.ngrid.storage.checkpoint.CheckpointStore;
-import io.ngrid.storage.checkpoint.Current;
+import io.ngrid.storage.checkpoint.CurrentFile;
 import io.ngrid.storage.checkpoint.PinnedSnapshot;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
@@ -19,7 +19,7 @@ import io.ngrid.storage.log.LogFiles;
 import io.ngrid.storage.log.LogSegment;
 import io.ngrid.storage.log.SegmentedLog;
 import io.ngrid.storage.segment.QueueSegment;
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -66,7 +66,7 @@ public final class DirectoryCheck {
     }
 
     /** Returns whether the directory contains any node data. */
-    public static boolean isNodes(Disk disk) throws IOException {
+    public static boolean isNodeDirectory(Disk disk) throws IOException {
         return disk.exists(IdentityFile.NAME) || disk.exists(GROUP);
     }
 
@@ -79,7 +79,13 @@ public final class DirectoryCheck {
         Identity identity = identity();
         if (!disk.exists(GROUP)) {
             if (identity != null && identity.cluster() != null) {
-                add(GROUP, "group", 0, 0, Verdict.CORRUPT, "the directory is missing although the node belongs to a cluster");
+                add(
+                        GROUP,
+                        "group",
+                        0,
+                        0,
+                        Verdict.CORRUPT,
+                        "the directory is missing although the node belongs to a cluster");
             }
         } else if (identity == null || identity.cluster() != null) {
             checkVote(() -> VoteFile.validSlots(disk, GROUP));
@@ -92,13 +98,13 @@ public final class DirectoryCheck {
     }
 
     private void checkGroup() throws IOException {
-        Current[] current = new Current[1];
+        CurrentFile[] current = new CurrentFile[1];
         boolean[] known = new boolean[1];
-        check(Segments.path(GROUP, Current.FILE), "names the checkpoint", () -> {
+        check(Segments.path(GROUP, CurrentFile.FILE), "names the checkpoint", () -> {
             current[0] = current();
             known[0] = true;
         });
-        Current named = current[0];
+        CurrentFile named = current[0];
         if (named != null && named.restartsLog()) {
             checkpoint(named); // the log restarts after this checkpoint, so the existing one is irrelevant
             return;
@@ -109,19 +115,19 @@ public final class DirectoryCheck {
             if (log != null && checkpoint != null) {
                 checkpoint.checkLog(NodeGroup.LOG, log.firstIndex(), log.lastIndex, log.runs::at);
             } else if (log != null && known[0] && named == null) {
-                Current.mayBeMissing(GROUP, log.firstIndex());
+                CurrentFile.checkMayBeMissing(GROUP, log.firstIndex());
             }
         });
     }
 
     /** Verifies the directory of a running node, skipping data that other threads may be modifying. */
-    DirectoryCheck inUse(SegmentedLog log, VoteFile votes, CheckpointStore checkpoints) throws IOException {
+    DirectoryCheck verifyOnline(SegmentedLog log, VoteFile votes, CheckpointStore checkpoints) throws IOException {
         identity();
         checkVote(votes::validSlots);
         PinnedSnapshot pinned = (PinnedSnapshot) checkpoints.pin();
         if (pinned != null) {
             try {
-                checkpoint(new Current(checkpoints.generation(), pinned.index(), false));
+                checkpoint(new CurrentFile(checkpoints.generation(), pinned.index(), false));
             } finally {
                 pinned.close();
             }
@@ -135,7 +141,8 @@ public final class DirectoryCheck {
         check(IdentityFile.NAME, "identity", () -> {
             identity[0] = IdentityFile.read(disk);
             if (identity[0] == null) {
-                throw new CorruptionException(IdentityFile.NAME, 0, "the file is missing although " + GROUP + " exists");
+                throw new CorruptionException(
+                        IdentityFile.NAME, 0, "the file is missing although " + GROUP + " exists");
             }
             ok(IdentityFile.NAME, "identity", 1, size(IdentityFile.NAME), "node " + identity[0].node());
         });
@@ -186,40 +193,41 @@ public final class DirectoryCheck {
         }
     }
 
-    private @Nullable Current current() throws IOException {
-        Current current = Current.read(disk, GROUP);
+    private @Nullable CurrentFile current() throws IOException {
+        CurrentFile current = CurrentFile.read(disk, GROUP);
         if (current != null) {
-            String path = Segments.path(GROUP, Current.FILE);
+            String path = Segments.path(GROUP, CurrentFile.FILE);
             String restart = current.restartsLog() ? "; the log will restart after it at the next start" : "";
             ok(path, "names the checkpoint", 1, size(path), current.path("") + restart);
         }
         return current;
     }
 
-    private @Nullable CheckpointFile checkpoint(Current current) {
+    private @Nullable CheckpointFile checkpoint(CurrentFile current) {
         CheckpointFile[] checkpoint = new CheckpointFile[1];
         String path = current.path(GROUP);
         check(path, "checkpoint", () -> {
             CheckpointFile file = CheckpointFile.open(disk, path);
             ok(path, "checkpoint", file.blocks(), file.size(), "of entry " + file.epoch + ":" + file.index);
-            Map<Long, List<Listed>> queues = file.queues();
+            Map<Long, List<ListedSegment>> queues = file.queues();
             checkpoint[0] = file;
-            for (Map.Entry<Long, List<Listed>> queue : queues.entrySet()) {
+            for (Map.Entry<Long, List<ListedSegment>> queue : queues.entrySet()) {
                 queue.getValue().forEach(listed -> segment(current.generation(), queue.getKey(), listed));
             }
         });
         return checkpoint[0];
     }
 
-    private void segment(int generation, long queue, Listed listed) {
-        String bodies = Current.bodies(GROUP, generation);
+    private void segment(int generation, long queue, ListedSegment listed) {
+        String bodies = CurrentFile.bodies(GROUP, generation);
         String path = PinnedSnapshot.path(bodies, queue, listed);
         check(path, "elements", () -> {
             String directory = Segments.path(bodies, String.valueOf(queue));
             QueueSegment.Content content = QueueSegment.verify(disk, directory, queue, listed);
-            String note = content.behind() == 0
+            String note = content.trailingBytes() == 0
                     ? ""
-                    : content.behind() + " bytes after offset " + listed.length() + " were written after the checkpoint";
+                    : content.trailingBytes() + " bytes after offset " + listed.length()
+                            + " were written after the checkpoint";
             ok(path, "elements", content.elements(), listed.length(), note);
         });
     }
@@ -264,8 +272,10 @@ public final class DirectoryCheck {
                                     + chain.lastIndex + " are intact"
                             : "");
         }
-        boolean preallocated = chain.isClean && chain.isRestClean && chain.rest().size() == 1;
-        for (LogSegment segment : chain.rest()) {
+        boolean preallocated = chain.isClean
+                && chain.trailingSegmentsClean
+                && chain.trailingSegments().size() == 1;
+        for (LogSegment segment : chain.trailingSegments()) {
             if (preallocated) {
                 ok(segment.path, "log, preallocated", 0, segment.header.size(), "");
             } else {

@@ -6,7 +6,7 @@ import io.ngrid.spi.storage.Identity;
 import io.ngrid.spi.storage.Seed;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.UnfinishedException;
-import io.ngrid.storage.checkpoint.Current;
+import io.ngrid.storage.checkpoint.CurrentFile;
 import io.ngrid.storage.checkpoint.SeededGeneration;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
@@ -55,7 +55,7 @@ public final class NewDirectory {
             throws IOException {
         disk.createDirectory(NodeGroup.LOG);
         StorageFailures.forceDirectory(disk, "");
-        Current current = SeededGeneration.write(disk, NodeGroup.DIRECTORY, seed, segmentBytes, random);
+        CurrentFile current = SeededGeneration.write(disk, NodeGroup.DIRECTORY, seed, segmentBytes, random);
         VoteFile.create(disk, NodeGroup.DIRECTORY, new Vote(seed.position().epoch(), null));
         current.write(disk, NodeGroup.DIRECTORY);
         IdentityFile.write(disk, identity);

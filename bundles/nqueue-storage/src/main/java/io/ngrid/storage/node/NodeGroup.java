@@ -26,9 +26,9 @@ import io.ngrid.storage.backup.BackupWriter;
 import io.ngrid.storage.checkpoint.BodyStore;
 import io.ngrid.storage.checkpoint.CheckpointFile;
 import io.ngrid.storage.checkpoint.CheckpointStore;
-import io.ngrid.storage.checkpoint.Current;
+import io.ngrid.storage.checkpoint.CurrentFile;
+import io.ngrid.storage.checkpoint.PinnedFiles;
 import io.ngrid.storage.checkpoint.PinnedSnapshot;
-import io.ngrid.storage.checkpoint.Pins;
 import io.ngrid.storage.checkpoint.ReceivedSnapshot;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
@@ -99,19 +99,20 @@ public final class NodeGroup implements Group {
 
     static NodeGroup open(Disk disk, StorageOptions options, long seed) throws IOException {
         if (!disk.exists(DIRECTORY)) {
-            throw new CorruptionException(DIRECTORY, 0, "the directory is missing although the node belongs to a cluster");
+            throw new CorruptionException(
+                    DIRECTORY, 0, "the directory is missing although the node belongs to a cluster");
         }
         StorageFailures.forceDirectory(disk, DIRECTORY); // before deleting files that CURRENT does not refer to
-        Current current = Current.read(disk, DIRECTORY);
+        CurrentFile current = CurrentFile.read(disk, DIRECTORY);
         if (current != null && current.restartsLog()) {
             restartLog(disk, options, current, seed);
         }
         VoteFile votes = VoteFile.open(disk, DIRECTORY);
         SegmentedLog log = null;
-        Pins pins = new Pins();
+        PinnedFiles pins = new PinnedFiles();
         int generation = current == null ? 1 : current.generation();
         BodyStore bodies =
-                new BodyStore(disk, Current.bodies(DIRECTORY, generation), seed, options.queueSegmentBytes(), pins);
+                new BodyStore(disk, CurrentFile.bodies(DIRECTORY, generation), seed, options.queueSegmentBytes(), pins);
         boolean done = false;
         try {
             AtomicLong index = new AtomicLong();
@@ -123,7 +124,7 @@ public final class NodeGroup implements Group {
                     options.logSegmentBytes(),
                     options.tailCacheBytes(),
                     index::get,
-                    reserve::give);
+                    reserve::release);
             CheckpointStore checkpoints = CheckpointStore.open(disk, DIRECTORY, current, log, bodies, pins, index);
             done = true;
             return new NodeGroup(disk, votes, log, bodies, checkpoints, reserve, options.logSegmentBytes());
@@ -139,14 +140,15 @@ public final class NodeGroup implements Group {
     }
 
     /** Restarts the log after an installed snapshot. Repeated at the next startup if a crash interrupts it. */
-    private static void restartLog(Disk disk, StorageOptions options, Current current, long seed) throws IOException {
+    private static void restartLog(Disk disk, StorageOptions options, CurrentFile current, long seed)
+            throws IOException {
         CheckpointFile checkpoint = CheckpointFile.open(disk, current.path(DIRECTORY));
         Segments.deleteTree(disk, LOG);
         disk.createDirectory(LOG);
         StorageFailures.forceDirectory(disk, DIRECTORY);
         SegmentedLog.create(
                 disk, LOG, ~seed, options.logSegmentBytes(), new LogPosition(checkpoint.epoch, checkpoint.index));
-        new Current(current.generation(), current.index(), false).write(disk, DIRECTORY);
+        new CurrentFile(current.generation(), current.index(), false).write(disk, DIRECTORY);
     }
 
     @Override
@@ -207,7 +209,7 @@ public final class NodeGroup implements Group {
     public void install(IncomingSnapshot snapshot) {
         ReceivedSnapshot received = (ReceivedSnapshot) snapshot;
         long index = received.index();
-        if (!received.isWhole() || index <= checkpoints.index()) {
+        if (!received.isComplete() || index <= checkpoints.index()) {
             throw new IllegalStateException("snapshot " + received.epoch() + ":" + index
                     + " cannot follow the checkpoint at " + checkpoints.index());
         }
@@ -227,7 +229,7 @@ public final class NodeGroup implements Group {
     public Space space() {
         try {
             long available = disk.usableBytes() - checkpoints.diskBytes() - bodies.memoryBytes();
-            log.save(available + log.diskBytes() < LOW_SPACE_SEGMENTS * segmentBytes);
+            log.setLowSpace(available + log.diskBytes() < LOW_SPACE_SEGMENTS * segmentBytes);
             Shortage shortage = log.shortage();
             // The free byte count below reflects only a shortage of space.
             if (shortage != null && shortage != Shortage.SPACE) {
@@ -235,7 +237,10 @@ public final class NodeGroup implements Group {
             }
             disk.list(DIRECTORY); // needs a descriptor, so it detects a shortage before the log stalls
             return new Space(
-                    available, 2 * segmentBytes, reserve.lacks(reserveBytes()), reserve.isGiven() || log.isStalled());
+                    available,
+                    2 * segmentBytes,
+                    reserve.missingBytes(reserveBytes()),
+                    reserve.isReleased() || log.isStalled());
         } catch (IOException e) {
             throw StorageFailures.unfinished(disk, "use the storage", e);
         }
@@ -244,15 +249,15 @@ public final class NodeGroup implements Group {
     @Override
     public boolean reserve() {
         try {
-            return reserve.build(reserveBytes());
+            return reserve.allocate(reserveBytes());
         } catch (IOException e) {
             throw StorageFailures.unfinished(disk, "allocate the reserve", e);
         }
     }
 
     /** Frees the reserved space. Returns false if there is none. */
-    boolean giveReserve() {
-        return reserve.give();
+    boolean releaseReserve() {
+        return reserve.release();
     }
 
     private long reserveBytes() {
@@ -271,7 +276,7 @@ public final class NodeGroup implements Group {
                 checkOpen();
                 onFile.accept(path);
             });
-            StorageReport report = check.inUse(log, votes, checkpoints).report();
+            StorageReport report = check.verifyOnline(log, votes, checkpoints).report();
             checkOpen(); // a concurrent close invalidates the report
             return report;
         } catch (IOException e) {

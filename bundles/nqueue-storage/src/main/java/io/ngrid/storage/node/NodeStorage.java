@@ -77,11 +77,13 @@ public final class NodeStorage implements Storage {
         Identity found = IdentityFile.read(disk);
         // its votes and acks would have no owner, so never generate a new identity
         if (found == null && disk.exists(NodeGroup.DIRECTORY)) {
-            throw new CorruptionException(IdentityFile.NAME, 0, "the file is missing although " + NodeGroup.DIRECTORY + " exists");
+            throw new CorruptionException(
+                    IdentityFile.NAME, 0, "the file is missing although " + NodeGroup.DIRECTORY + " exists");
         }
         if (found != null && found.level() > options.knownLevel()) {
             throw new ConfigurationException("data directory " + disk.root() + " belongs to a cluster at feature level "
-                    + found.level() + ", but this version of NGrid supports at most level " + options.knownLevel() + ": install a newer version; nothing was changed");
+                    + found.level() + ", but this version of NGrid supports at most level " + options.knownLevel()
+                    + ": install a newer version; nothing was changed");
         }
         if (found == null) {
             checkSize(disk, options);
@@ -108,8 +110,8 @@ public final class NodeStorage implements Storage {
     private static void freeReserve(Disk disk, @Nullable NodeGroup group, IOException failure) throws IOException {
         boolean freed = new NoSpaceException(failure).needsSpace()
                 && (group == null || group.isClosed()
-                        ? new Reserve(disk, NodeGroup.DIRECTORY).give()
-                        : group.giveReserve());
+                        ? new Reserve(disk, NodeGroup.DIRECTORY).release()
+                        : group.releaseReserve());
         if (!freed) {
             throw failure;
         }

@@ -38,7 +38,7 @@ final class Reserve {
     }
 
     /** Returns whether the reserve was released and has not been fully reallocated. Thread-safe. */
-    boolean isGiven() {
+    boolean isReleased() {
         return released;
     }
 
@@ -48,12 +48,12 @@ final class Reserve {
     }
 
     /** Returns how many bytes are still missing from the given target size. */
-    synchronized long lacks(long bytes) {
+    synchronized long missingBytes(long bytes) {
         return Math.max(0, bytes - filled);
     }
 
     /** Releases the reserved space. Returns false if there was none. */
-    synchronized boolean give() {
+    synchronized boolean release() {
         boolean existed = held || filled > 0;
         released = true;
         delete();
@@ -70,7 +70,7 @@ final class Reserve {
      * @return whether the reserve is complete, or as large as it can currently be
      * @throws IOException if the allocation failed and no reserve is held
      */
-    synchronized boolean build(long bytes) throws IOException {
+    synchronized boolean allocate(long bytes) throws IOException {
         if (held && filled >= bytes) {
             return true;
         }

@@ -11,12 +11,12 @@ import io.ngrid.spi.storage.SavedState;
 import io.ngrid.storage.backup.BackupCheck;
 import io.ngrid.storage.backup.Manifest;
 import io.ngrid.storage.checkpoint.CheckpointFile;
-import io.ngrid.storage.checkpoint.Current;
+import io.ngrid.storage.checkpoint.CurrentFile;
 import io.ngrid.storage.file.Segments;
 import io.ngrid.storage.file.StorageFailures;
 import io.ngrid.storage.log.LogChain;
 import io.ngrid.storage.segment.ListedElements;
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ public final class SavedFiles implements SavedState {
     private final boolean hasLog;
     private long backupTime;
     private final @Nullable CheckpointFile checkpoint;
-    private final Map<Long, List<Listed>> queues;
+    private final Map<Long, List<ListedSegment>> queues;
 
     /**
      * @param checkpoint the path of the checkpoint, or null if there is none
@@ -79,23 +79,23 @@ public final class SavedFiles implements SavedState {
             }
         }
         String checkpoint = manifest.files().keySet().stream()
-                .filter(name -> name.startsWith(Current.CHECKPOINT))
+                .filter(name -> name.startsWith(CurrentFile.CHECKPOINT))
                 .findFirst()
-                .orElseThrow(
-                        () -> new CorruptionException(disk.root() + "/" + Manifest.NAME, 0, "the manifest lists no checkpoint"));
+                .orElseThrow(() -> new CorruptionException(
+                        disk.root() + "/" + Manifest.NAME, 0, "the manifest lists no checkpoint"));
         SavedFiles files = new SavedFiles(disk, manifest.identity(), checkpoint, "", false);
         files.backupTime = manifest.logTime();
         return files;
     }
 
     private static SavedFiles ofNode(Disk disk) throws IOException {
-        if (disk.list("").stream().anyMatch(name -> name.startsWith(Current.CHECKPOINT))) {
+        if (disk.list("").stream().anyMatch(name -> name.startsWith(CurrentFile.CHECKPOINT))) {
             throw new CorruptionException(
                     disk.root() + "/" + Manifest.NAME,
                     0,
                     "the file is missing: the backup is unfinished or was only partly copied");
         }
-        if (!DirectoryCheck.isNodes(disk)) {
+        if (!DirectoryCheck.isNodeDirectory(disk)) {
             throw new IllegalArgumentException(disk.root() + " holds neither a backup (with a file " + Manifest.NAME
                     + ") nor the data of a node (with a file " + IdentityFile.NAME + ")");
         }
@@ -109,7 +109,7 @@ public final class SavedFiles implements SavedState {
         }
         checkLevel(disk, identity);
         boolean hasGroup = identity.cluster() != null && disk.exists(NodeGroup.DIRECTORY);
-        Current current = hasGroup ? Current.read(disk, NodeGroup.DIRECTORY) : null;
+        CurrentFile current = hasGroup ? CurrentFile.read(disk, NodeGroup.DIRECTORY) : null;
         if (current == null) {
             return new SavedFiles(disk, identity, null, "", hasGroup);
         }
@@ -121,7 +121,8 @@ public final class SavedFiles implements SavedState {
     private static void checkLevel(Disk disk, Identity identity) {
         if (identity.level() > FeatureLevel.LATEST) {
             throw new IllegalArgumentException(disk.root() + " needs feature level " + identity.level()
-                    + ", but this version of NGrid supports at most level " + FeatureLevel.LATEST + ": use a newer version");
+                    + ", but this version of NGrid supports at most level " + FeatureLevel.LATEST
+                    + ": use a newer version");
         }
     }
 
@@ -151,7 +152,7 @@ public final class SavedFiles implements SavedState {
         String directory = directory(queue);
         long[] next = {from};
         try {
-            for (Listed listed : queues.getOrDefault(queue, List.of())) {
+            for (ListedSegment listed : queues.getOrDefault(queue, List.of())) {
                 if (next[0] < to) {
                     ListedElements.read(disk, directory, queue, listed, from, to, (sequence, body) -> {
                         checkNoGap(directory, next[0], sequence);
@@ -212,7 +213,7 @@ public final class SavedFiles implements SavedState {
 
     private void read(LogChain chain, Consumer<LogEntry> entries) throws IOException {
         if (checkpoint == null) {
-            Current.mayBeMissing(NodeGroup.DIRECTORY, chain.firstIndex());
+            CurrentFile.checkMayBeMissing(NodeGroup.DIRECTORY, chain.firstIndex());
         } else {
             checkpoint.checkLog(NodeGroup.LOG, chain.firstIndex(), chain.lastIndex, chain.runs::at);
         }

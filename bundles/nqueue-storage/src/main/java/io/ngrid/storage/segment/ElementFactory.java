@@ -8,5 +8,5 @@ package io.ngrid.storage.segment;
 @FunctionalInterface
 public interface ElementFactory<E> {
     /** Creates an element. {@code time} is the time of the append, in milliseconds since the Unix epoch. */
-    E element(long sequence, long time, byte[] body);
+    E create(long sequence, long time, byte[] body);
 }

@@ -6,7 +6,7 @@ import io.ngrid.spi.storage.SavedState.BodySink;
 import io.ngrid.storage.file.RecordReader;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.SegmentHeader;
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import java.io.IOException;
 
 /** Streams the elements of a segment listed in a checkpoint, verifying every record. Read-only. */
@@ -21,7 +21,8 @@ public final class ListedElements {
      * @param owner the queue's creation index
      * @throws CorruptionException if a record is invalid; the elements before it have already been delivered
      */
-    public static void read(Disk disk, String directory, long owner, Listed listed, long from, long to, BodySink sink)
+    public static void read(
+            Disk disk, String directory, long owner, ListedSegment listed, long from, long to, BodySink sink)
             throws IOException {
         QueueSegment segment = QueueSegment.open(disk, directory, listed.first(), listed.copy(), owner);
         try {

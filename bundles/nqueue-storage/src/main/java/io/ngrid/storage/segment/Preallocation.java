@@ -11,39 +11,39 @@ public final class Preallocation {
     private static final int EXTENT_BYTES = 4 << 20;
 
     /** When to preallocate. */
-    public enum Use {
+    public enum Mode {
         NEVER,
         /** When fsyncs are small. An fsync that does not change the file length need not wait for the journal. */
         FOR_FSYNCS,
-        /** For many small writes. Each {@link Preallocation.Room} is allocated concurrently with them. */
+        /** For many small writes. Each {@link Preallocation.Extent} is allocated concurrently with them. */
         FOR_WRITES
     }
 
     /** A range to preallocate. {@link #allocate} may run while other threads append to the existing space. */
-    public record Room(QueueSegment segment, long from, long to) {
-        public void make() throws IOException {
+    public record Extent(QueueSegment segment, long from, long to) {
+        public void allocate() throws IOException {
             segment.file.prepare(from, to);
         }
     }
 
     private final long segmentBytes;
-    private final Use mode;
-    private @Nullable Room inProgress;
+    private final Mode mode;
+    private @Nullable Extent inProgress;
     private long end;
 
-    Preallocation(long segmentBytes, Use mode) {
+    Preallocation(long segmentBytes, Mode mode) {
         this.segmentBytes = segmentBytes;
         this.mode = mode;
     }
 
     /** Resets the state for a new or reopened segment that ends at the given offset. */
-    void begin(long offset) {
+    void reset(long offset) {
         end = offset;
     }
 
     /** Extends the file before an fsync if the records have used up the preallocated space. */
     void beforeFsync(QueueSegment segment, long offset, long unsynced) throws IOException {
-        if (mode == Use.FOR_FSYNCS && offset > end && offset < segmentBytes && unsynced <= SMALL_FSYNC_BYTES) {
+        if (mode == Mode.FOR_FSYNCS && offset > end && offset < segmentBytes && unsynced <= SMALL_FSYNC_BYTES) {
             long to = Math.min(segmentBytes, offset + SMALL_EXTENT_BYTES);
             try {
                 Segments.fillWithZeros(segment.file, offset, to);
@@ -56,8 +56,8 @@ public final class Preallocation {
     }
 
     /** Returns whether the preallocated space is running low, so that {@link #start} has work. */
-    boolean isWanted(long offset) {
-        return mode == Use.FOR_WRITES
+    boolean isNeeded(long offset) {
+        return mode == Mode.FOR_WRITES
                 && inProgress == null
                 && Math.max(end, offset) < segmentBytes
                 && end - offset < EXTENT_BYTES / 2;
@@ -67,30 +67,30 @@ public final class Preallocation {
      * Returns the next range to allocate, or null. A segment's first range is small, so that writers do not wait long.
      */
     @Nullable
-    Room start(QueueSegment segment, long offset) {
-        if (!isWanted(offset)) {
+    Extent start(QueueSegment segment, long offset) {
+        if (!isNeeded(offset)) {
             return null;
         }
         int size = end <= offset ? SMALL_EXTENT_BYTES : EXTENT_BYTES;
         end = Math.max(end, offset);
-        Room extent = new Room(segment, offset, Math.min(segmentBytes, end + size));
+        Extent extent = new Extent(segment, offset, Math.min(segmentBytes, end + size));
         inProgress = extent;
         return extent;
     }
 
     /** Completes an allocation. A failed one is not retried until the next segment. */
-    void finish(Room extent) throws IOException {
+    void finish(Extent extent) throws IOException {
         inProgress = null;
         end = extent.segment.file.size() >= extent.to ? extent.to : segmentBytes;
     }
 
     /** Returns whether a write of the given size would reach into a range that is still being allocated. */
-    boolean isBeingMade(long offset, long bytes) {
+    boolean overlapsAllocation(long offset, long bytes) {
         return inProgress != null && offset + bytes > end;
     }
 
     /** Trims the unused space and returns whether there was any. */
-    boolean cut(QueueSegment segment, long offset) throws IOException {
+    boolean trim(QueueSegment segment, long offset) throws IOException {
         boolean hasUnused = end > offset;
         if (hasUnused) {
             segment.file.truncate(offset);

@@ -29,8 +29,8 @@ public final class QueueRecovery {
     List<QueueSegment> segments() throws IOException {
         Segments.checkNames(disk, directory, QueueSegment.SUFFIX);
         List<Long> numbers = Segments.numbers(disk, directory, QueueSegment.SUFFIX);
-        for (long unfinished : Segments.numbers(disk, directory, QueueSegment.UNFINISHED)) {
-            disk.delete(Segments.path(directory, Segments.name(unfinished, QueueSegment.UNFINISHED)));
+        for (long unfinished : Segments.numbers(disk, directory, QueueSegment.TEMP_SUFFIX)) {
+            disk.delete(Segments.path(directory, Segments.name(unfinished, QueueSegment.TEMP_SUFFIX)));
         }
         if (disk.exists(directory)) {
             StorageFailures.forceDirectory(
@@ -42,7 +42,7 @@ public final class QueueRecovery {
             for (long number : numbers) {
                 QueueSegment segment = QueueSegment.open(files, directory, number, 0, owner);
                 QueueSegment previous = found.isEmpty() ? null : found.get(found.size() - 1);
-                if (previous != null && previous.rewritten() && segment.header.base() < previous.end()) {
+                if (previous != null && previous.isCompacted() && segment.header.base() < previous.end()) {
                     deleteSegment(segment); // superseded by the preceding compacted copy
                 } else {
                     found.add(segment);
@@ -77,7 +77,7 @@ public final class QueueRecovery {
             if (!next.isAfterUnsynced() || proven >= next.header.base()) {
                 return; // this segment and all earlier ones were synced
             }
-            if (segment.isWhole()) {
+            if (segment.isComplete()) {
                 makeDurable(segment, SegmentHeader.BYTES);
                 continue;
             }

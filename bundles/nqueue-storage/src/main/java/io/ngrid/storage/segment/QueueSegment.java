@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueSegment {
     public static final String SUFFIX = ".seg";
-    public static final String UNFINISHED = ".new";
+    public static final String TEMP_SUFFIX = ".new";
     private static final int FOOTER_FIXED_BYTES = 6 * Long.BYTES;
     private static final int WINDOW = 16 << 10;
     private static final int RANGE_WINDOW = 256 << 10;
@@ -45,7 +45,7 @@ public final class QueueSegment {
     volatile boolean sealed;
 
     /** Whether corruption prevents compaction of this segment. */
-    boolean rotten;
+    boolean corrupt;
 
     long count;
     private long bytes;
@@ -62,7 +62,7 @@ public final class QueueSegment {
     /** Creates a segment durably and atomically, so a {@code .seg} file always has a valid header. */
     static QueueSegment create(SegmentFiles files, String directory, SegmentHeader header) throws IOException {
         Disk disk = files.disk();
-        String temporary = Segments.path(directory, Segments.name(header.number(), UNFINISHED));
+        String temporary = Segments.path(directory, Segments.name(header.number(), TEMP_SUFFIX));
         String path = Segments.path(directory, Segments.name(header.number(), SUFFIX));
         disk.delete(temporary);
         DiskFile file = disk.open(temporary, true);
@@ -119,13 +119,16 @@ public final class QueueSegment {
     }
 
     /** Verifies every record up to the length listed in a checkpoint. Any further bytes were written later. */
-    public static Content verify(Disk disk, String directory, long owner, QueueStore.Listed listed) throws IOException {
+    public static Content verify(Disk disk, String directory, long owner, QueueStore.ListedSegment listed)
+            throws IOException {
         QueueSegment segment = open(disk, directory, listed.first(), listed.copy(), owner);
         try (DiskFile file = segment.file) {
             long size = file.size();
             if (size < listed.length()) {
                 throw new CorruptionException(
-                        segment.path, size, "the file ends here, but the checkpoint lists " + listed.length() + " bytes");
+                        segment.path,
+                        size,
+                        "the file ends here, but the checkpoint lists " + listed.length() + " bytes");
             }
             Tail tail = segment.scan(listed.length());
             long end = tail.offset();
@@ -154,7 +157,7 @@ public final class QueueSegment {
      * @param elements the number of elements
      * @param trailingBytes the number of bytes after the listed length
      */
-    public record Content(long elements, long behind) {}
+    public record Content(long elements, long trailingBytes) {}
 
     public String path() {
         return path;
@@ -236,13 +239,13 @@ public final class QueueSegment {
     }
 
     /** Returns whether this is a compacted copy, which may also hold the live elements of later segments. */
-    public boolean rewritten() {
+    public boolean isCompacted() {
         return header.size() > 0;
     }
 
     /** Returns whether so few elements are live that the segment should be compacted. */
     public boolean isSparse() {
-        return sealed && !rotten && live() * 8 < count;
+        return sealed && !corrupt && live() * 8 < count;
     }
 
     public RecordReader reader(long end, int windowBytes) {
@@ -250,11 +253,11 @@ public final class QueueSegment {
                 file, header.base(), end, header.seed(), (int) Math.min(windowBytes, Math.max(end, WINDOW)));
     }
 
-    void noteElement(long sequence, long offset, int body) {
+    void addElement(long sequence, long offset, int body) {
         if (sequence <= last) {
             throw new IllegalStateException(path + ": element " + sequence + " cannot follow " + last);
         }
-        offsets.note(sequence, offset);
+        offsets.maybeAdd(sequence, offset);
         last = sequence;
         count++;
         bytes += body;
@@ -271,7 +274,7 @@ public final class QueueSegment {
         count = end.count;
         bytes = end.bytes;
         sealed = false;
-        offsets.cut(last + 1);
+        offsets.truncate(last + 1);
     }
 
     byte[] footer(long offset) {
@@ -309,7 +312,7 @@ public final class QueueSegment {
         count = in.getLong();
         bytes = in.getLong();
         for (long indexEntries = in.getLong(); indexEntries > 0; indexEntries--) {
-            offsets.note(in.getLong(), in.getLong());
+            offsets.maybeAdd(in.getLong(), in.getLong());
         }
         length = end;
         sealed = true;
@@ -325,7 +328,7 @@ public final class QueueSegment {
         boolean proven = true;
         while (reader.read(at) && reader.previousCrc() == crc && follows(reader)) {
             if (reader.kind() == Records.ELEMENT) {
-                noteElement(reader.index(), at, reader.payloadLength());
+                addElement(reader.index(), at, reader.payloadLength());
             }
             proven = reader.kind() != Records.ELEMENT;
             flushed = reader.flushed();
@@ -337,13 +340,13 @@ public final class QueueSegment {
     }
 
     /** Scans the segment and returns whether all records and the footer are valid. */
-    boolean isWhole() throws IOException {
-        return wholeEnd() >= 0;
+    boolean isComplete() throws IOException {
+        return completeLength() >= 0;
     }
 
     /** Like {@link #isComplete}, but also sets the {@link #length} of a complete segment. */
-    public boolean readWhole() throws IOException {
-        long end = wholeEnd();
+    public boolean loadIfComplete() throws IOException {
+        long end = completeLength();
         length = Math.max(length, end);
         return end >= 0;
     }
@@ -352,7 +355,7 @@ public final class QueueSegment {
      * Scans the segment and returns the offset after its footer, or -1 if it is incomplete. Trailing zeros are allowed,
      * because a failed fsync can lose the trimming of preallocated space.
      */
-    long wholeEnd() throws IOException {
+    long completeLength() throws IOException {
         QueueSegment records = new QueueSegment(path, copy, file, header);
         long size = file.size();
         Tail tail = records.scan(size);
@@ -417,7 +420,7 @@ public final class QueueSegment {
                 if (size > maxBytes && !found.isEmpty()) {
                     return maxBytes;
                 }
-                found.add(factory.element(reader.index(), reader.time(), reader.payload()));
+                found.add(factory.create(reader.index(), reader.time(), reader.payload()));
             }
             at += reader.size();
         }

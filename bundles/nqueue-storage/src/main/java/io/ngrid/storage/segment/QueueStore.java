@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueStore {
     /** Maximum number of idle files kept open for a standalone queue, which is mostly read at its head. */
-    public static final int IDLE_FILES = 8;
+    public static final int MAX_IDLE_FILES = 8;
 
     private static final byte[] EMPTY = new byte[0];
 
     /** A segment as listed in a checkpoint. {@code copy} counts how many times it has been compacted. */
-    public record Listed(long first, int copy, long length, boolean sealed, long live) {
+    public record ListedSegment(long first, int copy, long length, boolean sealed, long live) {
         public String name() {
             return QueueSegment.name(first, copy);
         }
@@ -42,7 +42,7 @@ public final class QueueStore {
     private final long segmentBytes;
     private final ByteBuffer buffer;
     private final SegmentList segments = new SegmentList();
-    private final SparseSegments sparse;
+    private final SegmentCompactor sparse;
     private final UnsyncedSegments unsynced;
     private @Nullable RecordWriter writer;
     private boolean directoryExists;
@@ -59,9 +59,18 @@ public final class QueueStore {
             long owner,
             long seed,
             long segmentBytes,
-            Preallocation.Use mode, int maxUnsyncedSegments,
+            Preallocation.Mode mode,
+            int maxUnsyncedSegments,
             ByteBuffer buffer) {
-        this(new SegmentFiles(disk, IDLE_FILES), directory, owner, seed, segmentBytes, mode, maxUnsyncedSegments, buffer);
+        this(
+                new SegmentFiles(disk, MAX_IDLE_FILES),
+                directory,
+                owner,
+                seed,
+                segmentBytes,
+                mode,
+                maxUnsyncedSegments,
+                buffer);
     }
 
     /**
@@ -76,7 +85,8 @@ public final class QueueStore {
             long owner,
             long seed,
             long segmentBytes,
-            Preallocation.Use mode, int maxUnsyncedSegments,
+            Preallocation.Mode mode,
+            int maxUnsyncedSegments,
             ByteBuffer buffer) {
         this.files = files;
         this.disk = files.disk();
@@ -85,15 +95,15 @@ public final class QueueStore {
         this.seed = seed;
         this.segmentBytes = segmentBytes;
         this.preallocation = new Preallocation(segmentBytes, mode);
-        this.sparse = new SparseSegments(files, directory, segmentBytes, segments);
+        this.sparse = new SegmentCompactor(files, directory, segmentBytes, segments);
         this.unsynced = new UnsyncedSegments(maxUnsyncedSegments);
         this.buffer = buffer;
     }
 
     /** Opens the listed segments, truncates them to their listed lengths and deletes all others. */
-    public void restore(List<Listed> listed) throws IOException {
+    public void restore(List<ListedSegment> listed) throws IOException {
         deleteOthers(listed);
-        for (Listed entry : listed) {
+        for (ListedSegment entry : listed) {
             QueueSegment segment = QueueSegment.open(files, directory, entry.first, entry.copy, owner);
             adopt(segment);
             segment.setLive(entry.live);
@@ -103,7 +113,7 @@ public final class QueueStore {
                         segment.path, size, "the file ends here, but the checkpoint lists " + entry.length + " bytes");
             }
             if (size > entry.length) {
-                cutFile(segment, entry.length);
+                truncateFile(segment, entry.length);
             }
             if (entry.sealed && !segment.readFooter(entry.length)) {
                 throw missingFooter(segment, entry.length);
@@ -121,7 +131,7 @@ public final class QueueStore {
     }
 
     /** Truncates and syncs a file. An unsynced file would have to stay open. */
-    private static void cutFile(QueueSegment segment, long length) throws IOException {
+    private static void truncateFile(QueueSegment segment, long length) throws IOException {
         segment.file.truncate(length);
         StorageFailures.force(segment.file, segment.path);
     }
@@ -146,7 +156,9 @@ public final class QueueStore {
     private void recover(QueueSegment segment, boolean isLast, boolean fsyncMayHaveFailed) throws IOException {
         if (!segments.isEmpty() && segment.header.base() != nextBase) {
             throw new CorruptionException(
-                    segment.path, 0, "the segment starts at position " + segment.header.base() + ", expected " + nextBase);
+                    segment.path,
+                    0,
+                    "the segment starts at position " + segment.header.base() + ", expected " + nextBase);
         }
         adopt(segment);
         if (!readFooter(segment, isLast)) {
@@ -174,7 +186,7 @@ public final class QueueStore {
         if (!mayBeTorn && segment.readFooter(segment.file.size())) {
             return true;
         }
-        long end = segment.wholeEnd();
+        long end = segment.completeLength();
         if (end >= 0) {
             segment.file.truncate(end);
         }
@@ -192,29 +204,29 @@ public final class QueueStore {
                 buffer, segment.header.seed(), segment.file, segment.header.base(), tail.offset(), tail.crc());
         flushed = segment.header.base() + tail.offset();
         lastSequence = segment.last;
-        preallocation.begin(tail.offset());
+        preallocation.reset(tail.offset());
     }
 
     /** Returns whether {@link #startPreallocation} has work. */
-    public boolean wantsRoom() {
+    public boolean needsPreallocation() {
         RecordWriter out = writer;
-        return out != null && preallocation.isWanted(out.offset());
+        return out != null && preallocation.isNeeded(out.offset());
     }
 
     /** Returns the next range to preallocate in the active segment, or null. */
-    public Preallocation.@Nullable Room startRoom() {
+    public Preallocation.@Nullable Extent startPreallocation() {
         RecordWriter out = writer;
         return out == null ? null : preallocation.start(current(), out.offset());
     }
 
-    public void finish(Preallocation.Room extent) throws IOException {
+    public void finish(Preallocation.Extent extent) throws IOException {
         preallocation.finish(extent);
     }
 
     /** Returns whether a write of the given size must wait for a preallocation in progress. */
     public boolean mustWait(long bytes) {
         RecordWriter out = writer;
-        return out != null && preallocation.isBeingMade(out.offset(), bytes);
+        return out != null && preallocation.overlapsAllocation(out.offset(), bytes);
     }
 
     private void advancePast(QueueSegment segment) {
@@ -226,8 +238,8 @@ public final class QueueStore {
         }
     }
 
-    private void deleteOthers(List<Listed> listed) throws IOException {
-        Set<String> needed = listed.stream().map(Listed::name).collect(Collectors.toSet());
+    private void deleteOthers(List<ListedSegment> listed) throws IOException {
+        Set<String> needed = listed.stream().map(ListedSegment::name).collect(Collectors.toSet());
         boolean deleted = false;
         for (String name : disk.list(directory)) {
             if (!needed.contains(name) && Segments.isNumbered(name)) {
@@ -244,7 +256,7 @@ public final class QueueStore {
         return segments.all();
     }
 
-    public SparseSegments sparse() {
+    public SegmentCompactor sparse() {
         return sparse;
     }
 
@@ -269,7 +281,7 @@ public final class QueueStore {
             out = roll(sequence);
         }
         QueueSegment current = current();
-        current.noteElement(sequence, out.offset(), body.length);
+        current.addElement(sequence, out.offset(), body.length);
         current.addLive();
         out.add(Records.ELEMENT, 0, sequence, time, flushed, body);
         lastSequence = sequence;
@@ -400,7 +412,8 @@ public final class QueueStore {
             if (elements > 0) {
                 released += elements;
                 if (segment.release(elements) < 0) {
-                    throw new CorruptionException(segment.path, 0, "more elements were released than the segment holds");
+                    throw new CorruptionException(
+                            segment.path, 0, "more elements were released than the segment holds");
                 }
             }
         }
@@ -445,7 +458,7 @@ public final class QueueStore {
             disk.delete(segment.path);
         }
         if (mark.tail != null) {
-            cutFile(current(), mark.tail.length());
+            truncateFile(current(), mark.tail.length());
         }
         if (!added.isEmpty()) {
             StorageFailures.forceDirectory(disk, directory);
@@ -453,15 +466,16 @@ public final class QueueStore {
     }
 
     /** Durably removes the elements from the given sequence onwards. */
-    public void cut(long fromSequence) throws IOException {
+    public void truncate(long fromSequence) throws IOException {
         buffer.clear();
         perform(unsynced.all());
         int keptCount =
                 (int) segments().stream().filter(s -> s.first() < fromSequence).count();
         QueueSegment old = keptCount == 0 ? null : segments().get(keptCount - 1);
-        CutSegment kept = old == null || (old.sealed && old.last < fromSequence)
+        TruncatedSegment kept = old == null || (old.sealed && old.last < fromSequence)
                 ? null
-                : CutSegment.read(old, fromSequence); // read first: it may be corrupt, and nothing has been deleted yet
+                : TruncatedSegment.read(
+                        old, fromSequence); // read first: it may be corrupt, and nothing has been deleted yet
         while (segments().size() > keptCount) {
             delete(current()); // newest first, and before truncating: only the last segment may lack a footer
         }
@@ -471,7 +485,7 @@ public final class QueueStore {
         } else if (kept == null) {
             advancePast(old);
         } else {
-            kept.cut();
+            kept.truncateFile();
             segments.replace(List.of(old), kept.segment());
             resumeAppending(kept.segment(), kept.tail());
             advancePast(kept.segment());
@@ -501,7 +515,7 @@ public final class QueueStore {
         RecordWriter out = writer;
         if (out != null) {
             write();
-            dirty |= preallocation.cut(current(), out.offset());
+            dirty |= preallocation.trim(current(), out.offset());
             force();
         }
     }
@@ -528,7 +542,7 @@ public final class QueueStore {
         if (out != null) {
             write();
             QueueSegment full = current();
-            dirty |= preallocation.cut(full, out.offset());
+            dirty |= preallocation.trim(full, out.offset());
             out.add(Records.FOOTER, 0, lastSequence, 0, flushed, full.footer(out.offset()));
             out.drain();
             full.length = out.offset();
@@ -537,7 +551,7 @@ public final class QueueStore {
             writer = null;
             dirty = false;
             unsynced.add(full);
-            if (unsynced.isMuchTooLong()) {
+            if (unsynced.isBacklogged()) {
                 perform(unsynced.surplus());
             }
         }
@@ -565,7 +579,7 @@ public final class QueueStore {
         if (unsynced.isEmpty()) {
             flushed = next.header.base() + SegmentHeader.BYTES;
         }
-        preallocation.begin(SegmentHeader.BYTES);
+        preallocation.reset(SegmentHeader.BYTES);
         RecordWriter newWriter = new RecordWriter(buffer, seed, next.file, next.header.base(), SegmentHeader.BYTES, 0);
         writer = newWriter;
         return newWriter;

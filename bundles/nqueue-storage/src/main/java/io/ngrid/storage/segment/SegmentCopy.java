@@ -37,7 +37,7 @@ public final class SegmentCopy {
                 first.first(),
                 first.header.base(),
                 last.end() - first.header.base());
-        String temporary = Segments.path(directory, Segments.name(first.first(), QueueSegment.UNFINISHED));
+        String temporary = Segments.path(directory, Segments.name(first.first(), QueueSegment.TEMP_SUFFIX));
         String path = Segments.path(directory, QueueSegment.name(first.first(), number));
         disk.delete(temporary);
         DiskFile file = disk.open(temporary, true);
@@ -74,7 +74,7 @@ public final class SegmentCopy {
             from.range(next, PAGE_BYTES, StoredElement::new, page);
             for (StoredElement element : page) {
                 if (isLive.test(element.sequence())) {
-                    to.noteElement(element.sequence(), out.offset(), element.body().length);
+                    to.addElement(element.sequence(), out.offset(), element.body().length);
                     out.add(Records.ELEMENT, 0, element.sequence(), element.time(), to.header.base(), element.body());
                 }
             }

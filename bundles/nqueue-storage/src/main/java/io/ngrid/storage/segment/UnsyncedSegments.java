@@ -59,7 +59,7 @@ public final class UnsyncedSegments {
         return segments.size() > maxUnsynced;
     }
 
-    boolean isMuchTooLong() {
+    boolean isBacklogged() {
         return segments.size() > maxUnsynced + MAX_BACKLOG;
     }
 

@@ -6,7 +6,7 @@
  *   <li>{@link SegmentFiles} limits their open file descriptors.
  *   <li>{@link Preallocation} zero-fills space ahead of the records.
  *   <li>{@link UnsyncedSegments} tracks the sealed segments that still need an fsync.
- *   <li>{@link SparseSegments} compacts segments with few live elements, using {@link SegmentCopy}.
+ *   <li>{@link SegmentCompactor} compacts segments with few live elements, using {@link SegmentCopy}.
  *   <li>{@link QueueRecovery} truncates a torn tail and reports corruption.
  *   <li>{@link ListedElements} streams the elements of a checkpointed segment.
  * </ul>

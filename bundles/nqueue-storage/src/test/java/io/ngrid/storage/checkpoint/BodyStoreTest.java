@@ -3,7 +3,7 @@ package io.ngrid.storage.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Timeouts;
 import java.io.IOException;
@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 /** Nobody waits for a checkpoint that lets go of many bodies [C2]. */
 class BodyStoreTest {
     private static final long QUEUE = 1;
-    private static final int MANY = 3 * BodyStore.RELEASED_AT_ONCE;
+    private static final int MANY = 3 * BodyStore.RELEASE_BATCH_SIZE;
     private static final Duration SOON = Timeouts.HANG;
 
-    private final BodyStore store = new BodyStore(new MemoryDisk(1), "bodies", 7, 1 << 20, new Pins());
+    private final BodyStore store = new BodyStore(new MemoryDisk(1), "bodies", 7, 1 << 20, new PinnedFiles());
     private final ExecutorService other = Executors.newSingleThreadExecutor();
 
     @AfterEach
@@ -56,10 +56,10 @@ class BodyStoreTest {
         return (FrozenBounds) store.freeze(index, 1, index);
     }
 
-    private static long live(Map<Long, List<Listed>> listed) {
+    private static long live(Map<Long, List<ListedSegment>> listed) {
         return listed.values().stream()
                 .flatMap(List::stream)
-                .mapToLong(Listed::live)
+                .mapToLong(ListedSegment::live)
                 .sum();
     }
 
@@ -69,7 +69,7 @@ class BodyStoreTest {
         synchronized (store) { // as while puts and releases are under way
             CompletableFuture<Void> told = CompletableFuture.runAsync(
                     () -> {
-                        assertThat(store.memoryBytes()).isGreaterThan(10 * WaitingBodies.OVERHEAD);
+                        assertThat(store.memoryBytes()).isGreaterThan(10 * PendingBodies.OVERHEAD);
                         assertThat(store.read(QUEUE, 3)).isEqualTo(body(3));
                         assertThat(store.inMemory(QUEUE, 3)).isTrue();
                     },
@@ -82,10 +82,10 @@ class BodyStoreTest {
     void whatACheckpointHasOnDiskGoesFromMemoryWithoutTheLock() throws IOException {
         put(1, MANY);
         FrozenBounds instant = freeze(1);
-        Map<Long, List<Listed>> listed = store.write(instant, queue -> sequence -> true);
+        Map<Long, List<ListedSegment>> listed = store.write(instant, queue -> sequence -> true);
         CompletableFuture<Void> published;
         synchronized (store) {
-            published = CompletableFuture.runAsync(() -> store.published(instant, listed), other);
+            published = CompletableFuture.runAsync(() -> store.onPublished(instant, listed), other);
             await().atMost(SOON).until(() -> store.memoryBytes() == 0);
             assertThat(store.read(QUEUE, 3)).isEqualTo(body(3));
         }
@@ -101,15 +101,15 @@ class BodyStoreTest {
         release(1, MANY);
         assertThat(inMemory(1, MANY)).isEqualTo(MANY);
         for (int round = 1; round <= 2; round++) {
-            assertThat(store.releasePutOff(instant)).isTrue();
-            long gone = round * BodyStore.RELEASED_AT_ONCE;
+            assertThat(store.releaseDeferredBatch(instant)).isTrue();
+            long gone = round * BodyStore.RELEASE_BATCH_SIZE;
             assertThat(inMemory(1, gone)).isZero();
             assertThat(inMemory(gone + 1, MANY)).isEqualTo(MANY - gone);
         }
         release(MANY + 1, MANY + 1); // behind those that are still put off
         assertThat(store.inMemory(QUEUE, MANY + 1)).isTrue();
-        assertThat(store.releasePutOff(instant)).isTrue();
-        assertThat(store.releasePutOff(instant)).isFalse();
+        assertThat(store.releaseDeferredBatch(instant)).isTrue();
+        assertThat(store.releaseDeferredBatch(instant)).isFalse();
         assertThat(inMemory(1, MANY + 1)).isZero();
         assertThat(store.memoryBytes()).isZero();
     }
@@ -122,7 +122,7 @@ class BodyStoreTest {
         release(5, 15);
         assertThat(inMemory(1, 10)).isEqualTo(10);
         assertThat(inMemory(11, 15)).isZero();
-        assertThat(store.releasePutOff(instant)).isFalse();
+        assertThat(store.releaseDeferredBatch(instant)).isFalse();
         assertThat(inMemory(1, 20)).isEqualTo(inMemory(1, 4) + inMemory(16, 20)).isEqualTo(9);
     }
 
@@ -132,9 +132,9 @@ class BodyStoreTest {
         FrozenBounds instant = freeze(1);
         assertThat(live(store.write(instant, queue -> sequence -> true))).isEqualTo(MANY + 5);
         release(1, MANY);
-        assertThat(store.releasePutOff(instant)).isTrue();
+        assertThat(store.releaseDeferredBatch(instant)).isTrue();
         FrozenBounds next = freeze(2);
-        assertThat(store.releasePutOff(instant))
+        assertThat(store.releaseDeferredBatch(instant))
                 .as("it is not the open one any more")
                 .isFalse();
         assertThat(live(store.write(next, queue -> sequence -> sequence > MANY)))
@@ -150,9 +150,9 @@ class BodyStoreTest {
             put(last + 1, last + MANY);
             last += MANY;
             FrozenBounds instant = freeze(round);
-            Map<Long, List<Listed>> listed = store.write(instant, queue -> sequence -> true);
+            Map<Long, List<ListedSegment>> listed = store.write(instant, queue -> sequence -> true);
             CompletableFuture<Void> published =
-                    CompletableFuture.runAsync(() -> store.published(instant, listed), other);
+                    CompletableFuture.runAsync(() -> store.onPublished(instant, listed), other);
             for (int i = 0; i < MANY; i++) {
                 store.put(QUEUE, ++last, body(last));
                 release(first, first++);

@@ -7,7 +7,7 @@ import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.ShortageException;
 import io.ngrid.spi.storage.StorageException;
 import io.ngrid.spi.storage.UnfinishedException;
-import io.ngrid.storage.segment.QueueStore.Listed;
+import io.ngrid.storage.segment.QueueStore.ListedSegment;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
 import java.io.IOException;
@@ -34,10 +34,10 @@ class ManyQueuesTest {
         open(disk, Map.of());
     }
 
-    private void open(MemoryDisk on, Map<Long, List<Listed>> listed) throws IOException {
+    private void open(MemoryDisk on, Map<Long, List<ListedSegment>> listed) throws IOException {
         disk = on;
         disk.descriptors(DESCRIPTORS);
-        store = new BodyStore(disk, "bodies", 7, SEGMENT_BYTES, new Pins());
+        store = new BodyStore(disk, "bodies", 7, SEGMENT_BYTES, new PinnedFiles());
         store.restore(listed);
     }
 
@@ -65,10 +65,10 @@ class ManyQueuesTest {
         return (FrozenBounds) store.freeze(++index, 1, index);
     }
 
-    private Map<Long, List<Listed>> checkpoint() throws IOException {
+    private Map<Long, List<ListedSegment>> checkpoint() throws IOException {
         FrozenBounds instant = freeze();
-        Map<Long, List<Listed>> listed = store.write(instant, queue -> sequence -> true);
-        store.published(instant, listed);
+        Map<Long, List<ListedSegment>> listed = store.write(instant, queue -> sequence -> true);
+        store.onPublished(instant, listed);
         return listed;
     }
 
@@ -77,7 +77,7 @@ class ManyQueuesTest {
         put(QUEUES, 1, 1);
         checkpoint();
         put(QUEUES, 2, 5);
-        Map<Long, List<Listed>> listed = checkpoint();
+        Map<Long, List<ListedSegment>> listed = checkpoint();
         assertHolds(QUEUES, 1, 5);
 
         open(disk.crash(Loss.ALL), listed);
@@ -94,7 +94,7 @@ class ManyQueuesTest {
     @Test
     void aLongBacklogIsWrittenReadAndRecovered() throws IOException {
         put(1, 1, 1_000);
-        Map<Long, List<Listed>> listed = checkpoint();
+        Map<Long, List<ListedSegment>> listed = checkpoint();
         assertThat(disk.files()).hasSizeGreaterThan(QUEUES);
 
         open(disk.crash(Loss.ALL), listed);
@@ -106,7 +106,7 @@ class ManyQueuesTest {
     @Test
     void recoveryCutsEveryQueueThatAnUnfinishedCheckpointExtended() throws IOException {
         put(QUEUES, 1, 1);
-        Map<Long, List<Listed>> listed = checkpoint();
+        Map<Long, List<ListedSegment>> listed = checkpoint();
         long used = disk.usedBytes();
         put(QUEUES, 2, 2);
         checkpoint();
@@ -139,7 +139,7 @@ class ManyQueuesTest {
             disk = new MemoryDisk(nth);
             create();
             put(3, 1, 2);
-            Map<Long, List<Listed>> before = checkpoint();
+            Map<Long, List<ListedSegment>> before = checkpoint();
             put(3, 3, 9);
             disk.planShortage(Shortage.SYSTEM_FILES, nth, Integer.MAX_VALUE);
             try {
@@ -152,8 +152,9 @@ class ManyQueuesTest {
             MemoryDisk interrupted = disk.copy();
             store.release(1, 1, 7);
             put(3, 10, 10);
-            Map<Long, List<Listed>> after = checkpoint();
-            assertThat(after.get(1L).stream().mapToLong(Listed::live).sum()).isEqualTo(3);
+            Map<Long, List<ListedSegment>> after = checkpoint();
+            assertThat(after.get(1L).stream().mapToLong(ListedSegment::live).sum())
+                    .isEqualTo(3);
             store.closeFiles();
             assertThat(disk.openDescriptors()).as("operation %s", nth).isZero();
 
@@ -191,7 +192,7 @@ class ManyQueuesTest {
     @Test
     void aRecoveryThatFailsLeavesNoFileOpen() throws IOException {
         put(2, 1, 5);
-        Map<Long, List<Listed>> listed = checkpoint();
+        Map<Long, List<ListedSegment>> listed = checkpoint();
         store.closeFiles();
         boolean struck = true;
         for (int nth = 1; struck; nth++) {

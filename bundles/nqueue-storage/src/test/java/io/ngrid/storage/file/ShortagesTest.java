@@ -27,7 +27,7 @@ class ShortagesTest {
     void aShortageNamesTheFileTheCauseAndTheRemedy() {
         IOException error = new FileSystemException("f", null, "Too many open files");
 
-        IOException classified = new Shortages(root).ofOpen(error, root.resolve("f"));
+        IOException classified = new ShortageClassifier(root).ofOpen(error, root.resolve("f"));
 
         assertThat(Shortage.of(classified)).isEqualTo(Shortage.PROCESS_FILES);
         assertThat(classified)
@@ -38,7 +38,7 @@ class ShortagesTest {
 
     @Test
     void noSpaceBesideFreeBlocksMeansInodesOnlyWhenAFileIsCreated() {
-        Shortages shortages = new Shortages(root);
+        ShortageClassifier shortages = new ShortageClassifier(root);
         IOException error = new IOException("No space left on device");
 
         assertThat(Shortage.of(shortages.ofOpen(error, root))).isEqualTo(Shortage.INODES);
@@ -47,7 +47,7 @@ class ShortagesTest {
 
     @Test
     void otherErrorsStayAsTheyAre() {
-        Shortages shortages = new Shortages(root);
+        ShortageClassifier shortages = new ShortageClassifier(root);
         for (IOException error : List.of(
                 new IOException("Input/output error"), new NoSuchFileException("f"), new AccessDeniedException("f"))) {
             assertThat(shortages.classify(error, root)).isSameAs(error);
@@ -59,7 +59,7 @@ class ShortagesTest {
     @Test
     void onlyAShortageMayBeRetried() {
         MemoryDisk disk = new MemoryDisk(1);
-        IOException shortage = new Shortages(root).classify(new IOException("Disk quota exceeded"), root);
+        IOException shortage = new ShortageClassifier(root).classify(new IOException("Disk quota exceeded"), root);
 
         assertThat(StorageFailures.of(disk, "write", shortage)).isInstanceOf(UnfinishedException.class);
         assertThat(StorageFailures.of(disk, "write", new IOException("Input/output error")))
@@ -70,7 +70,7 @@ class ShortagesTest {
     void anFsyncThatFailsForLackOfSpaceIsFatal() throws IOException {
         MemoryDisk disk = new MemoryDisk(1);
         disk.onForce(path -> {
-            throw new Shortages(root).classify(new IOException("No space left on device"), root);
+            throw new ShortageClassifier(root).classify(new IOException("No space left on device"), root);
         });
         try (DiskFile file = disk.open("f", true)) {
             for (ThrowingCallable fsync : List.<ThrowingCallable>of(

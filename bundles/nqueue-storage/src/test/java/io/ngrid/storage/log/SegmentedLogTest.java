@@ -128,7 +128,7 @@ public class SegmentedLogTest {
         model.log.flush(model.now);
         assertThat(model.log.firstIndex()).isEqualTo(1);
 
-        model.log.save(true);
+        model.log.setLowSpace(true);
         model.log.compact(model.lastIndex(), all);
         model.log.flush(model.now);
         assertThat(model.log.diskBytes()).isEqualTo(LogModel.SEGMENT);
@@ -142,7 +142,7 @@ public class SegmentedLogTest {
         assertThat(model.log.diskBytes()).isLessThanOrEqualTo(3 * model.log.nextSegmentBytes());
         model.append(20_000);
         model.flush();
-        model.log.save(false);
+        model.log.setLowSpace(false);
         model.append(300);
         model.flush();
         disk = disk.crash(Loss.ALL);

@@ -13,7 +13,7 @@ class ReserveTest {
     private final MemoryDisk disk = new MemoryDisk(1);
 
     private Reserve build(Reserve reserve, long bytes) throws IOException {
-        for (int step = 0; !reserve.build(bytes); step++) {
+        for (int step = 0; !reserve.allocate(bytes); step++) {
             assertThat(step).isLessThan(100);
         }
         return reserve;
@@ -41,8 +41,8 @@ class ReserveTest {
         disk.capacity(4 * MIB);
         build(reserve, 10 * MIB);
         assertThat(held()).isGreaterThanOrEqualTo(3 * MIB);
-        assertThat(reserve.give()).isTrue();
-        assertThat(reserve.isGiven()).isTrue();
+        assertThat(reserve.release()).isTrue();
+        assertThat(reserve.isReleased()).isTrue();
         assertThat(disk.files()).doesNotContain(Reserve.FILE);
     }
 }

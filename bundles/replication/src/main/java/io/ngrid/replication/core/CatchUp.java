@@ -35,7 +35,7 @@ final class CatchUp {
      * Sends a fetch listing the last position of each epoch in this log. The list stops at the commit index, because
      * committed entries are never truncated.
      */
-    void ask(NodeId from, long fetch, Effects out) {
+    void sendFetch(NodeId from, long fetch, Effects out) {
         List<LogPosition> ends = new ArrayList<>();
         long floor = Math.max(local.commitment.index(), log.firstIndex() - 1);
         long index = log.last().index();
@@ -49,7 +49,7 @@ final class CatchUp {
         out.send(from, new LogFetch(fetch, local.options.maxFetchBytes(), ends));
     }
 
-    void answer(Member to, LogFetch fetch, long epoch, Effects out) {
+    void onFetch(Member to, LogFetch fetch, long epoch, Effects out) {
         LogPosition common = findCommonPosition(fetch.ends());
         List<LogEntry> entries =
                 common == null ? List.of() : entriesAfter(common, Math.min(fetch.maxBytes(), MAX_RESPONSE_BYTES));
@@ -108,18 +108,18 @@ final class CatchUp {
     }
 
     /** Reports a rejected fetch immediately, and an accepted one once its entries are durable. */
-    void taken(LogEntries fetched, boolean accepted, Effects out) {
+    void onFetched(LogEntries fetched, boolean accepted, Effects out) {
         number = fetched.number();
         ticket = accepted ? log.ticket() : 0;
         if (!accepted) {
-            out.tell(new ReplicationEffect.FetchEnded(number, false));
+            out.emit(new ReplicationEffect.FetchEnded(number, false));
         }
     }
 
-    void flushed(long upTo, Effects out) {
+    void onFlushed(long upTo, Effects out) {
         if (ticket > 0 && upTo >= ticket) {
             ticket = 0;
-            out.tell(new ReplicationEffect.FetchEnded(number, true));
+            out.emit(new ReplicationEffect.FetchEnded(number, true));
         }
     }
 }

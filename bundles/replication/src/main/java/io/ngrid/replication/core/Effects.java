@@ -29,7 +29,7 @@ final class Effects {
         messages.add(new ReplicationEffect.Send(to, message));
     }
 
-    void tell(ReplicationEffect effect) {
+    void emit(ReplicationEffect effect) {
         notifications.add(effect);
     }
 

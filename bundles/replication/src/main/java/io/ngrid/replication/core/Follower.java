@@ -21,7 +21,7 @@ final class Follower {
      * With a replication quorum of up to this size, a follower can derive the commit index from its own flushed index
      * and the leader's [R5].
      */
-    static final int DISKS = 2;
+    static final int LOCAL_COMMIT_QUORUM = 2;
 
     private final LocalLog local;
     private final LogTail log;
@@ -52,8 +52,8 @@ final class Follower {
         leader = newLeader;
     }
 
-    void requested(Member from, ReplicationRequest request, Effects out, long nowNanos) {
-        RequestShape.check(request);
+    void onRequest(Member from, ReplicationRequest request, Effects out, long nowNanos) {
+        RequestValidator.check(request);
         follow(from.node());
         requester = from;
         if (!matches(request.previous())) {
@@ -74,7 +74,7 @@ final class Follower {
         }
         verified = Math.max(
                 verified, request.previous().index() + request.entries().size());
-        local.commitment.raise(Math.min(request.commitIndex(), verified), out);
+        local.commitment.advance(Math.min(request.commitIndex(), verified), out);
         if (missing.isEmpty()) {
             ack(from, out); // a probe or a retransmission: the previous ack may have been lost
         }
@@ -86,8 +86,8 @@ final class Follower {
      *
      * @return whether the log now ends at the same position as the sender's
      */
-    boolean takeOver(LogEntries fetched, Effects out, long nowNanos) {
-        RequestShape.check(fetched.epoch(), fetched.previous(), fetched.entries());
+    boolean adoptFetched(LogEntries fetched, Effects out, long nowNanos) {
+        RequestValidator.check(fetched.epoch(), fetched.previous(), fetched.entries());
         List<LogEntry> entries = fetched.entries();
         if (entries.isEmpty()
                 || !entries.get(entries.size() - 1).position().equals(fetched.last())
@@ -107,12 +107,12 @@ final class Follower {
     }
 
     /** Applies the leader's commit index, but only up to the index verified in this epoch [R1]. */
-    void commitHeard(long commitIndex, long releaseIndex, Effects out) {
-        local.commitment.raise(Math.min(commitIndex, verified), out);
+    void onCommitIndex(long commitIndex, long releaseIndex, Effects out) {
+        local.commitment.advance(Math.min(commitIndex, verified), out);
         local.commitment.release(Math.min(releaseIndex, durable()), out);
     }
 
-    void flushed(Effects out) {
+    void onFlushed(Effects out) {
         maybeCommit(out);
         Member to = requester;
         if (to != null && durable() > acked) {
@@ -121,7 +121,7 @@ final class Follower {
     }
 
     /** Handles the leader's notification that its own log is flushed up to an index. */
-    void leaderFlushed(Member from, ReplicationAck ack, Effects out) {
+    void onLeaderFlushed(Member from, ReplicationAck ack, Effects out) {
         if (from.equals(requester)
                 && ack.accepted()
                 && ack.epoch() == epoch
@@ -134,11 +134,12 @@ final class Follower {
     /** [R2] An entry of this epoch that both nodes have flushed is committed, along with all earlier entries. */
     private void maybeCommit(Effects out) {
         long flushedOnBoth = Math.min(leaderFlushedIndex, durable());
-        boolean advanced = flushedOnBoth > answerable && flushedOnBoth >= log.firstIndex(); // compacted entries were acknowledged long ago
+        boolean advanced = flushedOnBoth > answerable
+                && flushedOnBoth >= log.firstIndex(); // compacted entries were acknowledged long ago
         if (advanced && log.epochAt(flushedOnBoth) == epoch && formsQuorumWithLeader()) {
             answerable = flushedOnBoth;
-            local.commitment.raise(flushedOnBoth, out);
-            out.tell(new ReplicationEffect.Answerable(flushedOnBoth));
+            local.commitment.advance(flushedOnBoth, out);
+            out.emit(new ReplicationEffect.Answerable(flushedOnBoth));
         }
     }
 
@@ -147,7 +148,7 @@ final class Follower {
         Configuration current = local.configuration();
         return requester != null
                 && !current.isJoint()
-                && current.quorums().replication() <= DISKS
+                && current.quorums().replication() <= LOCAL_COMMIT_QUORUM
                 && current.isVoter(local.self)
                 && current.isVoter(requester);
     }
@@ -185,8 +186,8 @@ final class Follower {
         }
         long committed = local.commitment.index();
         if (previousIndex <= committed) {
-            throw new LostEntriesException("the leader of epoch " + epoch + " has a conflicting entry at " + previousIndex
-                    + ", at or below the commit index " + committed);
+            throw new LostEntriesException("the leader of epoch " + epoch + " has a conflicting entry at "
+                    + previousIndex + ", at or below the commit index " + committed);
         }
         return log.firstOfEpoch(Math.max(committed + 1, log.firstIndex()), previousIndex);
     }

@@ -35,7 +35,9 @@ import org.slf4j.LoggerFactory;
 public final class FormationCore implements Formation {
     private static final Logger LOG = LoggerFactory.getLogger(FormationCore.class);
 
-    private record Exclusion(Member by, String reason) {} private final FormationOptions options;
+    private record Exclusion(Member by, String reason) {}
+
+    private final FormationOptions options;
     private final Member self;
     private final RandomGenerator random;
     private final PeerList list;
@@ -114,7 +116,9 @@ public final class FormationCore implements Formation {
 
     @Override
     public String reason() {
-        if (exclusion != null) { return exclusion.reason; }
+        if (exclusion != null) {
+            return exclusion.reason;
+        }
         return entry != null ? "" : new FormationReason(self, options.replicationQuorum(), list, peers).text();
     }
 
@@ -126,7 +130,7 @@ public final class FormationCore implements Formation {
         if (peerEntry != null && entry == null) {
             adoptOrExclude(from, notice, FormationEntry.read(peerEntry), out);
         } else if (peerEntry == null) {
-            peers.noticed(from, notice);
+            peers.onNotice(from, notice);
             if (entry != null) {
                 send(from, out); // the sender is still forming and needs the entry
             }
@@ -147,7 +151,8 @@ public final class FormationCore implements Formation {
                 ? "cluster " + formed.cluster() + " was formed without " + self.node() + ", by " + formed.voters()
                 : "cluster " + formed.cluster() + " was formed with storage " + named.storage() + " of " + self.node()
                         + ", this one is " + self.storage();
-        exclusion = new Exclusion(from, reason); out.add(new FormationEffect.Excluded(reason));
+        exclusion = new Exclusion(from, reason);
+        out.add(new FormationEffect.Excluded(reason));
     }
 
     /**

@@ -25,7 +25,7 @@ final class FormationPeers {
         }
     }
 
-    void noticed(Member member, FormationNotice notice) {
+    void onNotice(Member member, FormationNotice notice) {
         Connection connection = of(member);
         if (connection != null) {
             connection.notice = notice;

@@ -39,7 +39,7 @@ final class Leader {
     private List<Tally> tallies = List.of();
 
     private final PendingReads reads = new PendingReads();
-    private final Thrift selector;
+    private final EagerFollowerSelector selector;
     private long answerable;
 
     /** The highest flushed index announced to a follower, which may acknowledge writes up to it. */
@@ -60,7 +60,7 @@ final class Leader {
         this.log = local.tail;
         this.epoch = lead.epoch();
         this.noOpIndex = log.last().index() + 1;
-        this.selector = new Thrift(nowNanos);
+        this.selector = new EagerFollowerSelector(nowNanos);
         if (log.last().epoch() >= epoch) {
             throw new IllegalStateException("asked to lead epoch " + epoch + " with a log that ends at " + log.last());
         }
@@ -70,13 +70,13 @@ final class Leader {
         updateFollowers(connected, noOpIndex, nowNanos);
     }
 
-    void proposed(List<Proposal> proposals, Collection<Member> connected, Effects out, long nowNanos) {
+    void onProposed(List<Proposal> proposals, Collection<Member> connected, Effects out, long nowNanos) {
         if (!proposals.isEmpty() && append(proposals, out, nowNanos)) {
             updateFollowers(connected, log.last().index() + 1, nowNanos);
         }
     }
 
-    void connected(Member peer) {
+    void onConnected(Member peer) {
         if (admitsLearners()) {
             addFollower(peer, log.last().index() + 1, false);
         }
@@ -86,37 +86,37 @@ final class Leader {
         }
     }
 
-    void disconnected(Member peer) {
+    void onDisconnected(Member peer) {
         Progress follower = followers.get(peer);
         if (follower != null) {
             follower.disconnected();
         }
     }
 
-    void acked(Member from, ReplicationAck ack, Effects out, long nowNanos) {
+    void onAck(Member from, ReplicationAck ack, Effects out, long nowNanos) {
         Progress follower = followers.get(from);
         if (follower == null || ack.epoch() != epoch || !ack.storage().equals(from.storage())) {
             return; // [R1]
         }
         if (ack.accepted()) {
-            follower.accepted(ack.index(), out, nowNanos);
-            follower.knows(ack.requestIndex());
+            follower.onAccepted(ack.index(), out, nowNanos);
+            follower.updateKnownIndex(ack.requestIndex());
         } else {
-            follower.rejected(ack.requestIndex(), ack.index(), out);
+            follower.onRejected(ack.requestIndex(), ack.index(), out);
         }
     }
 
-    void snapshotPinned(Member to, long index) {
+    void onSnapshotPinned(Member to, long index) {
         Progress follower = followers.get(to);
         if (follower != null) {
             follower.pinned(index);
         }
     }
 
-    void snapshotMoved(Member to, long bytes, long nowNanos) {
+    void onSnapshotProgress(Member to, long bytes, long nowNanos) {
         Progress follower = followers.get(to);
         if (follower != null) {
-            follower.snapshotMoved(bytes, nowNanos);
+            follower.onSnapshotProgress(bytes, nowNanos);
         }
     }
 
@@ -129,10 +129,10 @@ final class Leader {
         return index;
     }
 
-    void echoed(Member from, long round) {
+    void onHeartbeatEcho(Member from, long round) {
         Progress follower = followers.get(from);
         if (follower != null) {
-            follower.echoed(round);
+            follower.onHeartbeatEcho(round);
         }
     }
 
@@ -141,24 +141,24 @@ final class Leader {
         return known != null && known.knownIndex() >= index;
     }
 
-    void callersMoved(Member node) {
+    void preferFollower(Member node) {
         selector.prefer(node);
     }
 
-    void diskShown(Member from, boolean weak) {
+    void onDiskStatus(Member from, boolean weak) {
         Progress follower = followers.get(from);
         if (follower != null) {
-            follower.diskShown(weak);
+            follower.onDiskStatus(weak);
         }
     }
 
-    void handOver(@Nullable NodeId voter, Effects out, long nowNanos) {
+    void transferLeadership(@Nullable NodeId voter, Effects out, long nowNanos) {
         transferTarget = voter;
         transferring = voter != null;
         resumeTime(out, nowNanos);
     }
 
-    void writesRefused(boolean refused, Effects out, long nowNanos) {
+    void setWritesRefused(boolean refused, Effects out, long nowNanos) {
         emptyEntryPending |= refusesWrites && !refused;
         refusesWrites = refused;
         resumeTime(out, nowNanos);
@@ -174,7 +174,7 @@ final class Leader {
         }
     }
 
-    void readRequested(long read, long round) {
+    void onReadRequested(long read, long round) {
         reads.add(read, round, servedIndex());
     }
 
@@ -189,16 +189,16 @@ final class Leader {
     void advance(Collection<Member> connected, Effects out, long nowNanos) {
         long committable = reachedBy(Quorums::commit, log.flushedIndex(), Progress::match);
         if (isCurrentEpoch(committable)) {
-            local.commitment.raise(committable, out); // [R2]
+            local.commitment.advance(committable, out); // [R2]
         }
         Configuration end = transferring ? null : resolveJointConfiguration(nowNanos);
         if (end != null) {
-            proposed(List.of(new Proposal(EntryKind.CONFIGURATION, end.encode())), connected, out, nowNanos);
+            onProposed(List.of(new Proposal(EntryKind.CONFIGURATION, end.encode())), connected, out, nowNanos);
         }
         long replicated = reachedBy(Quorums::replication, log.flushedIndex(), Progress::match);
         if (isCurrentEpoch(replicated) && replicated > answerable) {
             answerable = replicated;
-            out.tell(new ReplicationEffect.Answerable(replicated));
+            out.emit(new ReplicationEffect.Answerable(replicated));
         }
         long echoed = reachedBy(Quorums::commit, Long.MAX_VALUE, Progress::echoedRound);
         reads.confirm(echoed, servedIndex(), out); // [L1]
@@ -208,13 +208,13 @@ final class Leader {
                 replicated,
                 log.last().index(),
                 nowNanos);
-        if (local.configuration().quorums().replication() == Follower.DISKS) {
-            for (Progress follower : selector.chosen()) {
-                announcedFlushedIndex = Math.max(announcedFlushedIndex, follower.showOwnDisk(out));
+        if (local.configuration().quorums().replication() == Follower.LOCAL_COMMIT_QUORUM) {
+            for (Progress follower : selector.selected()) {
+                announcedFlushedIndex = Math.max(announcedFlushedIndex, follower.announceFlushedIndex(out));
             }
         }
         followers.values().forEach(follower -> {
-            follower.pump(local.commitment.index(), selector, out, nowNanos);
+            follower.sendPending(local.commitment.index(), selector, out, nowNanos);
             follower.observe(nowNanos);
         });
         local.commitment.release(releasable(), out);
@@ -222,7 +222,7 @@ final class Leader {
         Progress next = voter == null ? null : followers.get(voter);
         if (next != null && next.match() == log.last().index()) {
             transferTarget = null;
-            out.tell(new ReplicationEffect.CaughtUp(next.member().node()));
+            out.emit(new ReplicationEffect.CaughtUp(next.member().node()));
         }
     }
 
@@ -243,8 +243,11 @@ final class Leader {
         if (isSettledBy(tallies.get(0))) {
             return joint.settled();
         }
-        boolean proposedInThisEpoch = local.configurationIndex() > noOpIndex; // no other leader can have completed this change
-        return nowNanos >= revertDeadlineNanos() && (proposedInThisEpoch || isSettledBy(tallies.get(1))) ? joint.reverted() : null;
+        boolean proposedInThisEpoch =
+                local.configurationIndex() > noOpIndex; // no other leader can have completed this change
+        return nowNanos >= revertDeadlineNanos() && (proposedInThisEpoch || isSettledBy(tallies.get(1)))
+                ? joint.reverted()
+                : null;
     }
 
     /**
@@ -267,7 +270,7 @@ final class Leader {
     }
 
     long nextTickNanos() {
-        long next = Math.min(selector.patienceEndsNanos(), Math.min(tickDueNanos(), revertDeadlineNanos()));
+        long next = Math.min(selector.deadlineNanos(), Math.min(tickDueNanos(), revertDeadlineNanos()));
         for (Progress follower : followers.values()) {
             next = Math.min(next, follower.deadlineNanos());
         }
@@ -275,12 +278,12 @@ final class Leader {
     }
 
     /** Returns how many bytes may be proposed before a connected voter lags too far [R7]. */
-    long room() {
+    long proposalBudget() {
         long room = Long.MAX_VALUE;
         for (Progress follower : followers.values()) {
             if (local.configuration().voter(follower.member().node())
                     != null) { // includes a learner that replaces a voter's lost storage
-                room = Math.min(room, follower.room());
+                room = Math.min(room, follower.proposalBudget());
             }
         }
         return room;

@@ -14,8 +14,8 @@ final class LocalLog {
     final Member self;
     final ReplicationOptions options;
     final LogTail tail;
-    final Commitment commitment;
-    private final ConfigurationTrack configurations;
+    final CommitState commitment;
+    private final ConfigurationTracker configurations;
     private final LogClock clock;
     private long deadline = Long.MAX_VALUE;
 
@@ -27,8 +27,8 @@ final class LocalLog {
             throw new IllegalStateException(
                     "state is applied up to " + options.appliedIndex() + " but the log ends at " + tail.last());
         }
-        this.commitment = new Commitment(options.appliedIndex());
-        this.configurations = new ConfigurationTrack(options.configuration(), options.configurations());
+        this.commitment = new CommitState(options.appliedIndex());
+        this.configurations = new ConfigurationTracker(options.configuration(), options.configurations());
         this.clock = new LogClock(options.lastTime(), nowNanos);
     }
 
@@ -76,8 +76,8 @@ final class LocalLog {
     /** Truncates a tail that conflicts with the leader's log. The replacement is appended in the same step [R3]. */
     void truncate(long fromIndex, Effects out) {
         if (fromIndex <= commitment.index()) {
-            throw new LostEntriesException(
-                    "asked to truncate the log from " + fromIndex + ", at or below the commit index " + commitment.index());
+            throw new LostEntriesException("asked to truncate the log from " + fromIndex
+                    + ", at or below the commit index " + commitment.index());
         }
         boolean changed = configurations.truncate(fromIndex);
         tail.truncate(fromIndex, out);
@@ -86,7 +86,7 @@ final class LocalLog {
 
     private boolean notifyIfChanged(boolean changed, Effects out) {
         if (changed) {
-            out.tell(new ReplicationEffect.Configured(configurations.latest()));
+            out.emit(new ReplicationEffect.Configured(configurations.latest()));
         }
         return changed;
     }

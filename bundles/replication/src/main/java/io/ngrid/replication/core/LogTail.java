@@ -29,7 +29,8 @@ final class LogTail {
         this.last = log.last();
         this.readerEnd = last.index() + 1;
         if (flushedIndex > last.index()) {
-            throw new IllegalStateException("flushed index " + flushedIndex + " is beyond the end of the log at " + last);
+            throw new IllegalStateException(
+                    "flushed index " + flushedIndex + " is beyond the end of the log at " + last);
         }
         this.flushedIndex = flushedIndex;
     }
@@ -37,7 +38,8 @@ final class LogTail {
     /** Starts a new event. The effects of the previous one must have been executed. */
     void begin() {
         if (!log.last().equals(last)) {
-            throw new IllegalStateException("log ends at " + log.last() + ", but the replication core expected " + last);
+            throw new IllegalStateException(
+                    "log ends at " + log.last() + ", but the replication core expected " + last);
         }
         appended.clear();
         readerEnd = last.index() + 1;
@@ -62,7 +64,7 @@ final class LogTail {
     }
 
     /** Returns the size of the entries after an index. */
-    long bytesBehind(long index) {
+    long bytesAfter(long index) {
         long bytes = log.bytesAfter(Math.max(index, log.firstIndex() - 1));
         if (log.last().index() < last.index()) { // entries appended in this step are not in the reader yet
             for (LogEntry entry : appended) {
@@ -140,9 +142,10 @@ final class LogTail {
     }
 
     /** Records that all changes up to a ticket are on disk. */
-    void flushed(long upTo) {
+    void onFlushed(long upTo) {
         if (upTo > ticket) {
-            throw new IllegalStateException("ticket " + upTo + " is reported as flushed, but the last ticket is " + ticket);
+            throw new IllegalStateException(
+                    "ticket " + upTo + " is reported as flushed, but the last ticket is " + ticket);
         }
         while (!unflushed.isEmpty() && unflushed.getFirst().ticket <= upTo) {
             flushedIndex = unflushed.removeFirst().end;

@@ -36,8 +36,8 @@ final class PendingReads {
         }
         while (!reads.isEmpty() && reads.getFirst().round <= echoedRound) {
             Read read = reads.removeFirst();
-            out.tell(
-                    new ReplicationEffect.ReadConfirmed(read.number, read.index == UNKNOWN_INDEX ? commitIndex : read.index));
+            out.emit(new ReplicationEffect.ReadConfirmed(
+                    read.number, read.index == UNKNOWN_INDEX ? commitIndex : read.index));
         }
     }
 

@@ -32,7 +32,7 @@ final class Progress {
     private final long epoch;
     private final LocalLog local;
     private final Member member;
-    private final Lag lag;
+    private final LagThrottle lag;
     private final Deque<InFlightRequest> inFlight = new ArrayDeque<>();
     private Mode mode = Mode.PROBE;
     private boolean connected;
@@ -60,7 +60,7 @@ final class Progress {
         this.log = local.tail;
         this.epoch = epoch;
         this.next = next;
-        this.lag = new Lag(member, local.options.maxLagBytes(), local.options.lagTimeoutNanos());
+        this.lag = new LagThrottle(member, local.options.maxLagBytes(), local.options.lagTimeoutNanos());
     }
 
     Member member() {
@@ -75,12 +75,12 @@ final class Progress {
         return echoedRound;
     }
 
-    void echoed(long round) {
+    void onHeartbeatEcho(long round) {
         echoedRound = Math.max(echoedRound, round);
     }
 
-    void diskShown(boolean degraded) {
-        lag.weak(degraded);
+    void onDiskStatus(boolean degraded) {
+        lag.setDiskDegraded(degraded);
     }
 
     void connected() {
@@ -103,9 +103,9 @@ final class Progress {
         return pinned > 0;
     }
 
-    void snapshotMoved(long bytes, long nowNanos) {
+    void onSnapshotProgress(long bytes, long nowNanos) {
         if (pinned > 0) {
-            lag.tookSnapshot(bytes, nowNanos);
+            lag.onSnapshotProgress(bytes, nowNanos);
         }
     }
 
@@ -117,20 +117,20 @@ final class Progress {
         if (pinned > 0) {
             return Math.max(pinned, match);
         }
-        if (!connected || lag.isLeft()) {
+        if (!connected || lag.isAbandoned()) {
             return Long.MAX_VALUE;
         }
         return mode == Mode.SNAPSHOT ? log.firstIndex() - 1 : match;
     }
 
-    void accepted(long index, Effects out, long nowNanos) {
+    void onAccepted(long index, Effects out, long nowNanos) {
         if (index > log.last().index()) {
             throw new IllegalStateException(member + " acknowledges " + index + " in epoch " + epoch
                     + ", the leader's log ends at " + log.last());
         }
         if (index > match) {
             if (match > 0) {
-                lag.took(log.bytesBehind(match) - log.bytesBehind(index), nowNanos);
+                lag.onAcked(log.bytesAfter(match) - log.bytesAfter(index), nowNanos);
             } else {
                 lag.clear(); // its position is now known
             }
@@ -151,12 +151,13 @@ final class Progress {
         }
         if (pinned > 0 && match >= pinned) {
             pinned = 0;
-            out.tell(new ReplicationEffect.SnapshotDone(member));
+            out.emit(new ReplicationEffect.SnapshotDone(member));
         }
     }
 
-    void rejected(long previousIndex, long hint, Effects out) {
-        boolean stale = mode == Mode.PROBE ? previousIndex != next - 1 : previousIndex <= match || previousIndex >= next;
+    void onRejected(long previousIndex, long hint, Effects out) {
+        boolean stale =
+                mode == Mode.PROBE ? previousIndex != next - 1 : previousIndex <= match || previousIndex >= next;
         if (stale || mode == Mode.SNAPSHOT) {
             return;
         }
@@ -174,7 +175,7 @@ final class Progress {
     }
 
     /** Sends as many requests as the mode and the in-flight limit allow. */
-    void pump(long commitIndex, Thrift selector, Effects out, long nowNanos) {
+    void sendPending(long commitIndex, EagerFollowerSelector selector, Effects out, long nowNanos) {
         if (!connected) {
             return;
         }
@@ -192,9 +193,13 @@ final class Progress {
      * Returns whether to delay sending in order to batch entries. A follower that lacks many bytes is never delayed,
      * because it may be throttling writes [R7].
      */
-    private boolean shouldDelay(Thrift selector, long nowNanos) {
-        boolean delay = selector.spares(this) && nowNanos < batchDeadlineNanos && log.bytesBehind(match) < Thrift.GROUP_BYTES;
-        batchDeadlineNanos = delay ? Math.min(batchDeadlineNanos, nowNanos + Thrift.GROUP_NANOS) : Long.MAX_VALUE;
+    private boolean shouldDelay(EagerFollowerSelector selector, long nowNanos) {
+        boolean delay = selector.mayDelay(this)
+                && nowNanos < batchDeadlineNanos
+                && log.bytesAfter(match) < EagerFollowerSelector.BATCH_BYTES;
+        batchDeadlineNanos = delay
+                ? Math.min(batchDeadlineNanos, nowNanos + EagerFollowerSelector.BATCH_DELAY_NANOS)
+                : Long.MAX_VALUE;
         return delay;
     }
 
@@ -205,14 +210,14 @@ final class Progress {
     void observe(long nowNanos) {
         if (!hasKnownPosition() && (!connected || mode == Mode.SNAPSHOT)) {
             lag.pause(nowNanos);
-        } else if (!lag.isLeft() || Math.max(match, pinned) >= log.firstIndex() - 1) {
+        } else if (!lag.isAbandoned() || Math.max(match, pinned) >= log.firstIndex() - 1) {
             lag.observe(lagBytes(), nowNanos);
         }
     }
 
     /** Returns how many bytes may be proposed before this follower lags too far [R7]. */
-    long room() {
-        return hasKnownPosition() ? lag.room(lagBytes()) : Long.MAX_VALUE;
+    long proposalBudget() {
+        return hasKnownPosition() ? lag.proposalBudget(lagBytes()) : Long.MAX_VALUE;
     }
 
     /** Returns whether the follower is connected and its position is known, or will be after its snapshot. */
@@ -221,7 +226,7 @@ final class Progress {
     }
 
     private long lagBytes() {
-        return log.bytesBehind(Math.max(match, pinned));
+        return log.bytesAfter(Math.max(match, pinned));
     }
 
     /** Restarts probing if the log was compacted past the next index [R7]. */
@@ -240,7 +245,7 @@ final class Progress {
     }
 
     long deadlineNanos() {
-        return Math.min(batchDeadlineNanos, Math.min(retryNanos(), lag.leftNanos()));
+        return Math.min(batchDeadlineNanos, Math.min(retryNanos(), lag.abandonDeadlineNanos()));
     }
 
     private long retryNanos() {
@@ -249,7 +254,8 @@ final class Progress {
     }
 
     ReplicationView.Progress view() {
-        return new ReplicationView.Progress(member, match, next, inFlightBytes, connected, hasKnownPosition() && lag.isOver());
+        return new ReplicationView.Progress(
+                member, match, next, inFlightBytes, connected, hasKnownPosition() && lag.isThrottled());
     }
 
     private void stream(long commitIndex, Effects out, long nowNanos) {
@@ -285,7 +291,7 @@ final class Progress {
      * Announces the leader's flushed index if the follower was sent those entries but has not acknowledged them. The
      * follower can then commit as soon as its own flush completes [R5].
      */
-    long showOwnDisk(Effects out) {
+    long announceFlushedIndex(Effects out) {
         long flushed = log.flushedIndex();
         if (connected && mode == Mode.STREAM && flushed > Math.max(match, announcedFlushedIndex) && flushed < next) {
             announcedFlushedIndex = flushed;
@@ -295,7 +301,7 @@ final class Progress {
     }
 
     /** Records that the follower has derived the commit index up to the given index itself. */
-    void knows(long index) {
+    void updateKnownIndex(long index) {
         knownCommitIndex = Math.max(knownCommitIndex, index);
     }
 
@@ -316,7 +322,7 @@ final class Progress {
     private void requestSnapshot(Effects out) {
         mode = Mode.SNAPSHOT;
         clear();
-        out.tell(new ReplicationEffect.SnapshotNeeded(member));
+        out.emit(new ReplicationEffect.SnapshotNeeded(member));
         LOG.info(
                 "follower={} state=behind firstIndex={}: it needs a snapshot because the entries it lacks have been compacted",
                 member,

@@ -68,9 +68,9 @@ public final class ReplicationCore implements Replication {
         } else if (event instanceof ReplicationEvent.Requested requested) {
             requested(requested, out, nowNanos);
         } else if (event instanceof ReplicationEvent.FetchNeeded wanted) {
-            catchUp.ask(wanted.from(), wanted.number(), out);
+            catchUp.sendFetch(wanted.from(), wanted.number(), out);
         } else if (event instanceof ReplicationEvent.FetchReceived asked) {
-            catchUp.answer(asked.from(), asked.fetch(), epoch, out);
+            catchUp.onFetch(asked.from(), asked.fetch(), epoch, out);
         } else if (event instanceof ReplicationEvent.EntriesFetched fetched) {
             entriesFetched(fetched.entries(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.LeaderCommit heard) {
@@ -80,17 +80,17 @@ public final class ReplicationCore implements Replication {
         } else if (event instanceof ReplicationEvent.DeadlineSet set) {
             local.deadline(set.logTime());
         } else if (event instanceof ReplicationEvent.Proposed proposed) {
-            requireLeader(proposed).proposed(proposed.proposals(), connected.values(), out, nowNanos);
+            requireLeader(proposed).onProposed(proposed.proposals(), connected.values(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.PrepareTransfer handOver) {
-            requireLeader(handOver).handOver(handOver.voter(), out, nowNanos);
+            requireLeader(handOver).transferLeadership(handOver.voter(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.WritesRefused writes) {
-            requireLeader(writes).writesRefused(writes.refused(), out, nowNanos);
+            requireLeader(writes).setWritesRefused(writes.refused(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.ReadRequested read) {
-            requireLeader(read).readRequested(read.read(), read.round());
+            requireLeader(read).onReadRequested(read.read(), read.round());
         } else if (leader != null) {
             handleAsLeader(leader, event, out, nowNanos);
         } else if (event instanceof ReplicationEvent.Acked acked) {
-            follower.leaderFlushed(acked.from(), acked.ack(), out);
+            follower.onLeaderFlushed(acked.from(), acked.ack(), out);
         }
         if (leader != null) {
             leader.advance(connected.values(), out, nowNanos);
@@ -103,17 +103,17 @@ public final class ReplicationCore implements Replication {
      */
     private static void handleAsLeader(Leader leader, ReplicationEvent event, Effects out, long nowNanos) {
         if (event instanceof ReplicationEvent.Acked acked) {
-            leader.acked(acked.from(), acked.ack(), out, nowNanos);
+            leader.onAck(acked.from(), acked.ack(), out, nowNanos);
         } else if (event instanceof ReplicationEvent.Echoed echoed) {
-            leader.echoed(echoed.from(), echoed.round());
+            leader.onHeartbeatEcho(echoed.from(), echoed.round());
         } else if (event instanceof ReplicationEvent.DiskReported shown) {
-            leader.diskShown(shown.from(), shown.impaired());
+            leader.onDiskStatus(shown.from(), shown.impaired());
         } else if (event instanceof ReplicationEvent.BusiestNodeChanged moved) {
-            leader.callersMoved(moved.node());
+            leader.preferFollower(moved.node());
         } else if (event instanceof ReplicationEvent.SnapshotPinned pinned) {
-            leader.snapshotPinned(pinned.to(), pinned.index());
+            leader.onSnapshotPinned(pinned.to(), pinned.index());
         } else if (event instanceof ReplicationEvent.SnapshotProgressed moved) {
-            leader.snapshotMoved(moved.to(), moved.bytes(), nowNanos);
+            leader.onSnapshotProgress(moved.to(), moved.bytes(), nowNanos);
         } else if (event instanceof ReplicationEvent.Tick) {
             leader.tick(out, nowNanos);
         } else {
@@ -161,14 +161,14 @@ public final class ReplicationCore implements Replication {
     private void connected(Member peer) {
         connected.put(peer.node(), peer);
         if (leader != null) {
-            leader.connected(peer);
+            leader.onConnected(peer);
         }
     }
 
     private void disconnected(Member peer) {
         connected.remove(peer.node(), peer);
         if (leader != null) {
-            leader.disconnected(peer);
+            leader.onDisconnected(peer);
         }
     }
 
@@ -189,7 +189,7 @@ public final class ReplicationCore implements Replication {
             throw new IllegalStateException("request of epoch " + requestEpoch + " from " + event.from() + " in epoch "
                     + epoch + ", having led epoch " + ledEpoch);
         }
-        follower.requested(event.from(), event.request(), out, nowNanos);
+        follower.onRequest(event.from(), event.request(), out, nowNanos);
     }
 
     /** [E4] This node must have persisted the sender's epoch before it appends the sender's entries. */
@@ -198,20 +198,20 @@ public final class ReplicationCore implements Replication {
             throw new IllegalStateException("entries fetched from a node in epoch " + fetched.epoch() + " at one that "
                     + (leader != null ? "leads" : "is in") + " epoch " + epoch);
         }
-        catchUp.taken(fetched, follower.takeOver(fetched, out, nowNanos), out);
+        catchUp.onFetched(fetched, follower.adoptFetched(fetched, out, nowNanos), out);
     }
 
     private void commitHeard(ReplicationEvent.LeaderCommit heard, Effects out) {
         if (leader == null && heard.epoch() == epoch) {
-            follower.commitHeard(heard.commitIndex(), heard.releaseIndex(), out);
+            follower.onCommitIndex(heard.commitIndex(), heard.releaseIndex(), out);
         }
     }
 
     private void flushed(long ticket, Effects out) {
-        local.tail.flushed(ticket);
-        catchUp.flushed(ticket, out);
+        local.tail.onFlushed(ticket);
+        catchUp.onFlushed(ticket, out);
         if (leader == null) {
-            follower.flushed(out);
+            follower.onFlushed(out);
         }
     }
 
@@ -230,7 +230,7 @@ public final class ReplicationCore implements Replication {
 
     @Override
     public long room() {
-        return leader == null ? 0 : leader.room();
+        return leader == null ? 0 : leader.proposalBudget();
     }
 
     @Override

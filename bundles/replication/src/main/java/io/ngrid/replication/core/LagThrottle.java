@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  *            compacted past it.
  * </pre>
  */
-final class Lag {
-    private static final Logger LOG = LoggerFactory.getLogger(Lag.class);
+final class LagThrottle {
+    private static final Logger LOG = LoggerFactory.getLogger(LagThrottle.class);
     private static final int MIN_PROGRESS_DIVISOR = 64;
 
     private final Member member;
@@ -33,14 +33,16 @@ final class Lag {
 
     private boolean diskDegraded;
 
-    Lag(Member member, long bound, long timeoutNanos) {
+    LagThrottle(Member member, long bound, long timeoutNanos) {
         this.member = member;
         this.bound = bound;
         this.timeoutNanos = timeoutNanos;
     }
 
     /** Records whether the follower reports a full, slow or hung disk. */
-    void weak(boolean degraded) { diskDegraded = degraded; }
+    void setDiskDegraded(boolean degraded) {
+        diskDegraded = degraded;
+    }
 
     /** Updates the state with the follower's current lag. */
     void observe(long bytes, long nowNanos) {
@@ -53,13 +55,14 @@ final class Lag {
             progressBytes = 0;
             lastProgressNanos = nowNanos - elapsedNanos;
         }
-        if (state == State.THROTTLED && (diskDegraded || nowNanos - leftNanos() >= 0)) {
+        if (state == State.THROTTLED && (diskDegraded || nowNanos - abandonDeadlineNanos() >= 0)) {
             state = State.ABANDONED;
             LOG.warn(
                     "follower={} state=left bytesBehind={}: {}, writes no longer wait for it",
                     member,
                     bytes,
-                    diskDegraded ? "its disk is full, slow or hung"
+                    diskDegraded
+                            ? "its disk is full, slow or hung"
                             : "it has made almost no progress for " + timeoutNanos / 1_000_000 + " ms");
         }
     }
@@ -81,13 +84,13 @@ final class Lag {
     }
 
     /** Records that the follower acknowledged more of the log. */
-    void took(long bytes, long nowNanos) {
+    void onAcked(long bytes, long nowNanos) {
         limit = Math.max(bound, limit - bytes / 2);
         recordProgress(bytes, nowNanos);
     }
 
     /** Records that the follower received more of a snapshot. */
-    void tookSnapshot(long bytes, long nowNanos) {
+    void onSnapshotProgress(long bytes, long nowNanos) {
         limit += bytes / 2;
         recordProgress(bytes, nowNanos);
     }
@@ -105,7 +108,7 @@ final class Lag {
     }
 
     /** Returns how many bytes may be proposed at the given lag, or {@link Long#MAX_VALUE} if there is no limit. */
-    long room(long bytes) {
+    long proposalBudget(long bytes) {
         return switch (state) {
             case WITHIN -> Math.max(1, bound - bytes); // the lag was observed before the current proposals
             case THROTTLED -> Math.max(0, limit - bytes);
@@ -113,16 +116,16 @@ final class Lag {
         };
     }
 
-    boolean isOver() {
+    boolean isThrottled() {
         return state == State.THROTTLED;
     }
 
-    boolean isLeft() {
+    boolean isAbandoned() {
         return state == State.ABANDONED;
     }
 
     /** Returns when the follower will be abandoned unless it makes progress. */
-    long leftNanos() {
+    long abandonDeadlineNanos() {
         return state == State.THROTTLED ? lastProgressNanos + timeoutNanos : Long.MAX_VALUE;
     }
 

@@ -14,14 +14,14 @@ import java.io.IOException;
  * @param segment the remaining elements, backed by the original file
  * @param tail where their records end
  */
-record CutSegment(QueueSegment segment, Tail tail) {
+record TruncatedSegment(QueueSegment segment, Tail tail) {
     /**
      * Scans the remaining part without modifying the file.
      *
      * @param fromSequence the first element to remove
      * @throws CorruptionException if the valid records end before that element
      */
-    static CutSegment read(QueueSegment old, long fromSequence) throws IOException {
+    static TruncatedSegment read(QueueSegment old, long fromSequence) throws IOException {
         QueueSegment kept = new QueueSegment(old.path, old.copy, old.file, old.header);
         Tail tail = readUpTo(fromSequence, kept, old.file.size());
         if (kept.last != old.last && !isTruncationPoint(kept, tail.offset(), fromSequence, old.file.size())) {
@@ -29,11 +29,11 @@ record CutSegment(QueueSegment segment, Tail tail) {
         }
         kept.setLive(Math.max(0, old.live() - (old.count - kept.count)));
         kept.length = tail.offset();
-        return new CutSegment(kept, tail);
+        return new TruncatedSegment(kept, tail);
     }
 
     /** Durably truncates the file. */
-    void cut() throws IOException {
+    void truncateFile() throws IOException {
         segment.file.truncate(segment.length);
         StorageFailures.force(segment.file, segment.path);
     }
@@ -46,7 +46,7 @@ record CutSegment(QueueSegment segment, Tail tail) {
                 && (reader.kind() == Records.SEAL || reader.kind() == Records.ELEMENT)
                 && reader.index() < fromSequence) {
             if (reader.kind() == Records.ELEMENT) {
-                kept.noteElement(reader.index(), at, reader.payloadLength());
+                kept.addElement(reader.index(), at, reader.payloadLength());
             }
             crc = reader.crc();
             at += reader.size();
@@ -54,7 +54,8 @@ record CutSegment(QueueSegment segment, Tail tail) {
         return new Tail(at, crc, 0, false);
     }
 
-    private static boolean isTruncationPoint(QueueSegment segment, long at, long fromSequence, long size) throws IOException {
+    private static boolean isTruncationPoint(QueueSegment segment, long at, long fromSequence, long size)
+            throws IOException {
         RecordReader reader = segment.reader(size, 16 << 10);
         return reader.read(at) && reader.index() >= fromSequence;
     }

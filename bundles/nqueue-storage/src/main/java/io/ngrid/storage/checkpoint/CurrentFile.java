@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param index the checkpoint's index
  * @param restartsLog whether recovery must first discard the log and restart it after the checkpoint
  */
-public record Current(int generation, long index, boolean restartsLog) {
+public record CurrentFile(int generation, long index, boolean restartsLog) {
     public static final String FILE = "CURRENT";
     public static final String CHECKPOINT = "checkpoint-";
     static final String GENERATION = "gen-";
@@ -28,7 +28,7 @@ public record Current(int generation, long index, boolean restartsLog) {
             Pattern.compile(GENERATION + "([1-9][0-9]{0,8})/" + CHECKPOINT + "([0-9]{12,18})(" + RESTART + ")?");
     private static final long MAGIC = 0x4e47_4355_5252_4e31L; // NGCURRN1
 
-    public static @Nullable Current read(Disk disk, String group) throws IOException {
+    public static @Nullable CurrentFile read(Disk disk, String group) throws IOException {
         String path = Segments.path(group, FILE);
         if (!disk.exists(path)) {
             return null;
@@ -38,15 +38,17 @@ public record Current(int generation, long index, boolean restartsLog) {
         if (!matcher.matches()) {
             throw new CorruptionException(path, 0, "invalid content '" + content + "'");
         }
-        return new Current(
+        return new CurrentFile(
                 Integer.parseInt(matcher.group(1)), Long.parseLong(matcher.group(2)), matcher.group(3) != null);
     }
 
     /** Without {@code CURRENT}, the log must start at index 1 [D2]. */
-    public static void mayBeMissing(String group, long firstIndexOfLog) {
+    public static void checkMayBeMissing(String group, long firstIndexOfLog) {
         if (firstIndexOfLog > 1) {
             throw new CorruptionException(
-                    Segments.path(group, FILE), 0, "the file is missing although the log starts at index " + firstIndexOfLog);
+                    Segments.path(group, FILE),
+                    0,
+                    "the file is missing although the log starts at index " + firstIndexOfLog);
         }
     }
 

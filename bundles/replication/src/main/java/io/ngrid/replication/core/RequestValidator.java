@@ -6,8 +6,8 @@ import io.ngrid.spi.message.ReplicationRequest;
 import java.util.List;
 
 /** Validates entries from a peer: indexes must be consecutive, and epochs and times must not decrease. */
-final class RequestShape {
-    private RequestShape() {}
+final class RequestValidator {
+    private RequestValidator() {}
 
     static void check(ReplicationRequest request) {
         check(request.epoch(), request.previous(), request.entries());

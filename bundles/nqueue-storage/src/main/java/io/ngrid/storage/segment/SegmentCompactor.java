@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compacts the segments of a queue that have few live elements, so that one old element does not retain a whole file.
  */
-public final class SparseSegments {
+public final class SegmentCompactor {
     private static final int MAX_MERGED_SEGMENTS = 8;
 
     private final SegmentFiles files;
@@ -22,7 +22,7 @@ public final class SparseSegments {
     // superseded by a copy, but not yet deleted
     private final List<QueueSegment> replaced = new CopyOnWriteArrayList<>();
 
-    SparseSegments(SegmentFiles files, String directory, long segmentBytes, SegmentList segments) {
+    SegmentCompactor(SegmentFiles files, String directory, long segmentBytes, SegmentList segments) {
         this.files = files;
         this.disk = files.disk();
         this.directory = directory;
@@ -49,7 +49,7 @@ public final class SparseSegments {
      * @param isLive selects the elements to keep, based on durable state only
      * @return the copy
      */
-    public QueueSegment copyInPlace(QueueSegment sparse, LongPredicate isLive) throws IOException {
+    public QueueSegment compactInPlace(QueueSegment sparse, LongPredicate isLive) throws IOException {
         List<QueueSegment> run = runAround(sparse);
         QueueSegment first = run.get(0);
         QueueSegment copy = SegmentCopy.write(files, directory, run, first.copy, isLive);
@@ -67,26 +67,26 @@ public final class SparseSegments {
     }
 
     /** Excludes an unreadable segment from further compaction. */
-    public void keepAsItIs(String path) {
-        segments.all().stream().filter(segment -> segment.path.equals(path)).forEach(segment -> segment.rotten = true);
+    public void markCorrupt(String path) {
+        segments.all().stream().filter(segment -> segment.path.equals(path)).forEach(segment -> segment.corrupt = true);
     }
 
     /** A run of segments and their compacted copy. Both exist on disk until {@link #replace} and {@link #drop}. */
-    public record Copied(List<QueueSegment> run, QueueSegment copy) {
+    public record Compaction(List<QueueSegment> run, QueueSegment copy) {
         /** Returns whether the copy contains exactly the live elements of the run. */
-        public boolean isWhole() {
+        public boolean isComplete() {
             return copy.count == run.stream().mapToLong(QueueSegment::live).sum();
         }
     }
 
     /** Durably compacts a sparse segment and its eligible neighbours into a new file, keeping the originals. */
-    public Copied copyBeside(QueueSegment sparse, LongPredicate isLive) throws IOException {
+    public Compaction compactToNewFile(QueueSegment sparse, LongPredicate isLive) throws IOException {
         List<QueueSegment> run = List.copyOf(runAround(sparse));
-        return new Copied(run, SegmentCopy.write(files, directory, run, run.get(0).copy + 1, isLive));
+        return new Compaction(run, SegmentCopy.write(files, directory, run, run.get(0).copy + 1, isLive));
     }
 
     /** Switches readers to the copy. The original files are not deleted yet. */
-    public void replace(Copied copied) {
+    public void replace(Compaction copied) {
         copied.copy.setLive(copied.copy.count);
         segments.replace(copied.run, copied.copy);
         replaced.addAll(copied.run);
@@ -127,6 +127,6 @@ public final class SparseSegments {
     }
 
     private boolean isMergeable(QueueSegment segment) {
-        return segment.sealed && !segment.rotten && (segment.isSparse() || segment.length <= segmentBytes / 8);
+        return segment.sealed && !segment.corrupt && (segment.isSparse() || segment.length <= segmentBytes / 8);
     }
 }

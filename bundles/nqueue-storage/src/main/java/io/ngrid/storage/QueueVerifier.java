@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Verifies every record of a queue without modifying its files. */
-final class QueueCheck {
+final class QueueVerifier {
     private final Disk disk;
     private final List<CorruptionException> problems = new ArrayList<>();
     private Cursor cursor = new Cursor();
@@ -25,7 +25,7 @@ final class QueueCheck {
     private long nextBase = -1;
     private boolean torn; // later segments are part of the torn tail
 
-    QueueCheck(Disk disk) {
+    QueueVerifier(Disk disk) {
         this.disk = disk;
     }
 
@@ -33,7 +33,7 @@ final class QueueCheck {
         List<Long> numbers = Segments.numbers(disk, QueueCore.SEGMENTS, QueueSegment.SUFFIX);
         try {
             cursor = Cursor.decode(
-                    QueueCore.CURSOR, SlotFile.read(disk, QueueCore.CURSOR, QueueCore.MAGIC, Cursor.SLOT));
+                    QueueCore.CURSOR, SlotFile.read(disk, QueueCore.CURSOR, QueueCore.MAGIC, Cursor.SLOT_BYTES));
         } catch (CorruptionException e) {
             problems.add(e);
         }
@@ -65,12 +65,12 @@ final class QueueCheck {
     }
 
     private void open(List<Long> numbers, List<QueueSegment> opened) throws IOException {
-        SegmentFiles files = new SegmentFiles(disk, QueueStore.IDLE_FILES);
+        SegmentFiles files = new SegmentFiles(disk, QueueStore.MAX_IDLE_FILES);
         for (long number : numbers) {
             try {
                 QueueSegment segment = QueueSegment.open(files, QueueCore.SEGMENTS, number, 0, 0);
                 QueueSegment previous = opened.isEmpty() ? null : opened.get(opened.size() - 1);
-                if (previous != null && previous.rewritten() && segment.base() < previous.end()) {
+                if (previous != null && previous.isCompacted() && segment.base() < previous.end()) {
                     segment.close(); // superseded by the preceding copy; deleted on the next open
                 } else {
                     opened.add(segment);
@@ -85,7 +85,9 @@ final class QueueCheck {
         segments++;
         if (segments == 1 && segment.first() > cursor.head()) {
             throw new CorruptionException(
-                    segment.path(), 0, "earlier segments are missing: the first unconsumed element is " + cursor.head());
+                    segment.path(),
+                    0,
+                    "earlier segments are missing: the first unconsumed element is " + cursor.head());
         }
         if (nextBase >= 0 && segment.base() != nextBase) {
             throw new CorruptionException(
@@ -99,7 +101,7 @@ final class QueueCheck {
         long size = segment.fileSize();
         Tail tail = segment.scan(size);
         count(segment);
-        if (segment.readWhole()) {
+        if (segment.loadIfComplete()) {
             return;
         }
         boolean mayBeTorn = following.isEmpty() || following.get(0).isAfterUnsynced();
@@ -110,7 +112,9 @@ final class QueueCheck {
         all.add(segment);
         if (isProven(all, segment.base() + tail.offset() + 1)) {
             throw new CorruptionException(
-                    segment.path(), tail.offset(), "invalid record, although a later record proves that it had been synced");
+                    segment.path(),
+                    tail.offset(),
+                    "invalid record, although a later record proves that it had been synced");
         }
         torn = true;
         if (!segment.reader(size, 1 << 20).onlyZeros(tail.offset())) {
@@ -139,7 +143,9 @@ final class QueueCheck {
                 elements++;
                 bytes += e.body().length;
             });
-            sequence = page.isEmpty() ? segment.last() + 1 : page.get(page.size() - 1).sequence() + 1;
+            sequence = page.isEmpty()
+                    ? segment.last() + 1
+                    : page.get(page.size() - 1).sequence() + 1;
         }
     }
 }

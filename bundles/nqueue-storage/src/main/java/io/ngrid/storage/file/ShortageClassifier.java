@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Distinguishes resource shortages [D3] from other file system errors. Never applied to fsync errors [D1]. */
-final class Shortages {
+final class ShortageClassifier {
     private static final long NEARLY_FULL_BYTES = 1 << 20;
     private static final File NULL_DEVICE = new File("/dev/null");
 
@@ -26,7 +26,7 @@ final class Shortages {
 
     private final Path root;
 
-    Shortages(Path root) {
+    ShortageClassifier(Path root) {
         this.root = root;
         completeTexts();
     }

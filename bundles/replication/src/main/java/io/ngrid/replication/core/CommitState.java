@@ -3,11 +3,11 @@ package io.ngrid.replication.core;
 import io.ngrid.spi.replication.ReplicationEffect;
 
 /** The commit index, which never decreases, and the release index up to which the log may be compacted. */
-final class Commitment {
+final class CommitState {
     private long index;
     private long release;
 
-    Commitment(long appliedIndex) {
+    CommitState(long appliedIndex) {
         index = appliedIndex;
     }
 
@@ -19,17 +19,17 @@ final class Commitment {
         return release;
     }
 
-    void raise(long to, Effects out) {
+    void advance(long to, Effects out) {
         if (to > index) {
             index = to;
-            out.tell(new ReplicationEffect.Committed(to));
+            out.emit(new ReplicationEffect.Committed(to));
         }
     }
 
     void release(long to, Effects out) {
         if (to != release) {
             release = to;
-            out.tell(new ReplicationEffect.Releasable(to));
+            out.emit(new ReplicationEffect.Releasable(to));
         }
     }
 }

@@ -13,14 +13,14 @@ import java.util.concurrent.Future;
 /**
  * Writes to a file from application threads. Unlike with a {@code FileChannel}, an interrupt does not close the file.
  */
-interface CallersWriter extends Closeable {
+interface UninterruptibleWriter extends Closeable {
     void write(byte[] bytes, int from, int count, long position) throws IOException;
 
     /** Writes directly on the calling thread. */
-    final class ByFile implements CallersWriter {
+    final class Direct implements UninterruptibleWriter {
         private final RandomAccessFile file;
 
-        ByFile(RandomAccessFile file) {
+        Direct(RandomAccessFile file) {
             this.file = file;
         }
 
@@ -40,10 +40,10 @@ interface CallersWriter extends Closeable {
      * Writes on a JDK thread while the caller waits. Used on Windows, which cannot rename an open
      * {@link RandomAccessFile}.
      */
-    final class ByChannel implements CallersWriter {
+    final class Delegating implements UninterruptibleWriter {
         private final AsynchronousFileChannel channel;
 
-        ByChannel(Path path) throws IOException {
+        Delegating(Path path) throws IOException {
             channel = AsynchronousFileChannel.open(path, StandardOpenOption.WRITE);
         }
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Reference counts of files that must not be deleted while they are being sent to a peer. Thread-safe. */
-public final class Pins {
+public final class PinnedFiles {
     private final Map<String, Integer> counts = new HashMap<>();
 
     synchronized void pin(Collection<String> paths) {

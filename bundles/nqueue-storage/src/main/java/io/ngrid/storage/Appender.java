@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The append path. Callers wait for capacity in the queue and for space in the active segment, then modify the queue
  * while holding the lock they share with the queue thread.
  */
-final class Appends {
+final class Appender {
     private final QueueThread thread;
     private final NQueueOptions options;
     private final String root;
@@ -26,7 +26,7 @@ final class Appends {
     /**
      * @param root the queue's directory, used in error messages
      */
-    Appends(QueueThread thread, NQueueOptions options, String root, ReentrantLock lock) {
+    Appender(QueueThread thread, NQueueOptions options, String root, ReentrantLock lock) {
         this.thread = thread;
         this.options = options;
         this.root = root;
@@ -36,19 +36,19 @@ final class Appends {
     }
 
     /** Wakes blocked producers after elements may have been removed. All signal methods require the lock. */
-    void roomInQueue() {
+    void signalNotFull() {
         if (blockedProducers > 0) {
             notFull.signalAll();
         }
     }
 
     /** Wakes producers that wait for preallocation to finish. */
-    void roomInFile() {
+    void signalPreallocated() {
         preallocated.signalAll();
     }
 
     /** Wakes all producers after the queue has terminated or been suspended. */
-    void ended() {
+    void signalAll() {
         notFull.signalAll();
         preallocated.signalAll();
     }
@@ -68,8 +68,8 @@ final class Appends {
             if (!admit(sequence, bodies, bytes, deadlineNanos)) {
                 return OptionalLong.empty();
             }
-            QueueCore queue = thread.open();
-            boolean wasIdle = queue.commits().isSettled();
+            QueueCore queue = thread.requireOpen();
+            boolean wasIdle = queue.committer().isIdle();
             boolean fits = queue.fits(bodies.size(), bytes);
             if (!fits && !queue.fitsWithoutFirst(bodies.size(), bytes)) {
                 return firstSequence(callUnlocked(dropAndAppend(sequence, bodies, bytes)));
@@ -79,7 +79,7 @@ final class Appends {
                     queue.poll();
                 }
                 first = queue.append(sequence, bodies);
-                waiter = thread.changed(queue, wasIdle);
+                waiter = thread.afterChange(queue, wasIdle);
             } catch (IOException | RuntimeException | Error e) {
                 throw thread.fail(e);
             }
@@ -98,7 +98,7 @@ final class Appends {
      */
     private static QueueThread.Call<Long> dropAndAppend(long sequence, List<byte[]> bodies, long bytes) {
         return core -> {
-            core.checkNumber(sequence, bodies.size()); // validate before dropping anything
+            core.checkSequence(sequence, bodies.size()); // validate before dropping anything
             core.dropOldest(bodies.size(), bytes);
             return core.append(sequence, bodies);
         };
@@ -136,11 +136,11 @@ final class Appends {
     private boolean admit(long sequence, List<byte[]> bodies, long bytes, long deadlineNanos) {
         long size = QueueCore.size(bodies);
         while (ensureCapacity(sequence, bodies, bytes, deadlineNanos)) {
-            QueueCore queue = thread.open();
+            QueueCore queue = thread.requireOpen();
             if (queue.store().isFull(size)) {
                 callUnlocked(q -> {
                     if (q.store().isFull(size)) {
-                        q.rollAhead();
+                        q.rollBeforeAppend();
                     }
                     return null;
                 });
@@ -156,8 +156,8 @@ final class Appends {
     /** Waits for capacity as the policy requires. Returns false if none became available. */
     private boolean ensureCapacity(long sequence, List<byte[]> bodies, long bytes, long deadlineNanos) {
         while (true) {
-            QueueCore queue = thread.open();
-            queue.checkNumber(sequence, bodies.size());
+            QueueCore queue = thread.requireOpen();
+            queue.checkSequence(sequence, bodies.size());
             if (queue.fits(bodies.size(), bytes) || options.whenFull() == WhenFull.DROP_OLDEST) {
                 return true;
             }

@@ -11,12 +11,12 @@ import java.util.List;
  * Tracks the latest configuration in the log, committed or not [E7]. Reverts to the previous one if its entry is
  * truncated.
  */
-final class ConfigurationTrack {
+final class ConfigurationTracker {
     private final Configuration applied;
     private final Deque<IndexedConfiguration> appended = new ArrayDeque<>();
 
     /** Starts from the applied configuration and the log entries after it. */
-    ConfigurationTrack(Configuration applied, List<LogEntry> later) {
+    ConfigurationTracker(Configuration applied, List<LogEntry> later) {
         this.applied = applied;
         append(later);
     }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reclaims the space of consumed elements by deleting segments and compacting sparse ones. */
-final class Reclaiming {
-    private static final Logger LOG = LoggerFactory.getLogger(Reclaiming.class);
+final class SegmentReclaimer {
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentReclaimer.class);
 
     private final QueueStore store;
     private final Cursor cursor;
@@ -24,7 +24,7 @@ final class Reclaiming {
     /**
      * @param pageBytes read size for scanning a segment
      */
-    Reclaiming(QueueStore store, Cursor cursor, long pageBytes) {
+    SegmentReclaimer(QueueStore store, Cursor cursor, long pageBytes) {
         this.store = store;
         this.cursor = cursor;
         this.pageBytes = pageBytes;
@@ -35,20 +35,20 @@ final class Reclaiming {
     }
 
     /** Returns and clears the {@link #isDue} flag. */
-    boolean begin() {
+    boolean takeDue() {
         boolean wasDue = due;
         due = false;
         return wasDue;
     }
 
-    void consumed(long sequence) {
+    void onConsumed(long sequence) {
         QueueSegment segment = store.find(sequence);
         if (segment != null) {
             due |= segment.release(1) == 0 || (segment.isSparse() && cursor.hasRanges(segment.first(), segment.last()));
         }
     }
 
-    void sealed(QueueSegment segment) {
+    void onSealed(QueueSegment segment) {
         due |= segment.isSparse();
     }
 
@@ -57,10 +57,10 @@ final class Reclaiming {
      *
      * @return the total size of the live elements
      */
-    long count(QueueSegment segment) throws IOException {
+    long recount(QueueSegment segment) throws IOException {
         long live = segment.count();
         long liveBytes = segment.bytes();
-        if (live > 0 && cursor.touches(segment.first(), segment.last())) {
+        if (live > 0 && cursor.mayHaveConsumed(segment.first(), segment.last())) {
             for (long at = segment.first(); at <= segment.last(); ) {
                 List<Element> page = new ArrayList<>();
                 segment.range(at, pageBytes, Element::new, page);
@@ -116,16 +116,16 @@ final class Reclaiming {
     private boolean compact(QueueSegment sparse, Cursor durable) throws IOException {
         QueueSegment copy;
         try {
-            copy = store.sparse().copyInPlace(sparse, sequence -> !durable.isConsumed(sequence));
+            copy = store.sparse().compactInPlace(sparse, sequence -> !durable.isConsumed(sequence));
         } catch (IOException e) { // harmless: the segment just keeps its space
             LOG.warn("event=copy_failed file={} reason=\"{}\"", sparse.path(), Printable.message(e.getMessage()));
             return false;
         } catch (CorruptionException e) { // only readers of the damaged elements see the error
             LOG.warn("event=copy_failed file={} offset={} reason=\"{}\"", e.file(), e.offset(), e.detail());
-            store.sparse().keepAsItIs(e.file());
+            store.sparse().markCorrupt(e.file());
             return true;
         }
-        count(copy);
+        recount(copy);
         return true;
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The bodies of one queue that are held in memory until the next checkpoint. A batch shares the array it arrived in,
  * which is freed with its last body. Reads are lock-free [C2].
  */
-final class WaitingBodies {
+final class PendingBodies {
     /** Estimated heap size of a batch, excluding its array. */
     static final int OVERHEAD = 100;
 
@@ -75,7 +75,7 @@ final class WaitingBodies {
     /**
      * @param bytes a shared counter of the heap used by bodies
      */
-    WaitingBodies(AtomicLong bytes) {
+    PendingBodies(AtomicLong bytes) {
         this.bytes = bytes;
     }
 

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * Persists the changes to a queue according to its durability setting. Elements reach the disk before the cursor that
  * consumes them. When the queue goes idle, a trailing record is appended as proof that all elements were synced.
  */
-final class Commits {
+final class Committer {
     private static final long SEAL_AFTER_NANOS = 1_000_000_000L;
 
     private final NQueueOptions options;
     private final QueueStore store;
     private final Cursor cursor;
     private final SlotFile cursorFile;
-    private final Reclaiming reclaiming;
+    private final SegmentReclaimer reclaiming;
     private boolean appended;
     private boolean consumed;
     private boolean cursorUnsynced;
@@ -27,7 +27,8 @@ final class Commits {
     private long unsyncedSince;
     private long changedNanos;
 
-    Commits(NQueueOptions options, QueueStore store, Cursor cursor, SlotFile cursorFile, Reclaiming reclaiming) {
+    Committer(
+            NQueueOptions options, QueueStore store, Cursor cursor, SlotFile cursorFile, SegmentReclaimer reclaiming) {
         this.options = options;
         this.store = store;
         this.cursor = cursor;
@@ -47,7 +48,7 @@ final class Commits {
      * Returns whether {@link #start} has no work scheduled. If so, it must be called after the next change to compute a
      * new deadline.
      */
-    boolean isSettled() {
+    boolean isIdle() {
         boolean idle = options.durability() == Durability.INTERVAL
                 ? !unsynced // a pending seal does not schedule the next fsync
                 : nextTaskNanos() == Long.MAX_VALUE;
@@ -55,9 +56,9 @@ final class Commits {
     }
 
     /** Returns whether the queue thread should be woken now to preallocate, fsync or reclaim space. */
-    boolean wantHelp() {
+    boolean needsBackgroundWork() {
         return store.unsynced().hasSurplus()
-                || store.wantsRoom()
+                || store.needsPreallocation()
                 || (reclaiming.isDue() && options.durability() == Durability.OS);
     }
 
@@ -76,7 +77,7 @@ final class Commits {
             this.elements = elements;
             this.state = state;
             this.seals = seals;
-            this.reclaims = state != null && reclaiming.begin();
+            this.reclaims = state != null && reclaiming.takeDue();
             unsealed &= !seals; // elements appended during the fsync need another seal
         }
 
@@ -151,11 +152,13 @@ final class Commits {
     long nextTaskNanos() {
         long seal = unsealed ? changedNanos + SEAL_AFTER_NANOS : Long.MAX_VALUE;
         boolean intervalPending = unsynced && options.durability() == Durability.INTERVAL;
-        return intervalPending ? Math.min(seal, unsyncedSince + options.interval().toNanos()) : seal;
+        return intervalPending
+                ? Math.min(seal, unsyncedSince + options.interval().toNanos())
+                : seal;
     }
 
     /** Makes the next {@link #start} sync everything. */
-    void askSync() {
+    void requestSync() {
         syncRequested = true;
     }
 

@@ -14,14 +14,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Which follower gets an entry at once [R4]. */
-class ThriftTest {
+class EagerFollowerSelectorTest {
     private static final long MILLI = 1_000_000L;
     private static final int SMALL = 100;
 
     private final Solo leader = new Solo(1);
 
     /** Node-2 has had an entry first, some time after the election. */
-    ThriftTest() {
+    EagerFollowerSelectorTest() {
         leader.connect(TWO, THREE);
         leader.lead(2);
         leader.flush();

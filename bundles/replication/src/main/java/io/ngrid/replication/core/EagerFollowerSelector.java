@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * node whose clients write the most is preferred if it is sometimes among the fastest. When a commit takes longer than
  * usual, all followers are sent their entries immediately. If that happens repeatedly, the selection starts again.
  */
-final class Thrift {
+final class EagerFollowerSelector {
     /** Maximum time that entries for the other followers are held back for batching. */
-    static final long GROUP_NANOS = 5_000_000L;
+    static final long BATCH_DELAY_NANOS = 5_000_000L;
 
     /** A follower that lacks this many bytes is sent entries immediately. */
-    static final long GROUP_BYTES = 32 << 10;
+    static final long BATCH_BYTES = 32 << 10;
 
     private static final int SAMPLES = 8;
     private static final int MIN_WINS_IF_PREFERRED = 2;
@@ -49,7 +49,7 @@ final class Thrift {
     /** Moving average of the time between advances of the replicated index. */
     private long averageNanos;
 
-    Thrift(long nowNanos) {
+    EagerFollowerSelector(long nowNanos) {
         pause(nowNanos);
     }
 
@@ -96,7 +96,7 @@ final class Thrift {
         outstanding = reached < last;
         if (voters.isEmpty()) {
             pause(nowNanos);
-        } else if (nowNanos >= patienceEndsNanos()) {
+        } else if (nowNanos >= deadlineNanos()) {
             overdue = true;
             penalty += TIMEOUT_PENALTY;
             if (penalty > MAX_PENALTY) {
@@ -127,18 +127,18 @@ final class Thrift {
     }
 
     /** Returns when batching will be suspended unless the replicated index advances. */
-    long patienceEndsNanos() {
+    long deadlineNanos() {
         long timeoutNanos = Math.max(MIN_TIMEOUT_NANOS, Math.min(4 * averageNanos, MAX_TIMEOUT_NANOS));
         return outstanding && !overdue && !selected.isEmpty() ? lastProgressNanos + timeoutNanos : Long.MAX_VALUE;
     }
 
     /** Returns the selected followers, or an empty list if all followers are sent entries immediately. */
-    List<Progress> chosen() {
+    List<Progress> selected() {
         return selected;
     }
 
     /** Returns whether entries for the given follower may be held back for batching. */
-    boolean spares(Progress follower) {
+    boolean mayDelay(Progress follower) {
         return !overdue && !selected.isEmpty() && !selected.contains(follower);
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Frees the space of deleted files that are still mapped. Java 17 unmaps only at garbage collection, so such a file is
  * truncated instead. That must wait until the deletion is durable, or a power cut could bring back an empty file.
  */
-final class MappedSpace {
+final class MappedFileReclaimer {
     interface Operation {
         void run() throws IOException;
     }

@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
  * Writes staged changes to the log with one fsync per batch, and seals the log when it is idle. If the disk is full,
  * entries stay pending [D3]. Log-writer thread only, unless a method is marked otherwise.
  */
-final class LogFlush {
+final class LogFlusher {
     private static final long SEAL_AFTER_NANOS = 1_000_000_000L;
     private static final long STALL_RETRY_NANOS = 500_000_000L;
-    private static final Logger LOG = LoggerFactory.getLogger(LogFlush.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogFlusher.class);
 
     /** An entry to write, with the ticket of the change it belongs to. */
-    record Waiting(long ticket, Slot slot) {}
+    record PendingEntry(long ticket, Slot slot) {}
 
     /**
      * The outcome of a flush.
@@ -34,14 +34,14 @@ final class LogFlush {
      * @param remaining the entries that did not fit and must be staged again
      * @param droppedBytes the size of the entries that were truncated before being written
      */
-    record Result(List<Waiting> written, List<Waiting> left, long droppedBytes) {}
+    record Result(List<PendingEntry> written, List<PendingEntry> remaining, long droppedBytes) {}
 
     private final String root;
     private final LogFiles files;
     private final LogWriter writer;
     private final BooleanSupplier releaseReserve;
-    private final Object cutting = new Object();
-    private long cuts; // guarded by truncationLock
+    private final Object truncationLock = new Object();
+    private long truncations; // guarded by truncationLock
     private int readers; // guarded by truncationLock
     private long durableTicket;
     private long processedTicket; // ahead of durableTicket while the log is stalled
@@ -58,7 +58,7 @@ final class LogFlush {
      * @param root the disk's location, used in messages
      * @param releaseReserve frees reserved space when the disk is full; returns false if there is none
      */
-    LogFlush(String root, LogFiles files, LogWriter writer, BooleanSupplier releaseReserve) {
+    LogFlusher(String root, LogFiles files, LogWriter writer, BooleanSupplier releaseReserve) {
         this.root = root;
         this.files = files;
         this.writer = writer;
@@ -67,20 +67,20 @@ final class LogFlush {
     }
 
     /** Returns the lock held while segments are deleted or truncated, and while a reader opens them. */
-    Object cutting() {
-        return cutting;
+    Object truncationLock() {
+        return truncationLock;
     }
 
     /** Returns the number of truncations so far. Requires {@link #truncationLock}. */
-    long cuts() {
-        return cuts;
+    long truncations() {
+        return truncations;
     }
 
     /**
      * Registers or unregisters a reader. No segment is recycled while one is registered. Requires
      * {@link #truncationLock}.
      */
-    void reading(boolean active) {
+    void setReading(boolean active) {
         readers += active ? 1 : -1;
     }
 
@@ -106,7 +106,7 @@ final class LogFlush {
     }
 
     /** Returns whether the log is stalled and the next retry is not yet due. */
-    boolean isWaiting(long nowNanos) {
+    boolean isBackingOff(long nowNanos) {
         return stalled && nowNanos - retryNanos < 0;
     }
 
@@ -123,18 +123,18 @@ final class LogFlush {
         return sealed ? Long.MAX_VALUE : sealDueNanos;
     }
 
-    Result carryOut(List<LogChange> changes, long nowNanos) throws IOException {
-        List<Waiting> pending = new ArrayList<>();
+    Result process(List<LogChange> changes, long nowNanos) throws IOException {
+        List<PendingEntry> pending = new ArrayList<>();
         long firstKept = 0;
         long ticket = processedTicket;
         long bytes = 0;
         boolean truncated = false;
         for (LogChange change : changes) {
             if (change instanceof LogChange.Append append) {
-                append.slots().forEach(slot -> pending.add(new Waiting(append.ticket(), slot)));
+                append.slots().forEach(slot -> pending.add(new PendingEntry(append.ticket(), slot)));
                 bytes += append.slots().stream().mapToLong(s -> s.entry.size()).sum();
                 ticket = Math.max(ticket, append.ticket());
-            } else if (change instanceof LogChange.Cut truncation) {
+            } else if (change instanceof LogChange.Truncate truncation) {
                 pending.removeIf(next -> next.slot.entry.index() >= truncation.fromIndex());
                 if (truncation.fromIndex() <= writer.lastIndex()) {
                     truncate(truncation.fromIndex());
@@ -154,19 +154,19 @@ final class LogFlush {
         } else if (!stalled && !sealed && nowNanos - sealDueNanos >= 0) {
             seal(nowNanos);
         }
-        List<Waiting> written = pending.subList(0, count);
-        List<Waiting> left = pending.subList(count, pending.size());
+        List<PendingEntry> written = pending.subList(0, count);
+        List<PendingEntry> left = pending.subList(count, pending.size());
         processedTicket = ticket;
         durableTicket = left.isEmpty() ? ticket : left.get(0).ticket - 1;
         endPosition = writer.position();
         if (firstKept > 0) {
-            synchronized (cutting) {
+            synchronized (truncationLock) {
                 writer.compact(firstKept, readers > 0);
             }
         }
         files.shrinkSpare();
         if (count > 0 && !stalled) {
-            writer.prepare(size(written));
+            writer.preallocate(size(written));
         }
         if (stallLogged && !stalled) {
             stallLogged = false;
@@ -175,20 +175,20 @@ final class LogFlush {
         return new Result(written, left, droppedBytes);
     }
 
-    private static long size(List<Waiting> entries) {
+    private static long size(List<PendingEntry> entries) {
         return entries.stream().mapToLong(next -> next.slot.entry.size()).sum();
     }
 
     private void truncate(long fromIndex) throws IOException {
-        synchronized (cutting) {
-            cuts++;
-            writer.cut(fromIndex);
+        synchronized (truncationLock) {
+            truncations++;
+            writer.truncate(fromIndex);
             endPosition = writer.position();
         }
     }
 
     /** Returns the number of entries written: all of them, unless the next segment cannot be created [D3]. */
-    private int write(List<Waiting> pending, long nowNanos) throws IOException {
+    private int write(List<PendingEntry> pending, long nowNanos) throws IOException {
         long before = writer.position();
         int written = 0;
         while (written < pending.size() && append(pending.get(written).slot.entry, nowNanos)) {
@@ -229,7 +229,8 @@ final class LogFlush {
             writer.seal();
             sealed = true;
         } catch (NoSpaceException e) {
-            if (e.needsSpace() && releaseReserve.getAsBoolean()) { // a leader may reject writes while its log is stalled
+            if (e.needsSpace()
+                    && releaseReserve.getAsBoolean()) { // a leader may reject writes while its log is stalled
                 seal(nowNanos);
             } else {
                 stall(e, nowNanos);
