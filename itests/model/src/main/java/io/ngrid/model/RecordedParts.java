@@ -1,7 +1,7 @@
 package io.ngrid.model;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.simulation.Parts;
+import io.ngrid.simulation.Components;
 import io.ngrid.spi.LogReader;
 import io.ngrid.spi.election.Election;
 import io.ngrid.spi.election.ElectionEffect;
@@ -36,9 +36,9 @@ final class RecordedParts {
         this.recording = recording;
     }
 
-    static Parts of(Parts parts, Recording recording) {
+    static Components of(Components parts, Recording recording) {
         RecordedParts recorded = new RecordedParts(recording);
-        return new Parts(
+        return new Components(
                 recorded.election(parts.election()),
                 recorded.replication(parts.replication()),
                 recorded.storage(parts.storage()));

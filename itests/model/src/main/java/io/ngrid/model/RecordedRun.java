@@ -1,8 +1,8 @@
 package io.ngrid.model;
 
 import io.ngrid.api.NodeId;
+import io.ngrid.simulation.Components;
 import io.ngrid.simulation.Options;
-import io.ngrid.simulation.Parts;
 import io.ngrid.simulation.Simulation;
 import io.ngrid.spi.Quorums;
 import java.util.List;
@@ -61,13 +61,13 @@ record RecordedRun(
      * @param parts what its nodes are made of
      * @param listener hears every step, and every line of the run's trace, or null
      */
-    static RecordedRun of(long seed, Traffic traffic, Parts parts, @Nullable Consumer<String> listener) {
+    static RecordedRun of(long seed, Traffic traffic, Components parts, @Nullable Consumer<String> listener) {
         int[] size = SIZES[(int) Math.floorMod(seed, SIZES.length)];
         Set<NodeId> voters = IntStream.rangeClosed(1, size[0])
                 .mapToObj(number -> new NodeId("node-" + number))
                 .collect(Collectors.toSet());
         Steps steps = new Steps(voters, traffic.maxSteps, listener == null ? step -> {} : listener);
-        Parts recorded = RecordedParts.of(parts, new Recording(steps));
+        Components recorded = RecordedParts.of(parts, new Recording(steps));
         Simulation.Outcome outcome =
                 Simulation.run(seed, new Options(size[0], size[1], FAULTS_NANOS, traffic.quiet, recorded), listener);
         return new RecordedRun(

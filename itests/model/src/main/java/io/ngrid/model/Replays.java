@@ -1,6 +1,6 @@
 package io.ngrid.model;
 
-import io.ngrid.simulation.Parts;
+import io.ngrid.simulation.Components;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class Replays {
         for (long first = from; first <= to; first += AT_ONCE) {
             List<RecordedRun> runs = new ArrayList<>();
             for (long seed = first; seed <= Math.min(to, first + AT_ONCE - 1); seed++) {
-                runs.add(RecordedRun.of(seed, traffic, Parts.real(), traced ? System.out::println : null));
+                runs.add(RecordedRun.of(seed, traffic, Components.real(), traced ? System.out::println : null));
             }
             for (Replay.Judgement judgement : replay.judge(runs)) {
                 System.out.println(judgement);

@@ -2,7 +2,7 @@ package io.ngrid.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.simulation.Parts;
+import io.ngrid.simulation.Components;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +40,7 @@ class ReplayTest {
     @Test
     void itAllowsSnapshotsToo() throws Exception {
         RecordedRun run = LongStream.range(30, 30 + SEEDS)
-                .mapToObj(seed -> RecordedRun.of(seed, RecordedRun.Traffic.MUCH, Parts.real(), null))
+                .mapToObj(seed -> RecordedRun.of(seed, RecordedRun.Traffic.MUCH, Components.real(), null))
                 .filter(one -> one.broken() != null || one.kinds().containsKey("install"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("none of these seeds installs a snapshot"));
@@ -54,7 +54,7 @@ class ReplayTest {
     @Test
     void theSpecificationAllowsEveryStepOfRunsOfTheCode() throws Exception {
         List<RecordedRun> runs = LongStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed -> RecordedRun.of(seed, RecordedRun.Traffic.LITTLE, Parts.real(), null))
+                .mapToObj(seed -> RecordedRun.of(seed, RecordedRun.Traffic.LITTLE, Components.real(), null))
                 .toList();
         List<Replay.Judgement> judgements = new Replay(new Tlc(512)).judge(runs);
         judgements.forEach(System.out::println);

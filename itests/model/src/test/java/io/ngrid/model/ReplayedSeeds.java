@@ -1,6 +1,6 @@
 package io.ngrid.model;
 
-import io.ngrid.simulation.Parts;
+import io.ngrid.simulation.Components;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -17,8 +17,8 @@ public final class ReplayedSeeds implements LongFunction<String> {
     @Override
     public String apply(long first) {
         List<RecordedRun> runs = LongStream.range(0, SEEDS)
-                .mapToObj(i ->
-                        RecordedRun.of(first + i * RecordedRun.sizes(), RecordedRun.Traffic.LITTLE, Parts.real(), null))
+                .mapToObj(i -> RecordedRun.of(
+                        first + i * RecordedRun.sizes(), RecordedRun.Traffic.LITTLE, Components.real(), null))
                 .toList();
         try {
             return new Replay(new Tlc(512))

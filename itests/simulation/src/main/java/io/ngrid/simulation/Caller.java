@@ -18,36 +18,39 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes calls at one node as its callers would, and records what they are told. */
+/** Issues client calls on one node and records their outcomes in the history. */
 final class Caller {
     private final SimulatedCluster cluster;
     private final Recorder recorder;
-    private final Creations creations;
+    private final CatalogWorkload catalog;
     private final SimulatedNode node;
 
-    Caller(SimulatedCluster cluster, Recorder recorder, Creations creations, SimulatedNode node) {
+    Caller(SimulatedCluster cluster, Recorder recorder, CatalogWorkload catalog, SimulatedNode node) {
         this.cluster = cluster;
         this.recorder = recorder;
-        this.creations = creations;
+        this.catalog = catalog;
         this.node = node;
     }
 
     /**
-     * Makes a call.
+     * Starts a call.
      *
-     * @param operation what it asks
-     * @param waitNanos how long it waits for an element or for room, if it waits
-     * @param timeoutNanos its time-out
-     * @return the call, which completes with what it was told when it has ended
+     * @param waitNanos how long a blocking call waits for an element or for capacity
+     * @param onComplete runs after the outcome has been recorded
+     * @return the future of the call
      */
-    CompletableFuture<?> call(Call.Operation operation, long waitNanos, long timeoutNanos, Runnable ended) {
+    CompletableFuture<?> call(Call.Operation operation, long waitNanos, long timeoutNanos, Runnable onComplete) {
         GridClient client = node.client();
         long number = recorder.invoked(node, operation);
-        int agreed = creations.agreed(operation.name());
+        int agreedClasses = catalog.agreed(operation.name());
         CompletableFuture<?> future = send(client, operation, number, waitNanos, timeoutNanos);
         future.whenComplete((value, error) -> {
-            recorder.returned(node, number, operation, error == null ? told(operation, agreed, value) : failed(error));
-            ended.run();
+            recorder.returned(
+                    node,
+                    number,
+                    operation,
+                    error == null ? toOutcome(operation, agreedClasses, value) : failure(error));
+            onComplete.run();
         });
         return future;
     }
@@ -94,7 +97,7 @@ final class Caller {
         throw new IllegalArgumentException("not a write: " + operation);
     }
 
-    /** Where there are several queries for the same, the call's number takes one. */
+    /** Where several queries are equivalent, the call number selects one. */
     private Query query(Call.Operation operation, long number) {
         if (operation instanceof Call.Peek peek) {
             return new Query.Browse(peek.name(), 0, 1);
@@ -136,7 +139,7 @@ final class Caller {
         };
     }
 
-    private Call.Outcome told(Call.Operation operation, int agreed, @Nullable Object value) {
+    private Call.Outcome toOutcome(Call.Operation operation, int agreedClasses, @Nullable Object value) {
         if (value instanceof GridClient.Done done) {
             Result result = done.result();
             if (result instanceof Result.Flag flag) {
@@ -151,20 +154,21 @@ final class Caller {
             if (result instanceof Result.Done) {
                 return new Call.Done();
             }
-            if (result instanceof Result.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME) {
+            if (result instanceof Result.Failed failure && failure.reason() == Result.Reason.UNKNOWN_NAME) {
                 return new Call.NotExecuted();
             }
         } else if (value instanceof GridClient.Read read) {
-            Call.Outcome outcome = told(operation, agreed, read.answer(), read.bodies());
+            Call.Outcome outcome = toOutcome(operation, agreedClasses, read.answer(), read.bodies());
             if (outcome != null) {
                 return outcome;
             }
         }
-        cluster.watch().fail("[S4]", operation + " was answered with " + value);
+        cluster.monitor().fail("[S4]", operation + " returned " + value);
         return new Call.Unknown();
     }
 
-    private Call.@Nullable Outcome told(Call.Operation operation, int agreed, Answer answer, List<byte[]> bodies) {
+    private Call.@Nullable Outcome toOutcome(
+            Call.Operation operation, int agreedClasses, Answer answer, List<byte[]> bodies) {
         if (answer instanceof Answer.Elements elements) {
             List<Long> values = values(bodies);
             recorder.browsed(elements, values);
@@ -176,7 +180,7 @@ final class Caller {
         if (answer instanceof Answer.Queue info) {
             recorder.history().queues().stream()
                     .filter(queue -> queue.name().equals(operation.name()))
-                    .forEach(queue -> creations.informed(queue, agreed, info));
+                    .forEach(queue -> catalog.checkSettings(queue, agreedClasses, info));
             return new Call.Count(info.size());
         }
         if (answer instanceof Answer.Value found) {
@@ -190,21 +194,21 @@ final class Caller {
                             page.versions().get(i)))
                     .toList());
         }
-        return answer instanceof Answer.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME
+        return answer instanceof Answer.Failed failure && failure.reason() == Result.Reason.UNKNOWN_NAME
                 ? new Call.NotExecuted()
                 : null;
     }
 
-    private Call.Outcome failed(Throwable error) {
+    private Call.Outcome failure(Throwable error) {
         Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
         if (cause instanceof NotExecutedException || cause instanceof CancellationException) {
             return new Call.NotExecuted();
         }
         if (!(cause instanceof OutcomeUnknownException)) {
-            cluster.watch().fail("[S4]", "a call ended with " + cause);
+            cluster.monitor().fail("[S4]", "a call failed with " + cause);
         } else if (String.valueOf(cause.getMessage()).contains("settled it before")
-                && cluster.nodes().stream().noneMatch(SimulatedNode::isDoomed)) {
-            cluster.watch().fail("[S1]", "a call whose caller still waits was taken for settled");
+                && cluster.nodes().stream().noneMatch(SimulatedNode::isDamaged)) {
+            cluster.monitor().fail("[S1]", "a pending call was treated as settled");
         }
         return new Call.Unknown();
     }

@@ -17,32 +17,32 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A connection between two starts of two nodes, seen from both ends. */
+/** A connection between two node incarnations, with the state of both ends. */
 final class Connection {
     private static final int OVERHEAD = 64;
 
-    private record Parcel(Message message, long departs, long arrives, int size) {}
+    private record Packet(Message message, long departs, long arrives, int size) {}
 
-    /** One end: what its node knows of the connection, and what it has sent that is under way. */
+    /** One end of the connection: its node's view of it, and the messages that it has in flight. */
     final class End {
         final Endpoint owner;
         final Peer peer;
-        private final Line line;
-        private final Deque<Parcel> outgoing = new ArrayDeque<>();
+        private final Link link;
+        private final Deque<Packet> outgoing = new ArrayDeque<>();
         private long outgoingBytes;
         private long lastArrival;
-        private long lastPieceArrival;
+        private long lastSnapshotArrival;
         private long diedAt = Long.MAX_VALUE;
         private long pumpAt = Long.MAX_VALUE;
 
-        boolean told;
+        boolean established;
         boolean closed;
         long lastRead;
 
         End(Endpoint owner, Endpoint other) {
             this.owner = owner;
-            this.peer = other.shown();
-            this.line = owner.network.line(owner.node(), other.node());
+            this.peer = other.asPeer();
+            this.link = owner.network.link(owner.node(), other.node());
             this.lastRead = owner.network.time.now();
         }
 
@@ -56,7 +56,7 @@ final class Connection {
 
         boolean send(Message message, long departs) {
             if (message instanceof SnapshotChunk || message instanceof SnapshotAck) {
-                sendBeside(message, departs);
+                sendOnSnapshotChannel(message, departs);
                 return true;
             }
             int size = size(message);
@@ -65,46 +65,51 @@ final class Connection {
             }
             long arrives = Math.max(lastArrival + 1, departs + delay());
             lastArrival = arrives;
-            outgoing.add(new Parcel(message, departs, arrives, size));
+            outgoing.add(new Packet(message, departs, arrives, size));
             outgoingBytes += size;
             pump();
             return true;
         }
 
-        /** Snapshots have a connection of their own: in order among themselves; what a cut line holds back of them is lost. */
-        private void sendBeside(Message message, long departs) {
-            lastPieceArrival = Math.max(lastPieceArrival + 1, departs + delay());
-            network.time.at(lastPieceArrival, () -> {
-                if (!broken && !line.isCut() && other().told && departs <= diedAt) {
+        /**
+         * Snapshots use a separate connection. Its messages are ordered only among themselves, and a cut link drops
+         * them.
+         */
+        private void sendOnSnapshotChannel(Message message, long departs) {
+            lastSnapshotArrival = Math.max(lastSnapshotArrival + 1, departs + delay());
+            network.time.at(lastSnapshotArrival, () -> {
+                if (!broken && !link.isCut() && other().established && departs <= diedAt) {
                     deliver(message);
                 }
             });
         }
 
         long delay() {
-            return network.time.random().nextLong(line.minDelayNanos, line.maxDelayNanos + 1);
+            return network.time.random().nextLong(link.minDelayNanos, link.maxDelayNanos + 1);
         }
 
         private void pump() {
-            Parcel head = outgoing.peek();
-            if (head != null && !broken && !line.isCut() && pumpAt == Long.MAX_VALUE) {
+            Packet head = outgoing.peek();
+            if (head != null && !broken && !link.isCut() && pumpAt == Long.MAX_VALUE) {
                 pumpAt = Math.max(head.arrives, network.time.now());
                 network.time.at(pumpAt, this::arrive);
             }
         }
 
-        /** The line is as fast as usual again: what was sent while it was slow arrives as if sent now. */
-        private void hurry() {
-            List<Parcel> late = List.copyOf(outgoing);
+        /**
+         * Restores normal latency: messages sent while the link was slow arrive no later than if they were sent now.
+         */
+        private void restoreLatency() {
+            List<Packet> late = List.copyOf(outgoing);
             outgoing.clear();
             lastArrival = network.time.now();
-            for (Parcel parcel : late) {
-                lastArrival = Math.min(Math.max(parcel.arrives, lastArrival + 1), Math.max(lastArrival + 1, soon()));
-                outgoing.add(new Parcel(parcel.message, parcel.departs, lastArrival, parcel.size));
+            for (Packet packet : late) {
+                lastArrival = Math.min(Math.max(packet.arrives, lastArrival + 1), Math.max(lastArrival + 1, soon()));
+                outgoing.add(new Packet(packet.message, packet.departs, lastArrival, packet.size));
             }
             pumpAt = Long.MAX_VALUE;
             pump();
-            network.time.at(soon(), this::tell);
+            network.time.at(soon(), this::establish);
         }
 
         private long soon() {
@@ -113,49 +118,50 @@ final class Connection {
 
         private void arrive() {
             if (network.time.now() != pumpAt) {
-                return; // it arrived earlier than it was to
+                return; // stale timer: the message was rescheduled
             }
             pumpAt = Long.MAX_VALUE;
-            if (broken || line.isCut()) {
-                return; // held back, or lost with the connection
+            if (broken || link.isCut()) {
+                return; // held back by the cut, or lost with the connection
             }
-            if (!other().told) {
+            if (!other().established) {
                 pumpAt = network.time.now() + 100_000;
                 network.time.at(pumpAt, this::arrive);
                 return;
             }
-            Parcel head = outgoing.peek();
+            Packet head = outgoing.peek();
             if (head != null
-                    && head.message instanceof LogEntries answer
-                    && network.lateAnswers.holds(owner.node(), other().owner.node(), answer)) {
+                    && head.message instanceof LogEntries response
+                    && network.fetchDelayer.intercept(
+                            owner.node(), other().owner.node(), response)) {
                 return;
             }
-            Parcel parcel = outgoing.poll();
-            if (parcel == null) {
-                return; // its sender has died before it left
+            Packet packet = outgoing.poll();
+            if (packet == null) {
+                return; // the sender died before the message left
             }
-            outgoingBytes -= parcel.size;
-            boolean fragile = VirtualNetwork.mayBeLost(parcel.message);
-            if (!fragile || !happens(line.lost)) {
-                deliver(parcel.message);
+            outgoingBytes -= packet.size;
+            boolean mayDrop = VirtualNetwork.mayBeLost(packet.message);
+            if (!mayDrop || !happens(link.dropsPerMillion)) {
+                deliver(packet.message);
             }
-            ClientRequest again =
-                    parcel.message instanceof ClientRequest request ? network.comesAgainBehind(request) : null;
-            if (again != null) {
-                deliver(again);
+            ClientRequest duplicate =
+                    packet.message instanceof ClientRequest request ? network.replayAfter(request) : null;
+            if (duplicate != null) {
+                deliver(duplicate);
             }
-            if (fragile && happens(line.repeated)) {
+            if (mayDrop && happens(link.duplicatesPerMillion)) {
                 network.time.after(0, 20_000_000, () -> {
                     if (!broken) {
-                        deliver(parcel.message);
+                        deliver(packet.message);
                     }
                 });
             }
             pump();
         }
 
-        private boolean happens(int ofAMillion) {
-            return ofAMillion > 0 && network.time.random().nextInt(1_000_000) < ofAMillion;
+        private boolean happens(int perMillion) {
+            return perMillion > 0 && network.time.random().nextInt(1_000_000) < perMillion;
         }
 
         private void deliver(Message message) {
@@ -163,8 +169,8 @@ final class Connection {
             Member from = to.peer.member();
             network.trace.detail(
                     to.owner.number() * 31L + owner.number(),
-                    () -> from.node() + " -> " + to.owner.node() + " " + shown(message));
-            to.owner.hear(() -> {
+                    () -> from.node() + " -> " + to.owner.node() + " " + describe(message));
+            to.owner.dispatch(() -> {
                 if (!to.closed) {
                     to.lastRead = network.time.now();
                     to.owner.listener.received(from, message);
@@ -172,33 +178,33 @@ final class Connection {
             });
         }
 
-        /** What this end has sent before its node died, but not what it was about to send. */
-        void lastWords(long now) {
+        /** Keeps the messages that left before the node died, and drops those that it was about to send. */
+        void dropUnsent(long now) {
             diedAt = now;
-            outgoing.removeIf(parcel -> parcel.departs > diedAt);
+            outgoing.removeIf(packet -> packet.departs > diedAt);
         }
 
-        /** Its node learns that the connection is open. */
-        void tell() {
-            if (!broken && !told && owner.isAlive()) {
-                told = true;
-                End before = owner.ends.put(peer.info().id(), this);
-                if (before != null) {
-                    before.close(); // it had not noticed yet
+        /** Notifies this end's node that the connection is open. */
+        void establish() {
+            if (!broken && !established && owner.isAlive()) {
+                established = true;
+                End previous = owner.ends.put(peer.info().id(), this);
+                if (previous != null) {
+                    previous.close(); // the node had not noticed yet that the old connection was broken
                 }
                 owner.resolve(peer);
-                owner.hear(() -> owner.listener.connected(peer));
+                owner.dispatch(() -> owner.listener.connected(peer));
             }
         }
 
-        /** Its node learns that the connection is gone. */
+        /** Notifies this end's node that the connection is closed. */
         void close() {
             if (!closed) {
                 closed = true;
                 owner.ends.remove(peer.info().id(), this);
-                if (told && owner.isAlive()) {
+                if (established && owner.isAlive()) {
                     Member gone = peer.member();
-                    owner.hear(() -> owner.listener.disconnected(gone));
+                    owner.dispatch(() -> owner.listener.disconnected(gone));
                 }
             }
         }
@@ -215,13 +221,13 @@ final class Connection {
         this.second = new End(other, one);
     }
 
-    /** Two nodes shake hands; if either refuses, both hear why. */
+    /** Performs the handshake. If either node refuses, both are notified of the reason. */
     static void open(Endpoint one, Endpoint other) {
         Refusal atOne = Handshakes.refusal(one, other);
         Refusal atOther = Handshakes.refusal(other, one);
         if (atOne != null || atOther != null) {
-            tell(one, atOne, atOther, other);
-            tell(other, atOther, atOne, one);
+            reportRefusal(one, atOne, atOther, other);
+            reportRefusal(other, atOther, atOne, one);
             return;
         }
         Connection connection = new Connection(one, other);
@@ -229,16 +235,16 @@ final class Connection {
         other.opening(one.node(), connection);
         VirtualTime time = one.network.time;
         long start = time.now() + connection.first.delay() + connection.second.delay();
-        time.at(start, connection.first::tell);
-        time.at(start + connection.first.delay(), connection.second::tell);
+        time.at(start, connection.first::establish);
+        time.at(start + connection.first.delay(), connection.second::establish);
         one.network.trace.note("connected " + one.node() + " " + other.node());
     }
 
-    End of(Endpoint owner) {
+    End endOf(Endpoint owner) {
         return owner == first.owner ? first : second;
     }
 
-    boolean isWhole() {
+    boolean isOpen() {
         return !broken && !first.closed && !second.closed;
     }
 
@@ -247,66 +253,67 @@ final class Connection {
         second.pump();
     }
 
-    void hurry() {
+    void restoreLatency() {
         if (!broken) {
-            first.hurry();
-            second.hurry();
+            first.restoreLatency();
+            second.restoreLatency();
         }
     }
 
-    /** It breaks; both ends learn of it soon, or by silence if the line to them is cut. */
-    void sever(String why) {
-        broken("connection " + first.owner.node() + " " + second.owner.node() + " " + why);
-        learn(first);
-        learn(second);
+    /** Breaks the connection. Each end notices shortly afterwards, or by idle timeout if the link to it is cut. */
+    void sever(String reason) {
+        markBroken("connection " + first.owner.node() + " " + second.owner.node() + " " + reason);
+        scheduleClose(first);
+        scheduleClose(second);
     }
 
-    /** One end closes it. */
-    void close(End by, String why) {
-        broken(by.owner.node() + " closes the connection to " + by.peer.info().id() + ": " + why);
+    /** Closes the connection from one end. */
+    void close(End by, String reason) {
+        markBroken(
+                by.owner.node() + " closes the connection to " + by.peer.info().id() + ": " + reason);
         by.close();
-        learn(by.other());
+        scheduleClose(by.other());
     }
 
-    /** One end's node died. */
-    void died(End of, boolean tells) {
+    /** Handles the death of one end's node. The peer is notified only if the operating system survived. */
+    void died(End of, boolean notifyPeer) {
         if (!broken) {
-            of.lastWords(network.time.now());
-            if (tells) {
-                // what has left still arrives, then the end
+            of.dropUnsent(network.time.now());
+            if (notifyPeer) {
+                // Messages in flight still arrive, followed by the end of the stream.
                 long last = of.outgoing.isEmpty() ? network.time.now() : of.outgoing.getLast().arrives;
                 network.time.at(last + of.delay(), () -> {
                     if (!broken) {
-                        broken("connection of dead " + of.owner.node() + " to "
+                        markBroken("connection of dead " + of.owner.node() + " to "
                                 + of.peer.info().id());
-                        learn(of.other());
+                        scheduleClose(of.other());
                     }
                 });
             } else {
-                broken("connection of powerless " + of.owner.node() + " to "
+                markBroken("connection of powered-off " + of.owner.node() + " to "
                         + of.peer.info().id());
-                // only silence tells the other end; see Endpoint.dropSilent
+                // The other end notices only by idle timeout; see Endpoint.closeIfIdle.
             }
         }
         of.closed = true;
     }
 
-    private void broken(String what) {
+    private void markBroken(String description) {
         if (!broken) {
             broken = true;
             first.outgoing.clear();
             second.outgoing.clear();
-            network.trace.note(what);
+            network.trace.note(description);
         }
     }
 
-    private void learn(End end) {
-        if (!end.other().line.isCut()) {
+    private void scheduleClose(End end) {
+        if (!end.other().link.isCut()) {
             network.time.after(50_000, 2_000_000, end::close);
         }
     }
 
-    private static String shown(Message message) {
+    private static String describe(Message message) {
         if (message instanceof ClientRequest request) {
             return withoutAddresses(ClientCodec.decodeRequests(request.body()));
         }
@@ -316,7 +323,7 @@ final class Connection {
         return message.toString();
     }
 
-    /** Arrays show where they are in memory, and that differs from run to run. */
+    /** Strips the identity hash codes of arrays, which differ from run to run. */
     private static String withoutAddresses(List<?> parts) {
         String text = parts.stream().map(Object::toString).collect(Collectors.joining(", "));
         return text.replaceAll("\\[[BI]@[0-9a-f]+", "bytes");
@@ -336,11 +343,11 @@ final class Connection {
         return size;
     }
 
-    /** The end that does not refuse is told the other's reason; that it was removed, only the removed one [M5]. */
-    private static void tell(Endpoint end, @Nullable Refusal own, @Nullable Refusal others, Endpoint other) {
-        Refusal told = own != null && own.kind() != Refusal.Kind.REMOVED ? own : others;
-        if (told != null) {
-            end.refused(told, other);
+    /** An end that did not refuse gets the other end's reason. A removal is reported only to the removed node [M5]. */
+    private static void reportRefusal(Endpoint end, @Nullable Refusal own, @Nullable Refusal others, Endpoint other) {
+        Refusal refusal = own != null && own.kind() != Refusal.Kind.REMOVED ? own : others;
+        if (refusal != null) {
+            end.refused(refusal, other);
         }
     }
 }

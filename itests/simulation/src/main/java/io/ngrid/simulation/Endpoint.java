@@ -17,19 +17,19 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The transport of one start of a node. */
+/** The transport of one incarnation of a node. */
 final class Endpoint implements Transport {
     final VirtualNetwork network;
     final TransportListener listener;
 
-    /** The connections that this node believes in. */
+    /** The connections that this node considers open. */
     final TreeMap<NodeId, Connection.End> ends = new TreeMap<>();
 
     private final VirtualLanes lanes;
     private final TransportOptions options;
     private final TreeMap<NodeId, Connection> latest = new TreeMap<>();
     private final TreeMap<NodeId, String> refusals = new TreeMap<>();
-    private final List<Runnable> unheard = new ArrayList<>();
+    private final List<Runnable> pendingEvents = new ArrayList<>();
     private boolean alive;
 
     Endpoint(VirtualNetwork network, VirtualLanes lanes, TransportOptions options, TransportListener listener) {
@@ -51,21 +51,21 @@ final class Endpoint implements Transport {
         return options.identity().get();
     }
 
-    Peer shown() {
-        LocalIdentity mine = identity();
+    Peer asPeer() {
+        LocalIdentity local = identity();
         return new Peer(
                 new NodeInfo(options.node(), options.host(), options.port()),
-                mine.storage(),
-                mine.cluster(),
-                mine.knownLevel());
+                local.storage(),
+                local.cluster(),
+                local.knownLevel());
     }
 
     boolean isAlive() {
         return alive && !lanes.hasCrashed();
     }
 
-    /** Whether it would answer a caller now. */
-    boolean answers() {
+    /** Whether it would accept a connection now. */
+    boolean isResponsive() {
         return isAlive() && !lanes.isPaused();
     }
 
@@ -77,30 +77,30 @@ final class Endpoint implements Transport {
     }
 
     private void resolveSelf() {
-        Member self = shown().member();
+        Member self = asPeer().member();
         for (PeerAddress address : options.peers()) {
             if (address.port() == options.port()) {
-                hear(() -> listener.resolved(address, self));
+                dispatch(() -> listener.resolved(address, self));
             }
         }
     }
 
-    /** Hands something over to the node; if that is stopped, when it goes on. */
-    void hear(Runnable event) {
+    /** Delivers an event to the node, or queues it while the node is paused. */
+    void dispatch(Runnable event) {
         if (!isAlive()) {
             return;
         }
         if (lanes.isPaused()) {
-            unheard.add(event);
+            pendingEvents.add(event);
         } else {
             event.run();
         }
     }
 
-    /** The node goes on: it hears what has come meanwhile. */
+    /** Delivers the events that were queued while the node was paused. */
     void resumed() {
-        List<Runnable> events = List.copyOf(unheard);
-        unheard.clear();
+        List<Runnable> events = List.copyOf(pendingEvents);
+        pendingEvents.clear();
         events.forEach(Runnable::run);
     }
 
@@ -108,7 +108,7 @@ final class Endpoint implements Transport {
         refusals.remove(peer.info().id());
         for (PeerAddress address : options.peers()) {
             if (address.port() == peer.info().port()) {
-                hear(() -> listener.resolved(address, peer.member()));
+                dispatch(() -> listener.resolved(address, peer.member()));
             }
         }
     }
@@ -116,8 +116,8 @@ final class Endpoint implements Transport {
     void refused(Refusal refusal, Endpoint by) {
         String text = refusal.kind() + " " + refusal.cluster();
         if (!text.equals(refusals.put(by.node(), text))) {
-            network.trace.note(node() + " hears that " + by.node() + " refuses: " + refusal.message());
-            hear(() -> listener.refused(refusal));
+            network.trace.note(node() + " is refused by " + by.node() + ": " + refusal.message());
+            dispatch(() -> listener.refused(refusal));
         }
     }
 
@@ -125,16 +125,16 @@ final class Endpoint implements Transport {
         latest.put(peer, connection);
     }
 
-    /** The latest connection to a peer, or null. */
+    /** The most recent connection to a peer, or null. */
     @Nullable
     Connection connection(NodeId peer) {
         return latest.get(peer);
     }
 
-    /** Closes a connection on which nothing came for too long. */
-    void dropSilent(NodeId peer) {
+    /** Closes a connection on which nothing has been received for too long. */
+    void closeIfIdle(NodeId peer) {
         Connection.End end = ends.get(peer);
-        if (end != null && answers() && network.time.now() - end.lastRead > 4 * network.electionTimeoutNanos) {
+        if (end != null && isResponsive() && network.time.now() - end.lastRead > 4 * network.electionTimeoutNanos) {
             end.connection().close(end, "silent");
         }
     }
@@ -150,9 +150,9 @@ final class Endpoint implements Transport {
         if (end == null || !isAlive()) {
             return false;
         }
-        network.wire.sent(shown().member(), to, message);
-        network.lateAnswers.sent(node(), to, message);
-        return end.send(message, lanes.present());
+        network.observer.sent(asPeer().member(), to, message);
+        network.fetchDelayer.sent(node(), to, message);
+        return end.send(message, lanes.now());
     }
 
     @Override
@@ -167,14 +167,16 @@ final class Endpoint implements Transport {
         return peers;
     }
 
-    /** When the turn that asks for it has come so far: what is being connected meanwhile still has the old handshake. */
+    /**
+     * Takes effect at the lane's current time. A connection that is opened before then still uses the old handshake.
+     */
     @Override
     public void reconnect() {
-        network.time.at(lanes.present(), () -> {
+        network.time.at(lanes.now(), () -> {
             closeAll(List.copyOf(ends.values()));
             closeAll(latest.values().stream()
-                    .filter(Connection::isWhole)
-                    .map(connection -> connection.of(this))
+                    .filter(Connection::isOpen)
+                    .map(connection -> connection.endOf(this))
                     .toList());
             resolveSelf();
         });
@@ -182,7 +184,7 @@ final class Endpoint implements Transport {
 
     @Override
     public void disconnect(Member peer) {
-        network.time.at(lanes.present(), () -> {
+        network.time.at(lanes.now(), () -> {
             Connection.End end = ends.get(peer.node());
             if (end != null && end.peer.member().equals(peer)) {
                 end.connection().close(end, "disconnect");
@@ -202,9 +204,9 @@ final class Endpoint implements Transport {
         network.ended(this);
     }
 
-    void die(boolean tells) {
+    void die(boolean notifyPeers) {
         alive = false;
         network.ended(this);
-        latest.values().forEach(connection -> connection.died(connection.of(this), tells));
+        latest.values().forEach(connection -> connection.died(connection.endOf(this), notifyPeers));
     }
 }

@@ -1,70 +1,70 @@
 package io.ngrid.simulation;
 
-/** What can go wrong. */
+/** The kinds of fault that the simulator injects. */
 enum Fault {
-    /** Kill -9 of a node; its operating system lives on. */
+    /** A node is killed as by kill -9. Its operating system survives. */
     KILL(50, 1),
-    /** A node loses its power, and all or some of what had no fsync. */
+    /** A node loses power, and with it some or all data that was not fsynced. */
     POWER_CUT(50, 1),
-    /** All nodes lose their power at once. */
+    /** All nodes lose power simultaneously. */
     POWER_CUT_OF_ALL(25, 3),
-    /** A node dies in the middle of a disk operation. */
-    DEATH_IN_WRITE(40, 1),
-    /** A node stops for a while, as after SIGSTOP. */
+    /** A node crashes in the middle of a disk operation. */
+    CRASH_DURING_IO(40, 1),
+    /** A node is paused for a while, as by SIGSTOP. */
     PAUSE(35, 1),
-    /** One direction between two nodes is cut. */
+    /** The link between two nodes is cut in one direction. */
     CUT_ONE_WAY(35, 1),
-    /** The nodes fall into two parts. */
+    /** The cluster is partitioned into two groups. */
     PARTITION(35, 1),
-    /** Some pairs of nodes, anyhow chosen, are cut. */
+    /** The links between random pairs of nodes are cut. */
     PARTIAL_MESH(25, 1),
-    /** The leader is cut off. */
+    /** The leader is isolated. */
     ISOLATED_LEADER(35, 1),
-    /** All connections of the leader break, and the leader does not notice. */
+    /** All connections of the leader break without the leader noticing. */
     DEAF_LEADER(25, 1),
-    /** What the leader hears or says arrives late, perhaps when it leads no more. */
+    /** Messages to or from the leader are delayed, possibly until it has stepped down. */
     LATE_LEADER(20, 1),
-    /** The answer to a fetch arrives when the one that asked already follows another leader. */
-    LATE_ANSWER(60, 1),
-    /** Something happens to a successor, or between it and others, while it is handed the leadership. */
-    HINDERED_HAND_OVER(40, 1),
-    /** A connection breaks, with what is under way in it. */
+    /** A fetch response arrives after the requester has started to follow another leader. */
+    LATE_FETCH_RESPONSE(60, 1),
+    /** The target of a leadership transfer crashes or loses connectivity during the transfer. */
+    DISRUPTED_TRANSFER(40, 1),
+    /** A connection breaks, and the messages in flight are lost. */
     SEVERED(40, 1),
-    /** Messages take very long between two nodes. */
-    SLOW_LINE(30, 1),
-    /** Messages are lost and repeated within connections. */
-    HOSTILE_LINE(15, 1),
-    /** Fsyncs take very long. */
+    /** A link has very high latency. */
+    SLOW_LINK(30, 1),
+    /** A link drops and duplicates messages within a connection. */
+    LOSSY_LINK(15, 1),
+    /** Fsyncs are very slow. */
     SLOW_DISK(30, 1),
-    /** A clock runs at another rate. */
+    /** The rate of a monotonic clock changes. */
     DRIFT(20, 1),
-    /** A clock jumps ahead, as that of a machine that was asleep may. */
+    /** A monotonic clock jumps forward, as it may after a machine was suspended. */
     CLOCK_JUMP(15, 2),
-    /** A write fails, of any file; a part of it may be written. */
+    /** A write to any file fails, possibly after writing part of the data. */
     WRITE_ERROR(20, 2),
-    /** An fsync fails, of any file or directory. */
+    /** An fsync of any file or directory fails. */
     FORCE_ERROR(20, 2),
     /** A read fails. */
     READ_ERROR(10, 2),
     /** A disk is full for a while. */
     FULL_DISK(15, 2),
-    /** A bit of what was once on disk flips. */
-    ROT(15, 3),
-    /** A node comes back with an empty disk. */
+    /** A bit flips in data that was already durable. */
+    BIT_ROT(15, 3),
+    /** A node restarts with an empty disk. */
     WIPE(10, 4),
     /** An operator changes W. */
     CHANGED_QUORUM(15, 1),
-    /** An operator removes a node, and lets it join again later. */
+    /** An operator removes a node and lets it rejoin later. */
     REMOVAL(15, 2),
     /** All nodes are down for up to three days. */
     DOWNTIME(20, 2),
     /** A wall clock is set forwards or backwards by up to two months. */
     WALL_CLOCK_JUMP(40, 2);
 
-    /** In so many of a hundred runs. */
+    /** Percentage of runs that include this fault. */
     final int percent;
 
-    /** How much rarer it comes than others. */
+    /** Factor applied to the mean interval between two occurrences. */
     final int rarity;
 
     Fault(int percent, int rarity) {

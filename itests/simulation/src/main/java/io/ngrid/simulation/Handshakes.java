@@ -6,49 +6,55 @@ import io.ngrid.spi.transport.LocalIdentity;
 import io.ngrid.spi.transport.Refusal;
 import org.jspecify.annotations.Nullable;
 
-/** Who may connect, as the real transport decides it for nodes with proper configurations. */
+/** Mirrors the real transport's handshake rules for correctly configured nodes. */
 final class Handshakes {
     private Handshakes() {}
 
-    /** Why a node refuses another, or null if it does not. */
-    static @Nullable Refusal refusal(Endpoint here, Endpoint there) {
-        LocalIdentity mine = here.identity();
-        LocalIdentity theirs = there.identity();
-        if (mine.cluster() != null
-                && theirs.cluster() != null
-                && !mine.cluster().equals(theirs.cluster())) {
-            return refusal(Refusal.Kind.CLUSTER_ID, there, theirs, "another cluster ID");
+    /** The reason why one node refuses another, or null if it accepts it. */
+    static @Nullable Refusal refusal(Endpoint local, Endpoint remote) {
+        LocalIdentity localIdentity = local.identity();
+        LocalIdentity remoteIdentity = remote.identity();
+        if (localIdentity.cluster() != null
+                && remoteIdentity.cluster() != null
+                && !localIdentity.cluster().equals(remoteIdentity.cluster())) {
+            return refusal(Refusal.Kind.CLUSTER_ID, remote, remoteIdentity, "cluster ID mismatch");
         }
-        Member member = new Member(there.node(), theirs.storage());
-        if (mine.removed().contains(member)) { // [M5]
+        Member member = new Member(remote.node(), remoteIdentity.storage());
+        if (localIdentity.removed().contains(member)) { // [M5]
             return refusal(
                     Refusal.Kind.REMOVED,
-                    there,
-                    theirs,
-                    Refusal.removed(there.node().value()));
+                    remote,
+                    remoteIdentity,
+                    Refusal.removed(remote.node().value()));
         }
-        if (Math.max(mine.level(), theirs.level()) < FeatureLevel.MEMBERS) {
-            for (Member voter : mine.voters()) {
-                if (voter.node().equals(there.node()) && !voter.equals(member)) { // [M4]
+        if (Math.max(localIdentity.level(), remoteIdentity.level()) < FeatureLevel.MEMBERS) {
+            for (Member voter : localIdentity.voters()) {
+                if (voter.node().equals(remote.node()) && !voter.equals(member)) { // [M4]
                     return refusal(
-                            Refusal.Kind.UNKNOWN_STORAGE, there, theirs, "another storage ID than the voters' list");
+                            Refusal.Kind.UNKNOWN_STORAGE,
+                            remote,
+                            remoteIdentity,
+                            "storage ID differs from the voter list");
                 }
             }
         }
-        if (mine.level() > theirs.knownLevel()) { // [U1]
+        if (localIdentity.level() > remoteIdentity.knownLevel()) { // [U1]
             return refusal(
-                    Refusal.Kind.VERSION, there, theirs, "feature level " + mine.level() + " is not known there");
+                    Refusal.Kind.VERSION,
+                    remote,
+                    remoteIdentity,
+                    "feature level " + localIdentity.level() + " is not supported by the peer");
         }
         return null;
     }
 
-    private static Refusal refusal(Refusal.Kind kind, Endpoint there, LocalIdentity theirs, String message) {
+    private static Refusal refusal(Refusal.Kind kind, Endpoint remote, LocalIdentity remoteIdentity, String message) {
         return new Refusal(
                 kind,
-                there.shown().info().host() + ":" + there.port(),
-                there.node(),
-                theirs.cluster(),
-                theirs.voterIds(),
+                remote.asPeer().info().host() + ":" + remote.port(),
+                remote.node(),
+                remoteIdentity.cluster(),
+                remoteIdentity.voterIds(),
                 message);
     }
 }

@@ -4,8 +4,8 @@ import io.ngrid.api.NGridConfig;
 import java.util.List;
 
 /**
- * A node that starts for the first time with another list of peers or another W than the rest: until that is corrected,
- * no cluster may form, and then it does [M1].
+ * Starts one node for the first time with a peer list or W that differs from the others'. No cluster may form until the
+ * configuration is corrected, and then one must [M1].
  */
 final class Misconfiguration {
     private static final long SECOND = SimulatedCluster.SECOND;
@@ -21,16 +21,16 @@ final class Misconfiguration {
         this.node = nodes.get(cluster.time().random().nextInt(nodes.size()));
     }
 
-    /** Starts the node as it should not be, and a few seconds later as it should. */
-    void begin() {
+    /** Starts the node with the wrong configuration, and restarts it with the correct one a few seconds later. */
+    void start() {
         NGridConfig wrong = wrong();
         cluster.trace().note(node + " is misconfigured: peers " + wrong.peers() + " W " + wrong.replicationQuorum());
         node.start(wrong);
         cluster.time().after(SECOND, 4 * SECOND, () -> {
             if (node.starts() > 1) {
-                return; // a fault was faster
+                return; // a fault has already restarted it
             }
-            cluster.watch()
+            cluster.monitor()
                     .require(
                             cluster.nodes().stream().noneMatch(SimulatedNode::isMember),
                             "[M1]",
@@ -41,23 +41,23 @@ final class Misconfiguration {
     }
 
     private NGridConfig wrong() {
-        NGridConfig.Builder other = cluster.template(node);
+        NGridConfig.Builder builder = cluster.template(node);
         int size = plan.nodes();
         int kind = size > 2 ? cluster.time().random().nextInt(3) : 0;
-        if (kind > 0) { // its list lacks another one, and perhaps its W is too great for that
+        if (kind > 0) { // omit one peer, possibly with a W that is too large for the shorter list
             List<SimulatedNode> others =
                     cluster.nodes().stream().filter(peer -> peer != node).toList();
-            SimulatedNode lacking = others.get(cluster.time().random().nextInt(others.size()));
-            other.peers(cluster.nodes().stream()
-                    .filter(peer -> peer != lacking)
+            SimulatedNode omitted = others.get(cluster.time().random().nextInt(others.size()));
+            builder.peers(cluster.nodes().stream()
+                    .filter(peer -> peer != omitted)
                     .map(SimulatedNode::address)
                     .toArray(String[]::new));
         }
         if (kind == 0) {
-            other.replicationQuorum(size > 1 ? 1 + plan.quorum() % size : 2);
+            builder.replicationQuorum(size > 1 ? 1 + plan.quorum() % size : 2);
         } else if (kind == 1) {
-            other.replicationQuorum(size);
+            builder.replicationQuorum(size);
         }
-        return other.build();
+        return builder.build();
     }
 }

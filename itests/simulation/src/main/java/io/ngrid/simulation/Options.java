@@ -4,49 +4,49 @@ import io.ngrid.api.Durability;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is not left to the seed.
+ * Parameters of a run that override what the seed would choose.
  *
- * @param nodes N, 0 for any
- * @param quorum W, 0 for a majority, -1 for any
- * @param faultNanos how long faults are made, 0 for any time
- * @param quiet how many times the time between two calls of a caller is longer than the seed says
- * @param durability when an entry counts as being on a disk, null for any
- * @param lasting whether one fault stays when the others have ended: of a disk, or of a link
- * @param neverSetBack whether no disk is set back to an older copy
- * @param parts what nodes are made of
+ * @param nodes N, or 0 to let the seed choose
+ * @param quorum W, 0 for a majority, or -1 to let the seed choose
+ * @param faultNanos duration of the fault phase, or 0 to let the seed choose
+ * @param thinkTimeFactor factor applied to each client's think time
+ * @param durability when an entry counts as durable, or null to let the seed choose
+ * @param lasting whether one disk or link fault persists after the others have healed
+ * @param noRollbacks whether disk rollbacks are disabled
+ * @param parts the factories that nodes are built from
  */
 public record Options(
         int nodes,
         int quorum,
         long faultNanos,
-        int quiet,
+        int thinkTimeFactor,
         @Nullable Durability durability,
         boolean lasting,
-        boolean neverSetBack,
-        Parts parts) {
-    /** Options of runs that lose nothing: each entry gets an fsync, and no disk is set back. */
-    public Options(int nodes, int quorum, long faultNanos, int quiet, Parts parts) {
-        this(nodes, quorum, faultNanos, quiet, Durability.FSYNC, false, true, parts);
+        boolean noRollbacks,
+        Components parts) {
+    /** Options for runs that never lose data: every entry is fsynced, and no disk is rolled back. */
+    public Options(int nodes, int quorum, long faultNanos, int thinkTimeFactor, Components parts) {
+        this(nodes, quorum, faultNanos, thinkTimeFactor, Durability.FSYNC, false, true, parts);
     }
 
-    /** Options of runs in which disks may be set back. */
+    /** Options for runs in which disks may be rolled back. */
     public Options(
             int nodes,
             int quorum,
             long faultNanos,
-            int quiet,
+            int thinkTimeFactor,
             @Nullable Durability durability,
             boolean lasting,
-            Parts parts) {
-        this(nodes, quorum, faultNanos, quiet, durability, lasting, false, parts);
+            Components parts) {
+        this(nodes, quorum, faultNanos, thinkTimeFactor, durability, lasting, false, parts);
     }
 
     /**
-     * Everything is left to the seed.
+     * Lets the seed choose everything.
      *
      * @return the options
      */
     public static Options any() {
-        return new Options(0, -1, 0, 1, null, false, Parts.real());
+        return new Options(0, -1, 0, 1, null, false, Components.real());
     }
 }

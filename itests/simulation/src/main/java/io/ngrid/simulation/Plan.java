@@ -12,32 +12,32 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a seed makes of a run: size and quorum of the cluster, its machines and network, which faults come how often, and
- * what its clients do. Every run has its own mixture; many faults are absent, so that the others are seen in quiet too.
+ * The parameters that a seed selects for a run: cluster size and quorum, machines and network, fault frequencies, and
+ * workload. Each run omits many kinds of fault, so that the remaining ones are also tested in isolation.
  *
  * @param seed the seed
  * @param nodes N
- * @param quorum W as configured, 0 for a majority
- * @param electionTimeout the election time-out
- * @param handbackDelay how long a higher ID must have been ready before it is handed the leadership
- * @param sessionTimeout how long a node may stay away before its session is ended
- * @param faultNanos how long faults are made
- * @param meanIntervals of the faults that are made: the mean time between two of them
- * @param maxDelayNanos how long messages take at most, when nothing is wrong
- * @param maxForceNanos how long fsyncs take at most, when nothing is wrong
- * @param maxWakeNanos how long lanes take to wake up at most
- * @param drift by how many millionths clocks may be wrong
+ * @param quorum W as configured, or 0 for a majority
+ * @param electionTimeout the election timeout
+ * @param handbackDelay how long a node with a higher ID must be ready before leadership is transferred to it
+ * @param sessionTimeout how long a node may be absent before its session expires
+ * @param faultNanos duration of the fault phase
+ * @param meanIntervals mean time between two occurrences of each enabled fault
+ * @param maxDelayNanos maximum network latency without faults
+ * @param maxForceNanos maximum fsync latency without faults
+ * @param maxWakeNanos maximum wake-up latency of a lane
+ * @param drift maximum clock drift, in parts per million
  * @param segmentBytes size of log segments
- * @param maxOutboundBytes bound of what waits to be sent to one peer
- * @param callers callers a node
- * @param depth most calls of one caller under way
- * @param thinkNanos mean time between two calls of one caller
- * @param operationTimeoutNanos time-out of most calls
+ * @param maxOutboundBytes limit of the outbound buffer for each peer
+ * @param callers clients per node
+ * @param depth maximum calls in flight per client
+ * @param thinkNanos mean time between two calls of a client
+ * @param operationTimeoutNanos timeout of most calls
  * @param queues number of queues
  * @param capacity capacity of the first queue
- * @param dropsOldest whether an offer to the first queue, if it is full, drops the oldest elements
+ * @param dropsOldest whether the first queue drops its oldest elements when it is full
  * @param keys number of keys in the map
- * @param variations what is not as usual
+ * @param variations the variations enabled in this run
  */
 record Plan(
         long seed,
@@ -67,11 +67,7 @@ record Plan(
     private static final long SECOND = 1_000 * MILLI;
     private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7};
 
-    /**
-     * The plan of a seed.
-     *
-     * @param options what is not left to the seed
-     */
+    /** Derives the plan from a seed and the options that override it. */
     static Plan of(long seed, Options options) {
         SplittableRandom random = new SplittableRandom(seed * 0x9e3779b97f4a7c15L + 1);
         int nodes = SIZES[random.nextInt(SIZES.length)];
@@ -109,7 +105,7 @@ record Plan(
                 pick(random, 16 << 10, 256 << 10, 32 << 20),
                 callers,
                 depth,
-                options.quiet() * nodes * callers * pick(random, 5, 15, 40) * MILLI,
+                options.thinkTimeFactor() * nodes * callers * pick(random, 5, 15, 40) * MILLI,
                 pick(random, 500, 2_000, 5_000, 10_000) * MILLI,
                 1 + random.nextInt(3),
                 pick(random, 5, 50, Long.MAX_VALUE),
@@ -137,12 +133,12 @@ record Plan(
         return variations.contains(Variation.OS_DURABILITY) ? Durability.OS : Durability.FSYNC;
     }
 
-    /** Whether nodes are killed where their power would fail. */
+    /** Whether power cuts are replaced by kills. */
     boolean isPowerSteady() {
         return durability() == Durability.OS && variations.contains(Variation.STEADY_POWER);
     }
 
-    /** Queues but the first have no bound. */
+    /** Only the first queue is bounded. */
     History.Queue queue(int number) {
         String name = "orders-" + number;
         return number == 0
@@ -158,8 +154,8 @@ record Plan(
         return Quorums.of(nodes, quorum);
     }
 
-    /** So many nodes may be lost for good: the rest still elects, and writes. */
-    int losable() {
+    /** Number of nodes that can be lost permanently while the rest can still elect a leader and write. */
+    int tolerableLosses() {
         return nodes - Math.max(quorums().election(), quorums().replication());
     }
 }

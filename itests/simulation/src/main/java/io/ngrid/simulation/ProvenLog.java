@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * How much of each file of the changelog lies on disk with a later record on disk to prove it. Rot in there has to be found;
- * rot behind it cannot be told from a torn write.
+ * Tracks the prefix of each changelog file that a later durable record proves to have been fsynced. Corruption within
+ * that prefix must be detected. Corruption after it is indistinguishable from a torn write.
  */
 final class ProvenLog {
     private static final String LOG = "/log/";
@@ -17,7 +17,7 @@ final class ProvenLog {
         long proven;
     }
 
-    /** A range of a file that may rot. */
+    /** A file prefix in which bits may be flipped. */
     record Range(String path, long length) {}
 
     private final TreeMap<String, Extent> extents = new TreeMap<>();
@@ -32,7 +32,7 @@ final class ProvenLog {
     void forced(String path) {
         Extent extent = extents.get(path);
         if (extent != null && extent.written > extent.forced) {
-            extent.proven = extent.forced; // the records of this fsync say that the ones before them were
+            extent.proven = extent.forced; // the records of this fsync prove that the earlier ones were durable
             extent.forced = extent.written;
         }
     }

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the history of a run, and checks what can be checked at once. */
+/** Records the history of a run, and performs the checks that need no later calls. */
 final class Recorder {
     private final SimulatedCluster cluster;
     private final History history = new History();
@@ -18,7 +18,7 @@ final class Recorder {
     private final boolean largeValues;
     private final List<Loss> losses = new ArrayList<>();
 
-    /** When each entry committed, by index. */
+    /** Commit time of each entry, in index order. */
     private final List<Long> committedAt = new ArrayList<>();
 
     private long lastValue;
@@ -29,70 +29,73 @@ final class Recorder {
     Recorder(SimulatedCluster cluster, boolean largeValues) {
         this.cluster = cluster;
         this.largeValues = largeValues;
-        cluster.watch().onCommit(() -> committedAt.add(cluster.time().now()));
-        cluster.watch().onLoss(this::lost);
+        cluster.monitor().onCommit(() -> committedAt.add(cluster.time().now()));
+        cluster.monitor().onLoss(this::lost);
     }
 
     /**
-     * Committed entries that power cuts have taken.
+     * Committed entries that were lost to power cuts.
      *
-     * @param fromIndex index of the first
-     * @param began when that one committed
-     * @param ended when another one took its place
+     * @param fromIndex index of the first lost entry
+     * @param began when that entry was committed
+     * @param ended when another entry replaced it
      */
     private record Loss(long fromIndex, long began, long ended) {
-        /** Whether a call may have been told what rests on them. */
-        boolean concerns(Call call) {
+        /** Whether a call's result may depend on the lost entries. */
+        boolean affects(Call call) {
             return call.invokedNanos() <= ended && call.returnedNanos() >= began;
         }
     }
 
     private void lost(long fromIndex) {
-        List<Long> gone = committedAt.subList((int) fromIndex - 1, committedAt.size());
-        losses.add(new Loss(fromIndex, gone.get(0), cluster.time().now()));
-        gone.clear();
+        List<Long> lostTimes = committedAt.subList((int) fromIndex - 1, committedAt.size());
+        losses.add(new Loss(fromIndex, lostTimes.get(0), cluster.time().now()));
+        lostTimes.clear();
     }
 
     /**
-     * The history without what power cuts have taken: an answer that may rest on a lost entry counts as none. Whatever
-     * else was answered has to hold together.
+     * The history with lost entries discounted: a result that may depend on a lost entry becomes unknown. All other
+     * results must still be consistent.
      */
-    History kept() {
+    History survivingHistory() {
         if (losses.isEmpty()) {
             return history;
         }
         History kept = new History();
         history.queues().forEach(kept::add);
         history.maps().forEach(kept::addMap);
-        history.calls().forEach(call -> kept.add(kept(call)));
+        history.calls().forEach(call -> kept.add(survivingHistory(call)));
         return kept;
     }
 
-    private Call kept(Call call) {
-        boolean counts = losses.stream().noneMatch(loss -> loss.concerns(call) && !isBefore(call, loss));
-        if (call.outcome() instanceof Call.NotExecuted || counts && !(call.outcome() instanceof Call.Unknown)) {
+    private Call survivingHistory(Call call) {
+        boolean isUnaffected = losses.stream().noneMatch(loss -> loss.affects(call) && !isBefore(call, loss));
+        if (call.outcome() instanceof Call.NotExecuted || isUnaffected && !(call.outcome() instanceof Call.Unknown)) {
             return call;
         }
         return new Call(
                 call.number(),
                 call.session(),
-                ofAnyVersion(call.operation()),
+                withoutVersion(call.operation()),
                 call.invokedNanos(),
                 call.returnedNanos(),
                 new Call.Unknown());
     }
 
-    /** The call that told a version may be one that counts no more: then nobody can say which value has it. */
-    private static Call.Operation ofAnyVersion(Call.Operation operation) {
+    /**
+     * Drops the version condition. The call that revealed the version may have been discounted, and then the checker
+     * cannot map the version to a value.
+     */
+    private static Call.Operation withoutVersion(Call.Operation operation) {
         if (operation instanceof Call.Put put && put.condition() == Call.Condition.VERSION) {
             return new Call.Put(put.name(), put.key(), put.value(), Call.Condition.ALWAYS, 0);
         }
         return operation instanceof Call.Remove remove ? new Call.Remove(remove.name(), remove.key(), -1) : operation;
     }
 
-    /** Whether the entry of a write is one before the lost ones. */
+    /** Whether a write's entry precedes the lost entries. */
     private boolean isBefore(Call call, Loss loss) {
-        StateWatch states = cluster.watch().states;
+        StateMonitor states = cluster.monitor().states;
         List<Long> indexes = List.of();
         if (call.operation() instanceof Call.Offer offer && call.outcome() instanceof Call.Flag flag && flag.done()) {
             indexes = offer.values().stream().map(states::writtenAt).toList();
@@ -106,12 +109,12 @@ final class Recorder {
         return history;
     }
 
-    /** A value that nobody else gets. */
+    /** Returns a value that is unique within the run. */
     long newValue() {
         return ++lastValue;
     }
 
-    /** A value's bytes: short ones mostly, some that fill pages, in some runs a few that fill segments. */
+    /** Encodes a value. Most are short, some fill pages, and in some runs a few fill whole segments. */
     byte[] bytes(long value) {
         if (largeValues && value % 101 == 0) {
             return Values.encode(value, 70_000);
@@ -128,7 +131,7 @@ final class Recorder {
     }
 
     void returned(SimulatedNode node, long number, Call.Operation operation, Call.Outcome outcome) {
-        history.ended(number, cluster.time().now(), outcome);
+        history.complete(number, cluster.time().now(), outcome);
         cluster.trace().detail(number * 31 + outcome.hashCode(), () -> node + " #" + number + " returns " + outcome);
         if (!(outcome instanceof Call.Unknown) && !(outcome instanceof Call.NotExecuted)) {
             answered++;
@@ -146,72 +149,71 @@ final class Recorder {
         }
     }
 
-    /** What was answered as done lies on W disks by now [R2]. */
+    /** A write that was reported as successful must already be on W disks [R2]. */
     private void requireDurable(Call.Operation operation, Call.Outcome outcome) {
-        StateWatch states = cluster.watch().states;
+        StateMonitor states = cluster.monitor().states;
         if (operation instanceof Call.Offer offer && outcome instanceof Call.Flag flag && flag.done()) {
-            offer.values().forEach(value -> durable(value, states.writtenAt(value), "offer of " + value));
+            offer.values().forEach(value -> requireCommitted(value, states.writtenAt(value), "offer of " + value));
         } else if (operation instanceof Call.Poll && outcome instanceof Call.Values taken) {
-            taken.values().forEach(value -> durable(value, states.takenAt(value), "poll of " + value));
+            taken.values().forEach(value -> requireCommitted(value, states.takenAt(value), "poll of " + value));
         } else if (operation instanceof Call.Put put && outcome instanceof Call.Previous previous && previous.done()) {
-            durable(put.value(), states.writtenAt(put.value()), "put of " + put.value());
+            requireCommitted(put.value(), states.writtenAt(put.value()), "put of " + put.value());
         } else if (operation instanceof Call.PutAll all && outcome instanceof Call.Done) {
-            all.values().forEach(value -> durable(value, states.writtenAt(value), "put of " + value));
+            all.values().forEach(value -> requireCommitted(value, states.writtenAt(value), "put of " + value));
         }
     }
 
-    /** Somebody was told elements with their sequences. */
+    /** Checks and remembers the sequence numbers returned by a browse. */
     void browsed(Answer.Elements answer, List<Long> values) {
         for (int i = 0; i < values.size(); i++) {
             long value = values.get(i);
             long sequence = answer.sequences().get(i);
             sequences.put(value, sequence);
-            cluster.watch()
+            cluster.monitor()
                     .require(
-                            cluster.watch().states.value(answer.queue(), sequence) == value
-                                    || cluster.watch().states.isLost(value),
+                            cluster.monitor().states.value(answer.queue(), sequence) == value
+                                    || cluster.monitor().states.isLost(value),
                             "[R5]",
-                            () -> "element " + sequence + " of queue " + answer.queue() + " was told to be " + value);
+                            () -> "element " + sequence + " of queue " + answer.queue() + " was returned as " + value);
         }
     }
 
-    /** Sequence behind that of an element that somebody was told, 0 for none. */
+    /** The sequence number that follows a previously browsed element, or 0 for none. */
     long sequenceAfter(long value) {
         return value == 0 ? 0 : sequences.getOrDefault(value, -1L) + 1;
     }
 
-    /** The last element that somebody saw in a queue, 0 if none did. */
+    /** The last element browsed in a queue, or 0. */
     long lastBrowsed(String queue) {
         return lastBrowsed.getOrDefault(queue, 0L);
     }
 
-    private void durable(long value, long index, String what) {
-        cluster.watch()
+    private void requireCommitted(long value, long index, String what) {
+        cluster.monitor()
                 .require(
-                        index > 0 || cluster.watch().states.isLost(value),
+                        index > 0 || cluster.monitor().states.isLost(value),
                         "[R5]",
-                        () -> "the " + what + " was answered as done, no committed entry says so");
+                        () -> "the " + what + " succeeded, but no committed entry contains it");
         if (index > 0) {
-            cluster.watch().logs.answered(index);
+            cluster.monitor().logs.answered(index);
         }
     }
 
-    /** The version of a key's value that somebody saw last. */
+    /** The most recently observed version of a key. */
     long seenVersion(String key) {
         return versions.getOrDefault(key, 0L);
     }
 
-    /** How many elements the last answered poll took. */
+    /** Number of elements returned by the last successful poll. */
     int lastTaken() {
         return lastTaken;
     }
 
-    /** Calls made. */
     long calls() {
         return calls;
     }
 
-    /** Calls that were answered. */
+    /** Number of calls with a definite result. */
     long answered() {
         return answered;
     }

@@ -12,12 +12,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests that come once more when they are settled: below the floor of a later one of their session, or closed by it. Of such
- * a request nothing may be executed [S1], whoever leads by then.
+ * Replays requests that are already settled, that is, below the floor of a later request of the same session or closed
+ * by it. No leader may execute such a request [S1].
  */
 final class SettledRequests {
-    private static final int REMEMBERED = 32;
-    private static final int ONE_OF = 8;
+    private static final int HISTORY_SIZE = 32;
+    private static final int ONE_IN = 8;
 
     private record Seen(long sequence, ClientRequest message) {}
 
@@ -28,21 +28,22 @@ final class SettledRequests {
         this.random = random;
     }
 
-    /** What comes once more behind a request, if something does. */
+    /** Returns a settled request to replay after this one, or null. */
     @Nullable
-    ClientRequest behind(ClientRequest message) {
+    ClientRequest replayAfter(ClientRequest message) {
         if (!(ClientCodec.decodeRequests(message.body()).get(0) instanceof Request.Write write)) {
             return null;
         }
         List<Seen> seen = sessions.computeIfAbsent(write.session(), session -> new ArrayList<>());
         List<Seen> settled = seen.stream()
-                .filter(one -> one.sequence < write.floor() || write.closed().contains(one.sequence))
+                .filter(earlier ->
+                        earlier.sequence < write.floor() || write.closed().contains(earlier.sequence))
                 .toList();
-        if (seen.size() == REMEMBERED) {
+        if (seen.size() == HISTORY_SIZE) {
             seen.remove(0);
         }
         seen.add(new Seen(write.sequence(), message));
-        boolean again = !settled.isEmpty() && random.nextInt(ONE_OF) == 0;
-        return again ? settled.get(random.nextInt(settled.size())).message : null;
+        boolean replay = !settled.isEmpty() && random.nextInt(ONE_IN) == 0;
+        return replay ? settled.get(random.nextInt(settled.size())).message : null;
     }
 }

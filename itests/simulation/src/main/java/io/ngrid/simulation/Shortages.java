@@ -14,15 +14,15 @@ import java.util.function.Consumer;
 
 /**
  * Injects shortages of space, descriptors and memory, from before the first start until the faults end. Checks that nodes report
- * them, and recover without a restart [D3]. {@link ShortageWatch} checks that none degrades a node.
+ * them, and recover without a restart [D3]. {@link ShortageMonitor} checks that none degrades a node.
  */
 final class Shortages {
     private enum Kind {
-        /** Another program takes all free space, also what the node frees later. */
+        /** Another program takes all free space, including any that the node frees later. */
         FILLED_DISK,
         /** No file can be opened. */
         NO_DESCRIPTORS,
-        /** A few more files can be opened. */
+        /** Only a few more files can be opened. */
         FEW_DESCRIPTORS,
         /** Some consecutive operations of any kind fail. Copy-on-write file systems need space even to overwrite or delete. */
         BURST
@@ -44,20 +44,20 @@ final class Shortages {
     private static final long RESUME_NANOS = 6 * SECOND;
 
     private final SimulatedCluster cluster;
-    private final BooleanSupplier resting;
+    private final BooleanSupplier suspended;
     private final SplittableRandom random;
     private final Set<SimulatedNode> affected = new HashSet<>();
     private int count;
-    private boolean over;
+    private boolean stopped;
 
-    /** @param resting whether no new fault may begin */
-    Shortages(SimulatedCluster cluster, long seed, BooleanSupplier resting) {
+    /** @param suspended whether no new fault may begin */
+    Shortages(SimulatedCluster cluster, long seed, BooleanSupplier suspended) {
         this.cluster = cluster;
-        this.resting = resting;
+        this.suspended = suspended;
         this.random = new SplittableRandom(seed ^ STREAM);
     }
 
-    void begin() {
+    void start() {
         if (random.nextInt(100) < PERCENT_OF_RUNS) {
             long meanNanos = random.nextLong(SECOND / 2, 6 * SECOND);
             later(random.nextLong(random.nextBoolean() ? SECOND : 5 * SECOND), () -> next(meanNanos));
@@ -73,7 +73,7 @@ final class Shortages {
     }
 
     private void next(long meanNanos) {
-        if (!resting.getAsBoolean()) {
+        if (!suspended.getAsBoolean()) {
             Kind kind = random.nextBoolean() ? Kind.BURST : Kind.values()[random.nextInt(Kind.values().length)];
             long nanos = random.nextLong(STEP_NANOS, (random.nextInt(3) == 0 ? 12 : 3) * SECOND);
             List<SimulatedNode> nodes = cluster.nodes();
@@ -89,7 +89,7 @@ final class Shortages {
         cluster.trace().note("shortage " + kind + " at " + node + " for " + nanos / MILLI + " ms");
         node.limit(limit(kind, node.disk().openDescriptors()));
         if (random.nextInt(8) == 0) {
-            node.crash(Loss.NONE); // it starts again during the shortage
+            node.crash(Loss.NONE); // it restarts during the shortage
         }
         sustain(node, kind, cluster.time().now() + nanos, 0);
     }
@@ -127,16 +127,16 @@ final class Shortages {
         } else if (kind == Kind.BURST && random.nextInt(5) == 0) {
             burst(node.disk());
         }
-        cluster.watch()
+        cluster.monitor()
                 .require(
                         unreported < STEPS_TO_REPORT,
                         "[D3]",
                         () -> node + " does not report " + kind + ": " + report(node));
-        int steps = conceals(node, kind) ? unreported + (node.isPaused() || node.isBusy() ? 0 : 1) : 0;
+        int steps = isUnreported(node, kind) ? unreported + (node.isPaused() || node.isBusy() ? 0 : 1) : 0;
         later(STEP_NANOS, () -> sustain(node, kind, endNanos, steps));
     }
 
-    private static boolean conceals(SimulatedNode node, Kind kind) {
+    private static boolean isUnreported(SimulatedNode node, Kind kind) {
         return node.isMember()
                 && switch (kind) {
                     case FILLED_DISK -> !report(node).contains("storage full");
@@ -158,8 +158,8 @@ final class Shortages {
         node.disk().planShortage(Shortage.SPACE, 1, 0);
     }
 
-    void end() {
-        over = true;
+    void stop() {
+        stopped = true;
         cluster.nodes().forEach(this::lift);
     }
 
@@ -179,8 +179,8 @@ final class Shortages {
     }
 
     private void await(String what, long limitNanos, BooleanSupplier condition) {
-        boolean reached = cluster.time().runUntilOrFor(condition, limitNanos);
-        cluster.watch()
+        boolean reached = cluster.time().tryRunUntil(condition, limitNanos);
+        cluster.monitor()
                 .require(
                         reached,
                         "[D3]",
@@ -189,12 +189,12 @@ final class Shortages {
                                 + cluster.nodes().stream()
                                         .map(Shortages::report)
                                         .toList());
-        cluster.watch().check();
+        cluster.monitor().check();
     }
 
     private void later(long nanos, Runnable action) {
         cluster.time().at(cluster.time().now() + nanos, () -> {
-            if (!over) {
+            if (!stopped) {
                 action.run();
             }
         });

@@ -8,42 +8,48 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Runs seeds, one worker a processor, until all have run, time is up, or one has failed. */
+/** Runs seeds on one worker per processor, until all have run, the time limit is reached, or one fails. */
 public final class Simulate {
     private static final String USAGE =
             "usage: simulate --seeds A-B | --seed S [--trace] [--minutes M] [--nodes N] [--quorum W|majority]"
                     + " [--durability fsync|os] [--lasting] [--keep-going]";
 
-    private final boolean keepsGoing;
+    private final boolean keepGoing;
     private final long to;
     private final Options options;
     private final boolean traced;
     private final long endNanos;
     private final AtomicLong next;
-    private final List<String> fixed;
+    private final List<String> replayOptions;
     private long seeds;
     private long digest;
     private long nanos;
     private long faults;
     private long operations;
-    private final Elections elections = new Elections();
+    private final ElectionStats elections = new ElectionStats();
     private Simulation.@Nullable Outcome failed;
 
     private Simulate(
-            long from, long to, Options options, boolean traced, boolean keepsGoing, long minutes, List<String> fixed) {
-        this.keepsGoing = keepsGoing;
+            long from,
+            long to,
+            Options options,
+            boolean traced,
+            boolean keepGoing,
+            long minutes,
+            List<String> replayOptions) {
+        this.keepGoing = keepGoing;
         this.to = to;
         this.options = options;
         this.traced = traced;
         this.endNanos = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
         this.next = new AtomicLong(from);
-        this.fixed = fixed;
+        this.replayOptions = replayOptions;
     }
 
     /**
-     * The command.
+     * Entry point of {@code itests/bin/simulate}.
      *
-     * @param arguments see the usage
+     * @param arguments see the usage text
      */
     public static void main(String[] arguments) throws InterruptedException {
         int status;
@@ -58,11 +64,11 @@ public final class Simulate {
     }
 
     /**
-     * The command, within a program that goes on.
+     * Runs the command without exiting the JVM.
      *
-     * @param arguments as of {@link #main}
+     * @param arguments as for {@link #main}
      * @return whether all seeds passed
-     * @throws IllegalArgumentException if the arguments make no sense
+     * @throws IllegalArgumentException if the arguments are invalid
      */
     public static boolean run(String... arguments) throws InterruptedException {
         return parse(arguments).run();
@@ -77,18 +83,18 @@ public final class Simulate {
         @Nullable Durability durability = null;
         boolean traced = false;
         boolean lasting = false;
-        boolean keepsGoing = false;
-        List<String> fixed = new ArrayList<>();
+        boolean keepGoing = false;
+        List<String> replayOptions = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {
             String name = arguments[i];
             if (name.equals("--lasting")) {
                 lasting = true;
-                fixed.add(name);
+                replayOptions.add(name);
                 continue;
             }
             if (name.equals("--trace") || name.equals("--keep-going")) {
                 traced |= name.equals("--trace");
-                keepsGoing |= name.equals("--keep-going");
+                keepGoing |= name.equals("--keep-going");
                 continue;
             }
             if (i + 1 == arguments.length) {
@@ -108,20 +114,20 @@ public final class Simulate {
                 case "--minutes" -> minutes = number(name, value);
                 case "--nodes" -> {
                     nodes = (int) number(name, value);
-                    fixed.add(name + " " + value);
+                    replayOptions.add(name + " " + value);
                 }
                 case "--quorum" -> {
                     quorum = value.equals("majority") ? 0 : (int) number(name, value);
-                    fixed.add(name + " " + value);
+                    replayOptions.add(name + " " + value);
                 }
                 case "--durability" -> {
                     durability = durability(value);
-                    fixed.add(name + " " + value);
+                    replayOptions.add(name + " " + value);
                 }
                 default -> throw new IllegalArgumentException("unknown option " + name);
             }
         }
-        if (to < from || minutes < 1) { // nothing would be run, and so nothing fail
+        if (to < from || minutes < 1) { // otherwise the command would pass without running anything
             throw new IllegalArgumentException("no seed in --seeds " + from + "-" + to + " --minutes " + minutes);
         }
         if (quorum > 0 && nodes == 0) {
@@ -130,11 +136,11 @@ public final class Simulate {
         return new Simulate(
                 from,
                 to,
-                new Options(nodes, quorum, 0, 1, durability, lasting, Parts.real()),
+                new Options(nodes, quorum, 0, 1, durability, lasting, Components.real()),
                 traced,
-                keepsGoing,
+                keepGoing,
                 minutes,
-                fixed);
+                replayOptions);
     }
 
     private static Durability durability(String value) {
@@ -149,20 +155,20 @@ public final class Simulate {
         try {
             return Long.parseLong(value);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(name + " " + value + " is no number", e);
+            throw new IllegalArgumentException(name + " " + value + " is not a number", e);
         }
     }
 
     private boolean run() throws InterruptedException {
         int count = traced ? 1 : Runtime.getRuntime().availableProcessors();
-        Workers.run("simulate", count, this::work, this::figures);
+        Workers.run("simulate", count, this::work, this::summary);
         return report();
     }
 
     private void work() {
         while (true) {
             long seed = next.getAndIncrement();
-            if (seed > to || isOver()) {
+            if (seed > to || shouldStop()) {
                 return;
             }
             Simulation.Outcome outcome;
@@ -171,14 +177,14 @@ public final class Simulate {
             } catch (RuntimeException | Error e) {
                 e.printStackTrace();
                 outcome = new Simulation.Outcome(
-                        seed, 0, 0, 0, 0, Elections.OfRun.NONE, 0, "[simulator]", String.valueOf(e), List.of());
+                        seed, 0, 0, 0, 0, ElectionStats.Sample.NONE, 0, "[simulator]", String.valueOf(e), List.of());
             }
             add(outcome);
         }
     }
 
-    private synchronized boolean isOver() {
-        return (failed != null && !keepsGoing) || System.nanoTime() - endNanos > 0;
+    private synchronized boolean shouldStop() {
+        return (failed != null && !keepGoing) || System.nanoTime() - endNanos > 0;
     }
 
     private synchronized void add(Simulation.Outcome outcome) {
@@ -188,7 +194,7 @@ public final class Simulate {
         faults += outcome.faults();
         operations += outcome.operations();
         elections.add(outcome.elections());
-        if (outcome.rule() != null && keepsGoing) {
+        if (outcome.rule() != null && keepGoing) {
             System.out.println("seed " + outcome.seed() + " breaks " + outcome.rule() + ": " + outcome.message());
         }
         if (outcome.rule() != null && (failed == null || outcome.seed() < failed.seed())) {
@@ -196,31 +202,31 @@ public final class Simulate {
         }
     }
 
-    private synchronized String figures() {
+    private synchronized String summary() {
         return "seeds=" + seeds + " hours=" + String.format("%.2f", nanos / 3.6e12) + " faults=" + faults
                 + " operations=" + operations;
     }
 
     private synchronized boolean report() {
-        Simulation.Outcome bad = failed;
+        Simulation.Outcome failure = failed;
         if (traced) {
             System.out.println("digest=" + digest);
         }
         elections.lines().forEach(line -> System.out.println("simulate: " + line));
-        if (bad == null) {
-            System.out.println("simulate: PASS " + figures());
+        if (failure == null) {
+            System.out.println("simulate: PASS " + summary());
             return true;
         }
-        bad.last().forEach(System.out::println);
-        System.out.println("seed " + bad.seed() + " breaks " + bad.rule() + ": " + bad.message());
-        System.out.println("simulate: FAIL seed=" + bad.seed() + " rule=" + bad.rule() + " replay=\""
-                + String.join(" ", replay(bad.seed())) + "\"");
+        failure.last().forEach(System.out::println);
+        System.out.println("seed " + failure.seed() + " breaks " + failure.rule() + ": " + failure.message());
+        System.out.println("simulate: FAIL seed=" + failure.seed() + " rule=" + failure.rule() + " replay=\""
+                + String.join(" ", replay(failure.seed())) + "\"");
         return false;
     }
 
     private List<String> replay(long seed) {
         List<String> words = new ArrayList<>(List.of("itests/bin/simulate", "--seed", String.valueOf(seed)));
-        words.addAll(fixed);
+        words.addAll(replayOptions);
         words.add("--trace");
         return words;
     }

@@ -19,7 +19,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Some real nodes in one thread, all of their fate from one seed, every step of theirs watched. */
+/**
+ * A cluster of real nodes on a single thread. One seed determines the whole run, and invariants are checked after every
+ * event.
+ */
 final class SimulatedCluster {
     static final long SECOND = 1_000_000_000L;
 
@@ -28,59 +31,59 @@ final class SimulatedCluster {
 
     private final VirtualTime time;
     private final Trace trace;
-    private Parts parts;
-    private final Watch watch = new Watch();
+    private Components components;
+    private final InvariantMonitor monitor = new InvariantMonitor();
     private final VirtualNetwork network;
     private final NGridConfig.Builder template;
     private final int size;
     private final int replicationQuorum;
     private final String[] peers;
     private final List<SimulatedNode> nodes = new ArrayList<>();
-    private @Nullable SimulatedNode stranger;
+    private @Nullable SimulatedNode unlisted;
     private final List<Consumer<SimulatedNode>> crashListeners = new ArrayList<>();
-    /** Nodes are killed where their power would fail. */
+    /** Whether power cuts are replaced by kills. */
     boolean powerIsSteady;
 
-    /** Power cuts may take what was acknowledged. */
+    /** Whether power cuts may lose acknowledged writes. */
     boolean mayLoseWrites;
 
     private long caller;
     private long skippedNanos;
     private final StringBuilder notes = new StringBuilder();
 
-    /** A cluster of ordinary machines, with real parts. */
+    /** Creates a cluster with default machines and the production components. */
     SimulatedCluster(int size, int replicationQuorum, long seed) {
-        this(size, replicationQuorum, seed, Duration.ofSeconds(1), 32 << 20, Parts.real(), null);
+        this(size, replicationQuorum, seed, Duration.ofSeconds(1), 32 << 20, Components.real(), null);
         for (int i = 0; i < size; i++) {
             add(new SimulatedNode.Machine(), MIN_DELAY, MAX_DELAY);
         }
     }
 
-    /** A cluster to which {@link #add} adds all nodes. */
+    /** Creates an empty cluster. Call {@link #add} for each node. */
     SimulatedCluster(
             int size,
             int replicationQuorum,
             long seed,
             Duration electionTimeout,
             long maxOutboundBytes,
-            Parts parts,
+            Components components,
             @Nullable Consumer<String> listener) {
         this.size = size;
-        this.parts = parts;
+        this.components = components;
         time = new VirtualTime(seed);
         trace = new Trace(time, listener);
-        network = new VirtualNetwork(time, trace, watch::sent, electionTimeout.toNanos(), maxOutboundBytes);
+        network = new VirtualNetwork(time, trace, monitor::sent, electionTimeout.toNanos(), maxOutboundBytes);
         this.replicationQuorum = replicationQuorum;
         peers = new String[size];
         for (int i = 0; i < size; i++) {
             peers[i] = "127.0.0.1:" + (7401 + i);
         }
         template = NGridConfig.builder().electionTimeout(electionTimeout).heartbeat(electionTimeout.dividedBy(10));
-        time.afterEach(this::watchNodes);
-        watch.time.measureBy(() -> time.now() + skippedNanos);
+        time.afterEach(this::checkNodes);
+        monitor.time.measureBy(() -> time.now() + skippedNanos);
     }
 
-    /** Lets true time pass in one step, which only wall clocks notice. Every node must be down. */
+    /** Advances true time in one step, which only wall clocks notice. Every node must be down. */
     void skip(Duration downtime) {
         if (nodes.stream().anyMatch(SimulatedNode::isUp)) {
             throw new IllegalStateException("a node is running: " + states());
@@ -94,7 +97,7 @@ final class SimulatedCluster {
         return skippedNanos;
     }
 
-    /** What nodes that are added later have in common. */
+    /** The configuration shared by nodes that are added later. */
     NGridConfig.Builder template() {
         return template;
     }
@@ -102,7 +105,7 @@ final class SimulatedCluster {
     SimulatedNode add(SimulatedNode.Machine machine, long minDelayNanos, long maxDelayNanos) {
         int number = nodes.size() + 1;
         if (number > size) {
-            throw new IllegalStateException("all " + size + " nodes are there");
+            throw new IllegalStateException("all " + size + " nodes have been added");
         }
         NGridConfig config = template(number).build();
         SimulatedNode node = new SimulatedNode(this, config, machine);
@@ -111,34 +114,36 @@ final class SimulatedCluster {
         return node;
     }
 
-    /** A fresh node that names all others, and that nobody names: it is watched, but none of the cluster's. */
-    SimulatedNode addStranger(String id, long minDelayNanos, long maxDelayNanos) {
+    /**
+     * Adds a new node that lists all others as peers but is in nobody's peer list. It is monitored, but is not part of
+     * {@link #nodes()}.
+     */
+    SimulatedNode addUnlisted(String id, long minDelayNanos, long maxDelayNanos) {
         NGridConfig config = template(size + 1).nodeId(id).build();
         SimulatedNode node = new SimulatedNode(this, config, new SimulatedNode.Machine());
         network.add(node.id(), minDelayNanos, maxDelayNanos);
-        stranger = node;
+        unlisted = node;
         return node;
     }
 
-    /** What a node would be configured with. */
+    /** The correct configuration of a node. */
     NGridConfig.Builder template(SimulatedNode node) {
         return template(nodes.indexOf(node) + 1);
     }
 
-    /** IDs of all nodes. */
     String[] ids() {
         return IntStream.rangeClosed(1, size)
                 .mapToObj(number -> "node-" + number)
                 .toArray(String[]::new);
     }
 
-    /** Whether the committed configuration names a node. */
+    /** Whether a node is a voter in the committed configuration. */
     boolean isVoter(SimulatedNode node) {
-        Configuration configuration = watch.members.latest();
+        Configuration configuration = monitor.members.latest();
         return configuration != null && configuration.voter(node.id()) != null;
     }
 
-    /** What each node shows, for people. */
+    /** The status of each node, for failure messages. */
     String states() {
         return nodes.stream()
                 .map(node -> {
@@ -153,34 +158,34 @@ final class SimulatedCluster {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Whether all nodes have had their cluster. */
+    /** Whether every node has joined the cluster at some point. */
     boolean isFormed() {
         return nodes.stream()
-                .allMatch(node -> watch.logs.copies().stream()
+                .allMatch(node -> monitor.logs.copies().stream()
                         .anyMatch(copy -> copy.member.node().equals(node.id())));
     }
 
-    /** The latest configuration; null before there is one. */
+    /** The latest committed configuration, or null if there is none yet. */
     @Nullable
     Configuration configuration() {
-        return watch.members.latest();
+        return monitor.members.latest();
     }
 
-    /** The quorums in force, or those that there will be. */
+    /** The current quorums, or the initial ones if the cluster has not formed yet. */
     Quorums quorums() {
-        Configuration configuration = watch.members.latest();
+        Configuration configuration = monitor.members.latest();
         return configuration == null ? Quorums.of(size, replicationQuorum) : configuration.quorums();
     }
 
-    /** So many nodes may be lost for good: the rest still elects, and writes. */
-    int losable() {
+    /** Number of nodes that can be lost permanently while the rest can still elect a leader and write. */
+    int tolerableLosses() {
         Quorums quorums = quorums();
         return quorums.voters() - Math.max(quorums.election(), quorums.replication());
     }
 
-    /** Whether the cluster takes learners in, and lets its members change. */
-    boolean takesLearners() {
-        return watch.levels.committed() >= FeatureLevel.MEMBERS;
+    /** Whether the feature level supports learners and membership changes. */
+    boolean supportsLearners() {
+        return monitor.levels.committed() >= FeatureLevel.MEMBERS;
     }
 
     private NGridConfig.Builder template(int number) {
@@ -190,17 +195,17 @@ final class SimulatedCluster {
                 .port(7400 + number);
     }
 
-    private void watchNodes() {
+    private void checkNodes() {
         for (SimulatedNode node : nodes) {
-            node.watchState();
+            node.checkState();
         }
-        SimulatedNode other = stranger;
+        SimulatedNode other = unlisted;
         if (other != null) {
-            Configuration configuration = watch.members.latest();
-            boolean counts = other.leads() || configuration != null && configuration.voter(other.id()) != null;
-            watch.require(!counts, "[M2]", () -> other + ", whom nobody names, is a voter: " + configuration);
+            Configuration configuration = monitor.members.latest();
+            boolean isVoting = other.isLeader() || configuration != null && configuration.voter(other.id()) != null;
+            monitor.require(!isVoting, "[M2]", () -> other + " is in no peer list, but is a voter: " + configuration);
         }
-        watch.check();
+        monitor.check();
     }
 
     void startAll() {
@@ -211,9 +216,9 @@ final class SimulatedCluster {
         return nodes;
     }
 
-    /** The nodes and the stranger. */
+    /** All nodes, including the unlisted one. */
     List<SimulatedNode> allNodes() {
-        return Stream.concat(nodes.stream(), Stream.ofNullable(stranger)).toList();
+        return Stream.concat(nodes.stream(), Stream.ofNullable(unlisted)).toList();
     }
 
     SimulatedNode node(int number) {
@@ -228,27 +233,29 @@ final class SimulatedCluster {
         return network;
     }
 
-    Watch watch() {
-        return watch;
+    InvariantMonitor monitor() {
+        return monitor;
     }
 
-    Parts parts() {
-        return parts;
+    Components components() {
+        return components;
     }
 
-    /** More is asked of the replication cores of nodes that start from now on. */
+    /** Applies variations to the replication cores of nodes that start from now on. */
     void vary(Set<Variation> variations, SplittableRandom random) {
-        parts = new Parts(
-                parts.election(),
-                VariedReplication.factory(parts.replication(), variations, random, watch),
-                parts.storage());
+        components = new Components(
+                components.election(),
+                VariedReplication.factory(components.replication(), variations, random, monitor),
+                components.storage());
     }
 
     Trace trace() {
         return trace;
     }
 
-    /** Who makes the next calls: there is only one thread. */
+    /**
+     * Sets the client identity for the following calls. It stands in for the thread ID, since there is only one thread.
+     */
     void caller(long number) {
         caller = number;
     }
@@ -257,7 +264,6 @@ final class SimulatedCluster {
         return caller;
     }
 
-    /** Hears of nodes that died. */
     void onCrash(Consumer<SimulatedNode> listener) {
         crashListeners.add(listener);
     }
@@ -267,12 +273,12 @@ final class SimulatedCluster {
     }
 
     /**
-     * Runs until each of some nodes is through with what its disk was at, however slow that is. Under load they are hardly ever
-     * idle all at once.
+     * Runs until each of the given nodes has finished its current disk operation, however slow. Under load they are
+     * rarely all idle at the same time.
      */
-    void awaitDisks(Collection<SimulatedNode> some) {
-        Set<SimulatedNode> busy = new HashSet<>(some);
-        time.runUntilOrFor(
+    void awaitDisks(Collection<SimulatedNode> selected) {
+        Set<SimulatedNode> busy = new HashSet<>(selected);
+        time.tryRunUntil(
                 () -> {
                     busy.removeIf(node -> !node.isBusy());
                     return busy.isEmpty();
@@ -281,22 +287,22 @@ final class SimulatedCluster {
     }
 
     SimulatedNode awaitLeader() {
-        time.runUntil(() -> nodes.stream().anyMatch(SimulatedNode::leads), 20 * SECOND);
-        return nodes.stream().filter(SimulatedNode::leads).findFirst().orElseThrow();
+        time.runUntil(() -> nodes.stream().anyMatch(SimulatedNode::isLeader), 20 * SECOND);
+        return nodes.stream().filter(SimulatedNode::isLeader).findFirst().orElseThrow();
     }
 
-    /** Runs until a call has ended, and returns what it ended with. */
+    /** Runs until a call completes, and returns its result. */
     <T> T await(CompletableFuture<T> call) {
         time.runUntil(call::isDone, 60 * SECOND);
         return call.join();
     }
 
-    /** Adds a line to the notes, with the virtual time. */
+    /** Adds a line with the virtual time to the notes. */
     void note(String line) {
         notes.append(time.now()).append(' ').append(line).append('\n');
     }
 
-    /** What was noted, with virtual times, and a digest of the rest; the same for the same seed. */
+    /** The notes, followed by a digest of the trace. The same seed gives the same text. */
     String notes() {
         return notes + "events=" + time.events() + " digest=" + trace.digest() + '\n';
     }

@@ -12,29 +12,29 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A disk as one start of a node uses it: operations take virtual time, and the node may lose its life in the middle of any
- * of them.
+ * The disk as seen by one incarnation of a node. Operations take virtual time, and the node may crash in the middle of
+ * any of them.
  */
 final class SimulatedDisk implements Disk {
-    /** How long operations take, and what else happens when they do. */
+    /** Supplies the latency of disk operations and observes their effects. */
     interface Machine {
-        /** The present turn takes longer. */
+        /** Extends the lane's current turn. */
         void busy(long nanos);
 
-        /** An operation takes effect next; may throw {@link PowerCut}. */
+        /** Called before an operation takes effect. May throw {@link PowerCut}. */
         void beforeOperation();
 
-        /** An operation has failed after which the node may promise nothing more, and not touch that file again [D1]. */
+        /** Reports a failure after which the node must neither vote, acknowledge nor use the file again [D1]. */
         void failed(String operation, String path);
 
-        /** A file is used again after such a failure. */
+        /** Reports that a file was used after such a failure. */
         void usedAgain(String path);
 
-        /** Length of an fsync. */
+        /** Duration of the next fsync. */
         long forceNanos();
     }
 
-    /** Ends a turn: the node is dead. */
+    /** Aborts the current turn because the node has crashed. */
     static final class PowerCut extends Error {
         private static final long serialVersionUID = 1L;
 
@@ -143,7 +143,7 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public long totalBytes() {
-        return Long.MAX_VALUE; // the capacity is what other programs leave of a large disk
+        return Long.MAX_VALUE; // the capacity models what other programs leave free on a large disk
     }
 
     @Override
@@ -203,7 +203,7 @@ final class SimulatedDisk implements Disk {
             boolean zeros = true;
             for (ByteBuffer source : sources) {
                 length += source.remaining();
-                zeros = zeros && isZero(source); // a file is filled beforehand
+                zeros = zeros && isZero(source); // preallocation
             }
             use(path);
             try {
@@ -211,15 +211,15 @@ final class SimulatedDisk implements Disk {
             } catch (ShortageException e) {
                 throw e; // the node may recover the file and use it again [D3]
             } catch (IOException e) {
-                // A segment that is being made is deleted and made anew [D3].
-                boolean made = path.contains("/log/") && !path.endsWith(".new");
-                boolean promised = made || path.endsWith("/vote");
-                throw promised && !zeros ? poison("write", path, e) : e;
+                // A segment that is still being created is deleted and recreated [D3].
+                boolean isSegment = path.contains("/log/") && !path.endsWith(".new");
+                boolean isCritical = isSegment || path.endsWith("/vote");
+                throw isCritical && !zeros ? poison("write", path, e) : e;
             }
             if (!zeros) {
                 proven.written(path, position + length);
             }
-            machine.beforeOperation(); // it is in the cache, or on its way
+            machine.beforeOperation(); // the data is in the page cache or on its way to the device
         }
 
         @Override

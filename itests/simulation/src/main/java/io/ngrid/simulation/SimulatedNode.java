@@ -26,22 +26,22 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A real node, storage included, on virtual time, network and disk. */
+/** A real node, including its storage, on virtual time, a virtual network and an in-memory disk. */
 final class SimulatedNode {
-    /** How long things take on a node's machine. */
+    /** The timing of a node's machine. */
     static final class Machine {
         long minForceNanos = 50_000;
         long maxForceNanos = 1_000_000;
         long maxWakeNanos = 20_000;
         long segmentBytes = 256 << 10;
 
-        /** What its clock shows at the beginning, and how much it advances in a million. */
+        /** Initial reading of the clock. Its rate, below, is in parts per million. */
         long clockBase;
 
         long clockRate = 1_000_000;
 
-        /** From now on each fsync takes as long as that. */
-        void forcesTake(long nanos) {
+        /** Gives every fsync a fixed duration from now on. */
+        void setFsyncLatency(long nanos) {
             minForceNanos = nanos;
             maxForceNanos = nanos;
         }
@@ -53,35 +53,37 @@ final class SimulatedNode {
     private final SimulatedCluster cluster;
     private final NGridConfig config;
     private final Machine machine;
-    private final Clock clock;
+    private final NodeClock clock;
     private MemoryDisk disk;
     private @Nullable VirtualLanes lanes;
     private @Nullable NodeEngine engine;
     private @Nullable GridClient client;
-    private @Nullable GridState seen;
-    private @Nullable NodeStatus seenStatus;
+    private @Nullable GridState checkedState;
+    private @Nullable NodeStatus checkedStatus;
     private @Nullable RuntimeException refusedToStart;
     private int starts;
 
-    /** What its wall clock shows at true time 0. */
+    /** The reading of the wall clock at true time 0. */
     private Instant wallBase;
 
-    /** The feature level that its version knows. */
+    /** The highest feature level that the node's release supports. */
     private int version = FeatureLevel.LATEST;
 
     private boolean failed;
     private boolean retired;
-    private int operationsToDeath;
-    private Loss lossAtDeath = Loss.RANDOM;
+    private int operationsUntilCrash;
+    private Loss lossAtCrash = Loss.RANDOM;
 
-    /** A fault of the disk was injected since this start, or before it and not noticed yet: errors are to be expected. */
+    /**
+     * Whether errors are expected: a disk fault was injected since this start, or earlier without having been detected.
+     */
     private boolean diskFault;
 
-    /** Its disk has rotted or was replaced: it may never be a voter again. */
-    private boolean doomed;
+    /** Whether the disk was corrupted or replaced, so that the node may never become a voter again. */
+    private boolean damaged;
 
-    /** The storage that it had then. */
-    private String lostStorage = "";
+    /** The storage ID at the time of the damage. */
+    private String damagedStorage = "";
 
     private String storage = "";
 
@@ -94,7 +96,7 @@ final class SimulatedNode {
         this.config = config;
         this.machine = machine;
         this.wallBase = Instant.parse("2030-01-01T00:00:00Z").plusNanos(machine.clockBase);
-        this.clock = new Clock(cluster.time().now(), machine.clockBase, machine.clockRate);
+        this.clock = new NodeClock(cluster.time().now(), machine.clockBase, machine.clockRate);
         this.disk = new MemoryDisk(cluster.time().random().nextLong());
     }
 
@@ -106,37 +108,35 @@ final class SimulatedNode {
         return machine;
     }
 
-    Clock clock() {
+    NodeClock clock() {
         return clock;
     }
 
-    /** The feature level that its version knows. */
+    /** The highest feature level that the node's release supports. */
     int version() {
         return version;
     }
 
-    /** Another version of the software, from its next start on. */
+    /** Installs another release, effective from the next start. */
     void version(int knownLevel) {
-        cluster.trace().note(id() + " gets the version of feature level " + knownLevel);
+        cluster.trace().note(id() + " gets the release with feature level " + knownLevel);
         version = knownLevel;
         if (knownLevel < FeatureLevel.DOWNTIME) {
-            cluster.watch().time.allowPauses();
+            cluster.monitor().time.allowPauses();
         }
     }
 
     /** Sets its wall clock forwards or backwards, whether or not the node is running. */
     void jumpWallClock(Duration by) {
         cluster.trace().note("wall clock of " + id() + " jumps by " + by);
-        cluster.watch().time.wallClockJumped(id());
+        cluster.monitor().time.wallClockJumped(id());
         wallBase = wallBase.plus(by);
     }
 
-    /** How often it was started. */
     int starts() {
         return starts;
     }
 
-    /** Host and port. */
     String address() {
         return config.host() + ":" + config.port();
     }
@@ -145,35 +145,36 @@ final class SimulatedNode {
         start(config);
     }
 
-    void start(NGridConfig with) {
+    void start(NGridConfig startConfig) {
         VirtualTime time = cluster.time();
-        VirtualLanes own = new VirtualLanes(time, clock, machine.maxWakeNanos, this::failed);
+        VirtualLanes nodeLanes = new VirtualLanes(time, clock, machine.maxWakeNanos, this::failed);
         limit.accept(disk);
-        SimulatedDisk mounted = new SimulatedDisk(disk, new Operations(own), proven);
-        Parts parts = cluster.parts();
-        Watch watch = cluster.watch();
-        NodeDependencies seams = new NodeDependencies(
-                cluster.network().factory(own),
-                WatchedElection.factory(parts.election(), watch, cluster.trace()),
-                WatchedReplication.factory(parts.replication(), watch),
-                WatchedStorage.factory(parts.storage(), watch, machine.segmentBytes, () -> !own.hasCrashed()),
+        SimulatedDisk mounted = new SimulatedDisk(disk, new Operations(nodeLanes), proven);
+        Components components = cluster.components();
+        InvariantMonitor monitor = cluster.monitor();
+        NodeDependencies dependencies = new NodeDependencies(
+                cluster.network().factory(nodeLanes),
+                MonitoredElection.factory(components.election(), monitor, cluster.trace()),
+                MonitoredReplication.factory(components.replication(), monitor),
+                MonitoredStorage.factory(
+                        components.storage(), monitor, machine.segmentBytes, () -> !nodeLanes.hasCrashed()),
                 () -> mounted,
-                own,
+                nodeLanes,
                 new Random(time.random().nextLong()),
                 version,
-                () -> wallBase.plusNanos(own.present() + cluster.skippedNanos()));
-        watch.levels.started(id(), version);
+                () -> wallBase.plusNanos(nodeLanes.now() + cluster.skippedNanos()));
+        monitor.levels.started(id(), version);
         starts++;
         failed = false;
         retired = false;
         refusedToStart = null;
-        seen = null;
+        checkedState = null;
         cluster.trace().note("start " + id());
-        NodeEngine started = new NodeEngine(with, seams, () -> {});
-        lanes = own;
+        NodeEngine started = new NodeEngine(startConfig, dependencies, () -> {});
+        lanes = nodeLanes;
         engine = started;
-        LoopClient calls = new LoopClient(started, own::nanoTime, cluster::caller);
-        calls.enterCallbackThread(); // the one thread there is must not wait for room
+        LoopClient calls = new LoopClient(started, nodeLanes::nanoTime, cluster::caller);
+        calls.enterCallbackThread(); // the only thread must never block on backpressure
         client = calls;
         started.start(failure -> {
             if (failure != null) {
@@ -184,16 +185,16 @@ final class SimulatedNode {
 
     private void refusedToStart(RuntimeException failure) {
         if (failure.getCause() instanceof SimulatedDisk.PowerCut) {
-            return; // it has died, and tells nobody
+            return; // the node has crashed and reports nothing
         }
         refusedToStart = failure;
         cluster.trace().note(id() + " does not start: " + failure);
-        if (!cluster.watch().shortages.explains(this, failure)) {
-            watchError("start", failure);
+        if (!cluster.monitor().shortages.explains(this, failure)) {
+            reportError("start", failure);
         }
-        VirtualLanes own = lanes;
-        if (own != null) { // as its user does who gets the exception
-            own.crash();
+        VirtualLanes nodeLanes = lanes;
+        if (nodeLanes != null) { // shut down, as an application would after the exception
+            nodeLanes.crash();
             lanes = null;
             engine = null;
             client = null;
@@ -207,37 +208,36 @@ final class SimulatedNode {
             return;
         }
         cluster.trace().note(id() + " lane " + role + " throws " + e);
-        if (!cluster.watch().shortages.explains(this, e)) {
+        if (!cluster.monitor().shortages.explains(this, e)) {
             failed = true;
-            watchError(role, e);
+            reportError(role, e);
         }
     }
 
-    /** Without a fault of its disk, nothing may fail in a node. */
-    private void watchError(String where, Throwable e) {
-        if (!isStranded()
-                && !diskFault) { // stranded comes first: somebody has to start it anew, whatever else has failed
+    /** No error may occur in a node unless a disk fault was injected. */
+    private void reportError(String where, Throwable e) {
+        if (!isStranded() && !diskFault) { // check stranded first: it schedules a restart, whatever else has failed
             StackTraceElement[] stack = e.getStackTrace();
-            cluster.watch()
+            cluster.monitor()
                     .fail(
                             "[D1]",
-                            id() + " fails without a fault of its disk, in " + where + ": " + e
+                            id() + " fails without a disk fault, in " + where + ": " + e
                                     + (stack.length > 0 ? " at " + stack[0] : ""));
         }
     }
 
     /**
-     * Whether it has applied what power cuts have taken from the others [R1]. It cannot go on: somebody starts it anew, and
-     * if its checkpoint has that too, it is out of the cluster.
+     * Whether the node has applied entries that the others lost to power cuts [R1]. Such a node cannot continue, so
+     * this schedules a restart. If its checkpoint contains those entries too, it is marked as damaged instead.
      */
     private boolean isStranded() {
-        if (!cluster.watch().logs.isStranded(id())) {
+        if (!cluster.monitor().logs.isStranded(id())) {
             return false;
         }
-        cluster.trace().note(id() + " has applied what is lost");
+        cluster.trace().note(id() + " has applied lost entries");
         diskFault = true;
-        if (cluster.watch().logs.isStrandedForGood(id())) {
-            doom();
+        if (cluster.monitor().logs.isPermanentlyStranded(id())) {
+            markDamaged();
             return true;
         }
         int start = starts;
@@ -250,55 +250,58 @@ final class SimulatedNode {
         return true;
     }
 
-    /** Soon after a failure the node says that it is degraded, or has ended [D1]. */
-    private void mustDegrade(String failed, int start) {
+    /** Soon after a disk failure, the node must report itself degraded or be down [D1]. */
+    private void expectDegraded(String failed, int start) {
         cluster.time().at(cluster.time().now() + TIME_TO_DEGRADE_NANOS, () -> {
             if (starts != start || !isUp()) {
                 return;
             }
             if (isPaused() || isBusy()) {
-                mustDegrade(failed, start);
+                expectDegraded(failed, start);
             } else if (!is(NodeState.DEGRADED)) {
-                cluster.watch().fail("[D1]", id() + " goes on after a failed " + failed);
+                cluster.monitor().fail("[D1]", id() + " keeps running after a failed " + failed);
             }
         });
     }
 
-    /** The present state, after every event: must be what follows from the log. */
-    void watchState() {
-        if (doomed) {
-            heal();
+    /** Checks after every event that the node's state matches the committed log. */
+    void checkState() {
+        if (damaged) {
+            clearDamage();
         }
         NodeEngine running = engine;
         NodeStatus status = running == null ? null : running.status();
-        if (status != null && status != seenStatus) {
-            seenStatus = status;
+        if (status != null && status != checkedStatus) {
+            checkedStatus = status;
             storage = status.storageId();
-            cluster.watch().shortages.published(this, status);
+            cluster.monitor().shortages.published(this, status);
             if (status.state() == NodeState.DEGRADED
                     && !diskFault
                     && !isStranded()
-                    && !cluster.watch()
+                    && !cluster.monitor()
                             .logs
-                            .isAnyStranded()) { // with one of them states may differ, and no majority has one [R6]
-                cluster.watch().fail("[D2]", id() + " is degraded without a fault of its disk: " + status.reason());
+                            // with a stranded node, states may diverge without a majority for any of them [R6]
+                            .isAnyStranded()) {
+                cluster.monitor().fail("[D2]", id() + " is degraded without a disk fault: " + status.reason());
             }
         }
         GridState state = running == null ? null : running.state();
-        if (state != null && state != seen) {
-            boolean thoroughly = seen == null || state.appliedIndex() / 64 != seen.appliedIndex() / 64;
-            seen = state;
+        if (state != null && state != checkedState) {
+            boolean deep = checkedState == null || state.appliedIndex() / 64 != checkedState.appliedIndex() / 64;
+            checkedState = state;
             Configuration configuration = state.configuration();
             if (configuration != null) {
-                cluster.watch().levels.has(id(), configuration);
+                cluster.monitor().levels.checkSupported(id(), configuration);
             }
-            cluster.watch().states.applied(id().value(), state, thoroughly);
+            cluster.monitor().states.applied(id().value(), state, deep);
         }
     }
 
-    // ---- the end of a start
+    // ---- crashes and faults
 
-    /** Kill -9 and power cut in one: lanes stop between two turns, the disk loses what had no fsync. */
+    /**
+     * Cuts the power: lanes stop between two turns, and the disk loses a random part of the data that was not fsynced.
+     */
     void crash() {
         crash(Loss.RANDOM);
     }
@@ -315,23 +318,23 @@ final class SimulatedNode {
         lanes = null;
         engine = null;
         client = null;
-        operationsToDeath = 0;
+        operationsUntilCrash = 0;
         cluster.network().crash(id(), loss == Loss.NONE);
         disk = disk.crash(loss);
         if (loss != Loss.NONE && config.durability() == Durability.OS) {
-            cluster.watch().logs.losses.powerCut(id());
+            cluster.monitor().logs.losses.powerCut(id());
         }
-        diskFault = doomed;
+        diskFault = damaged;
         cluster.crashed(this);
     }
 
-    /** It dies in the middle of a disk operation to come. */
+    /** Arms a crash in the middle of the n-th disk operation from now. */
     void crashAt(int operation, Loss loss) {
-        operationsToDeath = operation;
-        lossAtDeath = loss;
+        operationsUntilCrash = operation;
+        lossAtCrash = loss;
     }
 
-    /** It begins to close. */
+    /** Begins a graceful shutdown. */
     void retire() {
         NodeEngine running = engine;
         if (running != null) {
@@ -368,75 +371,77 @@ final class SimulatedNode {
         return lanes != null && lanes.isPaused();
     }
 
-    /** Whether it waits for its disk. */
+    /** Whether the node is waiting for its disk. */
     boolean isBusy() {
         return lanes != null && lanes.isBusy();
     }
 
-    /** Whether a lane has failed since this start: the node hears of it when that turn ends, and is degraded then [D1]. */
+    /**
+     * Whether a lane has failed since this start. The node is notified at the end of that turn and then degrades [D1].
+     */
     boolean hasFailed() {
         return failed;
     }
 
-    /** A fault of the disk is to come: until the node is started anew, it may fail. */
+    /** Announces a disk fault. The node may fail until its next restart. */
     void diskFault(boolean expected) {
         diskFault = expected;
     }
 
-    /** The disk has room for so many more bytes than its files take now. */
-    void leaveRoom(long bytes) {
+    /** Limits the free space on the disk. */
+    void limitFreeSpace(long bytes) {
         disk.capacity(disk.usedBytes() + bytes);
     }
 
-    /** Applies a shortage to its disk, now and at each start. */
+    /** Applies a shortage to the disk, now and at every start. */
     void limit(Consumer<MemoryDisk> shortage) {
         limit = shortage;
         shortage.accept(disk);
     }
 
-    /** The disk has rotted: whenever that is noticed, the node is no voter any more. */
-    void doom() {
-        doomed = true;
+    /** Marks the storage as damaged. Once the damage is detected, the node is no longer a voter. */
+    void markDamaged() {
+        damaged = true;
         diskFault = true;
-        lostStorage = storage;
+        damagedStorage = storage;
     }
 
-    /** It has got everything from the others, and is a voter again [M4]. */
-    private void heal() {
-        Configuration configuration = cluster.watch().members.latest();
+    /** Clears the damage once the node has been rebuilt from its peers and is a voter again [M4]. */
+    private void clearDamage() {
+        Configuration configuration = cluster.monitor().members.latest();
         Member voter = configuration == null || configuration.isJoint() ? null : configuration.voter(id());
-        if (voter != null && is(voter) && !storage.equals(lostStorage)) {
+        if (voter != null && is(voter) && !storage.equals(damagedStorage)) {
             cluster.trace().note(id() + " is a voter again");
-            doomed = false;
+            damaged = false;
         }
     }
 
-    boolean isDoomed() {
-        return doomed;
+    boolean isDamaged() {
+        return damaged;
     }
 
-    /** Another, empty disk; only while the node is down. */
+    /** Replaces the disk with an empty one. The node must be down. */
     void wipe() {
-        empty();
-        doom();
+        replaceDisk();
+        markDamaged();
     }
 
-    /** What its disk holds now, as a backup or a copy of its machine has it. */
+    /** A copy of the disk's current contents, like a backup or a machine snapshot. */
     MemoryDisk backup() {
         return disk.copy();
     }
 
-    /** Its disk is set back to an older copy; only while the node is down. */
+    /** Rolls the disk back to an older copy. The node must be down. */
     void restore(MemoryDisk copy) {
         cluster.trace().note("restore " + id());
         disk = copy.copy();
         proven = new ProvenLog();
-        doom();
-        cluster.watch().setBack(id());
+        markDamaged();
+        cluster.monitor().rolledBack(id());
     }
 
-    /** The same for a node that is none of the cluster's any more. */
-    void empty() {
+    /** Replaces the disk without marking the node as damaged, for a node that was removed from the cluster. */
+    void replaceDisk() {
         if (isUp()) {
             throw new IllegalStateException(this + " is running");
         }
@@ -445,7 +450,7 @@ final class SimulatedNode {
         proven = new ProvenLog();
     }
 
-    /** Whether an operator has removed it, and it says so, or its disk has failed since. */
+    /** Whether an operator has removed the node, and it either reports that or has degraded since. */
     boolean isRemoved() {
         NodeStatus status = status();
         Configuration configuration = cluster.configuration();
@@ -456,26 +461,26 @@ final class SimulatedNode {
                                 && configuration.removed().stream().anyMatch(this::is));
     }
 
-    /** Whether it is that member: the same node with the same disk. */
+    /** Whether both the node ID and the storage ID match a member. */
     boolean is(Member member) {
         return member.node().equals(id()) && member.storage().toString().equals(storage);
     }
 
-    /** What an operator has it do as the leader. */
+    /** Runs an operator command on this node, which should be the leader. */
     CompletableFuture<String> change(Function<NodeOperations, CompletableFuture<String>> change) {
         return change.apply(Objects.requireNonNull(engine).operations());
     }
 
-    /** Whether it is out of the cluster for good. */
+    /** Whether the node is damaged and no longer takes part in the cluster. */
     boolean isLost() {
-        return doomed && !isMember();
+        return damaged && !isMember();
     }
 
     ProvenLog proven() {
         return proven;
     }
 
-    // ---- what others see
+    // ---- accessors
 
     boolean isUp() {
         return engine != null;
@@ -485,7 +490,7 @@ final class SimulatedNode {
         return Objects.requireNonNull(client);
     }
 
-    /** Tells listeners of maps. */
+    /** The source of map change notifications. */
     MapWatch maps() {
         return Objects.requireNonNull(engine).watch();
     }
@@ -514,19 +519,19 @@ final class SimulatedNode {
         return status != null && status.state() == state;
     }
 
-    /** Whether it has closed its files until a shortage ends [D3]. */
+    /** Whether the node has closed its files until a shortage ends [D3]. */
     boolean isSuspended() {
         NodeStatus status = status();
         return status != null && status.reason().startsWith("waiting for resources");
     }
 
-    boolean leads() {
+    boolean isLeader() {
         return is(NodeState.LEADER);
     }
 
-    /** Whether it belongs to a cluster, and is of use there. */
+    /** Whether the node is a working member of a cluster. */
     boolean isMember() {
-        return leads() || is(NodeState.FOLLOWER) || is(NodeState.ELECTING);
+        return isLeader() || is(NodeState.FOLLOWER) || is(NodeState.ELECTING);
     }
 
     @Override
@@ -535,39 +540,39 @@ final class SimulatedNode {
     }
 
     private final class Operations implements SimulatedDisk.Machine {
-        private final VirtualLanes own;
+        private final VirtualLanes nodeLanes;
 
-        Operations(VirtualLanes own) {
-            this.own = own;
+        Operations(VirtualLanes nodeLanes) {
+            this.nodeLanes = nodeLanes;
         }
 
         @Override
         public void busy(long nanos) {
-            own.busy(nanos);
+            nodeLanes.busy(nanos);
         }
 
         @Override
         public void beforeOperation() {
-            if (own.hasCrashed()) {
+            if (nodeLanes.hasCrashed()) {
                 throw new SimulatedDisk.PowerCut();
             }
-            if (operationsToDeath > 0 && --operationsToDeath == 0) {
-                crash(lossAtDeath);
+            if (operationsUntilCrash > 0 && --operationsUntilCrash == 0) {
+                crash(lossAtCrash);
                 throw new SimulatedDisk.PowerCut();
             }
         }
 
         @Override
         public void failed(String operation, String path) {
-            if (!own.hasCrashed()) {
+            if (!nodeLanes.hasCrashed()) {
                 cluster.trace().note(id() + " cannot " + operation + " " + path);
-                mustDegrade(operation + " of " + path, starts);
+                expectDegraded(operation + " of " + path, starts);
             }
         }
 
         @Override
         public void usedAgain(String path) {
-            cluster.watch().fail("[D1]", id() + " uses " + path + " again, which has failed");
+            cluster.monitor().fail("[D1]", id() + " uses " + path + " again after it failed");
         }
 
         @Override

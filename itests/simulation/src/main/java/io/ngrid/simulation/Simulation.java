@@ -22,34 +22,37 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run: a cluster forms, its clients work while faults are made, then the faults stop, everything has to come to its
- * end, and what the clients saw is checked.
+ * One simulation run. A cluster forms and serves clients while faults are injected. Then the faults heal, all pending
+ * work must complete, and the clients' history is checked.
  */
 public final class Simulation {
     private static final long SECOND = SimulatedCluster.SECOND;
 
-    /** A loaded machine may be late with what a time-out ends. */
+    /** Allowance for timeouts that fire late on a loaded machine. */
     private static final long GRACE = SECOND;
 
-    /** So many entries are applied in five seconds at least, however small the messages are. */
-    private static final long CATCH_UP = 500;
-
-    /** Entries for each call and each tenth of a second: three are seen. Callers that wait in a loop write hundreds. */
-    private static final long MOST_ENTRIES = 20;
+    /** Minimum number of entries that a node applies in five seconds, even with the smallest message limits. */
+    private static final long CATCH_UP_ENTRIES = 500;
 
     /**
-     * What came of a run.
+     * Limit of log entries per call and per tenth of a second. About three are normal; clients that busy-wait write
+     * hundreds.
+     */
+    private static final long MAX_ENTRIES = 20;
+
+    /**
+     * The result of a run.
      *
-     * @param seed its seed
-     * @param nanos virtual time that it took
-     * @param faults faults made
-     * @param operations calls made
-     * @param answered calls that were answered
-     * @param elections how its elections went
-     * @param digest of the whole trace
-     * @param rule the broken rule, or null
-     * @param message what broke it, or null
-     * @param last the last lines of the trace, if a rule is broken
+     * @param seed the seed
+     * @param nanos virtual time elapsed
+     * @param faults number of faults injected
+     * @param operations number of calls made
+     * @param answered number of calls with a definite result
+     * @param elections election statistics
+     * @param digest digest of the whole trace
+     * @param rule the violated rule, or null
+     * @param message description of the violation, or null
+     * @param last the last lines of the trace if a rule was violated
      */
     public record Outcome(
             long seed,
@@ -57,7 +60,7 @@ public final class Simulation {
             int faults,
             long operations,
             long answered,
-            Elections.OfRun elections,
+            ElectionStats.Sample elections,
             long digest,
             @Nullable String rule,
             @Nullable String message,
@@ -67,20 +70,20 @@ public final class Simulation {
     private static final long LAG_BYTES = 64 << 10;
 
     private final Plan plan;
-    private final boolean isOneFaultToLast;
+    private final boolean hasPersistentFault;
     private final SimulatedCluster cluster;
     private final Recorder recorder;
     private final Workload workload;
-    private final @Nullable Consumers consumers;
-    private final Faults faults;
-    private final @Nullable Stranger stranger;
-    private final @Nullable Upgrades upgrades;
-    private final @Nullable OldDisks oldDisks;
-    private Elections.OfRun elections = Elections.OfRun.NONE;
+    private final @Nullable ConsumerWorkload consumers;
+    private final FaultInjector faults;
+    private final @Nullable UnlistedNode unlisted;
+    private final @Nullable RollingUpgrade upgrades;
+    private final @Nullable DiskRollbacks rollbacks;
+    private ElectionStats.Sample elections = ElectionStats.Sample.NONE;
 
     private Simulation(Plan plan, Options options, @Nullable Consumer<String> listener) {
         this.plan = plan;
-        this.isOneFaultToLast = options.lasting();
+        this.hasPersistentFault = options.lasting();
         cluster = new SimulatedCluster(
                 plan.nodes(),
                 plan.quorum(),
@@ -110,10 +113,11 @@ public final class Simulation {
         }
         recorder = new Recorder(cluster, plan.variations().contains(Variation.LARGE_VALUES));
         workload = new Workload(cluster, plan, recorder);
-        consumers = plan.variations().contains(Variation.CONSUMERS) ? new Consumers(cluster, plan, recorder) : null;
-        faults = new Faults(cluster, plan);
-        stranger = plan.variations().contains(Variation.STRANGER) ? new Stranger(cluster, plan) : null;
-        if (VariedReplication.isConcerned(plan.variations())) {
+        consumers =
+                plan.variations().contains(Variation.CONSUMERS) ? new ConsumerWorkload(cluster, plan, recorder) : null;
+        faults = new FaultInjector(cluster, plan);
+        unlisted = plan.variations().contains(Variation.UNLISTED_NODE) ? new UnlistedNode(cluster, plan) : null;
+        if (VariedReplication.isNeeded(plan.variations())) {
             cluster.vary(plan.variations(), cluster.time().random().split());
         }
         if (plan.variations().contains(Variation.SETTLED_REQUESTS)) {
@@ -121,24 +125,24 @@ public final class Simulation {
                     .repeatSettledRequests(
                             new SettledRequests(cluster.time().random().split()));
         }
-        upgrades = plan.variations().contains(Variation.UPGRADE) ? new Upgrades(cluster) : null;
+        upgrades = plan.variations().contains(Variation.UPGRADE) ? new RollingUpgrade(cluster) : null;
         if (upgrades == null && cluster.time().random().nextInt(5) == 0) {
             cluster.nodes().forEach(node -> node.version(FeatureLevel.FIRST));
         }
-        boolean mayBeOld = plan.variations().contains(Variation.OLD_COPIES)
+        boolean withRollbacks = plan.variations().contains(Variation.ROLLBACKS)
                 && plan.durability() == Durability.FSYNC
-                && !options.neverSetBack();
-        oldDisks = mayBeOld ? new OldDisks(cluster, faults) : null;
-        cluster.onCrash(faults::died);
+                && !options.noRollbacks();
+        rollbacks = withRollbacks ? new DiskRollbacks(cluster, faults) : null;
+        cluster.onCrash(faults::onCrash);
     }
 
     /**
-     * Runs a seed.
+     * Runs one seed.
      *
      * @param seed the seed
-     * @param options what is not left to it
-     * @param listener hears every line of the trace, or null
-     * @return what came of it
+     * @param options overrides of what the seed would choose
+     * @param listener receives every line of the trace, or null
+     * @return the result
      */
     public static Outcome run(long seed, Options options, @Nullable Consumer<String> listener) {
         Plan plan = Plan.of(seed, options);
@@ -169,9 +173,9 @@ public final class Simulation {
     private void run() {
         cluster.trace().note(plan.toString());
         VirtualTime time = cluster.time();
-        Misconfiguration wrong = time.random().nextInt(8) == 0 ? new Misconfiguration(cluster, plan) : null;
-        if (wrong != null) {
-            wrong.begin();
+        Misconfiguration misconfiguration = time.random().nextInt(8) == 0 ? new Misconfiguration(cluster, plan) : null;
+        if (misconfiguration != null) {
+            misconfiguration.start();
         }
         cluster.nodes()
                 .forEach(node -> time.after(0, SECOND, () -> {
@@ -179,85 +183,86 @@ public final class Simulation {
                         node.start();
                     }
                 }));
-        if (stranger != null) {
-            stranger.begin();
+        if (unlisted != null) {
+            unlisted.start();
         }
-        faults.shortages.begin();
-        workload.begin();
+        faults.shortages.start();
+        workload.start();
         if (consumers != null) {
-            consumers.begin();
+            consumers.start();
         }
-        boolean faultsFromTheBeginning = time.random().nextInt(4) == 0;
-        if (!faultsFromTheBeginning) {
-            time.runUntilOrFor(() -> cluster.nodes().stream().anyMatch(SimulatedNode::leads), 10 * SECOND);
+        boolean faultsFromStart = time.random().nextInt(4) == 0;
+        if (!faultsFromStart) {
+            time.tryRunUntil(() -> cluster.nodes().stream().anyMatch(SimulatedNode::isLeader), 10 * SECOND);
         }
         if (upgrades != null) {
-            upgrades.begin();
+            upgrades.start();
         }
-        faults.begin();
-        if (oldDisks != null) {
-            oldDisks.begin();
+        faults.start();
+        if (rollbacks != null) {
+            rollbacks.start();
         }
         time.runFor(plan.faultNanos());
-        if (oldDisks != null) {
-            oldDisks.end();
+        if (rollbacks != null) {
+            rollbacks.stop();
         }
         if (upgrades != null) {
-            upgrades.end();
+            upgrades.finish();
         }
-        faults.end();
+        faults.stop();
         faults.shortages.awaitResumed();
-        if (isOneFaultToLast && mayOneBeUseless()) {
-            LastingFault fault = new LastingFault(cluster, plan, voters().toList());
-            fault.check(cluster.nodes().stream().map(workload::caller).toArray(Caller[]::new), cluster.watch()::check);
-            fault.end();
+        if (hasPersistentFault && canLoseOneNode()) {
+            PersistentFault fault = new PersistentFault(cluster, plan, voters().toList());
+            fault.check(
+                    cluster.nodes().stream().map(workload::caller).toArray(Caller[]::new), cluster.monitor()::check);
+            fault.heal();
         }
-        if (!isLed()) {
+        if (!hasLeader()) {
             timeElection(time.now(), new HashSet<>(cluster.nodes()));
         }
         cluster.awaitDisks(cluster.nodes());
-        cluster.time().runFor(SECOND / 2); // who is lost, shows itself
-        if (!cluster.mayLoseWrites || areEnough()) {
-            comeBackToWork();
+        cluster.time().runFor(SECOND / 2); // give damaged nodes time to detect their damage
+        if (!cluster.mayLoseWrites || hasEnoughVoters()) {
+            checkRecovery();
         }
-        waitingWritesNothing();
-        Checker.check(recorder.kept())
-                .forEach(finding -> cluster.watch().fail(finding.kind().name(), finding.toString()));
-        cluster.watch().check();
+        checkLogGrowth();
+        Checker.check(recorder.survivingHistory())
+                .forEach(finding -> cluster.monitor().fail(finding.kind().name(), finding.toString()));
+        cluster.monitor().check();
         new StatusCheck(cluster, plan.electionTimeout().toNanos())
                 .checkWhileNodesFail(time.random().split());
     }
 
-    private void waitingWritesNothing() {
-        long entries = cluster.watch().logs.committedIndex();
+    private void checkLogGrowth() {
+        long entries = cluster.monitor().logs.committedIndex();
         long calls = recorder.calls() + (consumers == null ? 0 : consumers.calls());
         long tenths = cluster.time().now() / (SECOND / 10);
-        cluster.watch()
+        cluster.monitor()
                 .require(
-                        entries <= MOST_ENTRIES * (calls + tenths),
+                        entries <= MAX_ENTRIES * (calls + tenths),
                         "[S5]",
                         () -> "the log has " + entries + " entries after " + calls + " calls");
     }
 
     /**
-     * Power cuts may have made too many nodes useless, as they have applied what is lost. Or they have taken a removal back, of a
-     * node that has an empty disk since.
+     * Whether enough voters remain. Power cuts may have stranded too many nodes, or undone the removal of a node that
+     * has since been wiped.
      */
-    private boolean areEnough() {
-        return voters().count() >= cluster.quorums().voters() - cluster.losable()
-                && cluster.watch().logs.canElect(member -> voters().anyMatch(node -> node.is(member)));
+    private boolean hasEnoughVoters() {
+        return voters().count() >= cluster.quorums().voters() - cluster.tolerableLosses()
+                && cluster.monitor().logs.canElect(member -> voters().anyMatch(node -> node.is(member)));
     }
 
-    private void comeBackToWork() {
+    private void checkRecovery() {
         recover();
         if (upgrades != null && voters().count() == plan.nodes()) {
-            await("[U1]", "the feature level that all know", 15 * SECOND, upgrades::isComplete);
-            awaitLeader(this::isLed); // older nodes would have been dropped, and all connect anew
+            await("[U1]", "the highest feature level that all nodes support", 15 * SECOND, upgrades::isComplete);
+            awaitLeader(this::hasLeader); // the upgrade disconnects older nodes, so all nodes reconnect
         }
-        if (cluster.takesLearners() && !cluster.mayLoseWrites) {
+        if (cluster.supportsLearners() && !cluster.mayLoseWrites) {
             restartDegraded();
             await("[M4]", "every node is a voter again", 20 * SECOND, this::isComplete);
-            awaitLeader(this::isLed);
+            awaitLeader(this::hasLeader);
         }
         drain();
         converge();
@@ -265,7 +270,7 @@ public final class Simulation {
         failOver();
     }
 
-    /** A node may notice only now what has rotted, and asks for a restart. */
+    /** A node may detect corruption only now, and then needs a restart. */
     private void restartDegraded() {
         for (SimulatedNode node : cluster.nodes()) {
             if (node.is(NodeState.DEGRADED)) {
@@ -277,29 +282,30 @@ public final class Simulation {
 
     // ---- after the faults
 
-    /** All have the cluster, and there are enough to elect a leader and to write without one of them. */
-    private boolean mayOneBeUseless() {
+    /** Whether all nodes have joined, and the cluster can elect a leader and write without one of them. */
+    private boolean canLoseOneNode() {
         return cluster.isFormed()
                 && cluster.quorums().voters() == plan.nodes()
                 && plan.nodes() > 2
-                && voters().count() > plan.nodes() - faults.losable()
+                && voters().count() > plan.nodes() - faults.tolerableLosses()
                 && !cluster.mayLoseWrites;
     }
 
     /**
-     * Sees how long it takes until there is a leader that all follow whose disks are not at work since before. Slowness
-     * of a disk lasts as long as what it was at: the time counts from when enough to elect are through with it.
+     * Measures the time until there is a leader followed by every node that is not still blocked in an earlier disk
+     * operation. A slow operation outlasts the fault, so the time counts from when an election quorum has finished
+     * them.
      */
-    private void timeElection(long began, Set<SimulatedNode> busy) {
+    private void timeElection(long start, Set<SimulatedNode> busy) {
         busy.removeIf(node -> !node.isBusy());
         boolean electable = voters().filter(node -> !busy.contains(node)).count()
                 >= cluster.quorums().election();
-        long counted = electable ? began : cluster.time().now();
+        long counted = electable ? start : cluster.time().now();
         double timeout = plan.electionTimeout().toNanos();
         cluster.time().at(cluster.time().now() + plan.electionTimeout().toNanos() / 50, () -> {
-            if (isLed(busy)) {
+            if (hasLeader(busy)) {
                 double took = (cluster.time().now() - counted) / timeout;
-                elections = new Elections.OfRun(took, false, Double.NaN, 0, 0);
+                elections = new ElectionStats.Sample(took, false, Double.NaN, 0, 0);
             } else {
                 timeElection(counted, busy);
             }
@@ -307,28 +313,28 @@ public final class Simulation {
     }
 
     private void recover() {
-        await("[E4]", "all nodes connected", 10 * SECOND, this::isWhole);
-        awaitLeader(this::isLed);
-        if (stranger != null) {
-            stranger.settle();
-            await("[M2]", "the stranger is a learner, or is told why not", 10 * SECOND, stranger::isInItsPlace);
+        await("[E4]", "all nodes connected", 10 * SECOND, this::isFullyConnected);
+        awaitLeader(this::hasLeader);
+        if (unlisted != null) {
+            unlisted.settle();
+            await("[M2]", "the unlisted node is a learner or is refused", 10 * SECOND, unlisted::hasExpectedState);
         }
-        workload.end();
+        workload.stop();
         if (consumers != null) {
-            consumers.end();
+            consumers.stop();
         }
         await(
                 "[S4]",
-                "every pending call ended, " + workload.pending() + " are under way",
+                "all pending calls complete, " + workload.pending() + " are in flight",
                 Math.max(plan.operationTimeoutNanos(), 5 * SECOND) + plan.operationTimeoutNanos() + GRACE,
                 () -> workload.pending() == 0 && (consumers == null || consumers.pending() == 0));
         if (consumers != null) {
-            await("[Q7]", "every lease and delay ends by itself", 20 * SECOND, consumers::isIdle);
+            await("[Q7]", "every lease and delay expires", 20 * SECOND, consumers::isIdle);
         }
         await(
                 "[R7]",
-                "no node counts a call that has ended",
-                plan.operationTimeoutNanos() + 3 * SECOND, // a leader hears nothing of a read that was withdrawn
+                "no node reports a completed call as pending",
+                plan.operationTimeoutNanos() + 3 * SECOND, // the leader is not notified of a withdrawn read
                 () -> live().stream().allMatch(Simulation::isIdle));
     }
 
@@ -339,35 +345,35 @@ public final class Simulation {
                 && status.activity().pendingProposals() == 0;
     }
 
-    /** Returns how many election time-outs it took. */
-    private double awaitLeader(BooleanSupplier isLed) {
-        long began = cluster.time().now();
+    /** Returns the elapsed time in election timeouts. */
+    private double awaitLeader(BooleanSupplier hasLeader) {
+        long start = cluster.time().now();
         long timeout = plan.electionTimeout().toNanos();
         long limit = 3 * timeout;
-        await("[E4]", "a leader within three election time-outs", limit + limit / 10 + GRACE / 2, isLed);
-        return (cluster.time().now() - began) / (double) timeout;
+        await("[E4]", "a leader within three election timeouts", limit + limit / 10 + GRACE / 2, hasLeader);
+        return (cluster.time().now() - start) / (double) timeout;
     }
 
-    /** In the quiet at the end the leader dies: another one follows it, if the others can elect it. */
+    /** Crashes the leader of the healthy cluster, and checks that another is elected if a quorum remains. */
     private void failOver() {
         long voters = voters().filter(cluster::isVoter).count();
         SimulatedNode leader =
-                live().stream().filter(SimulatedNode::leads).findFirst().orElse(null);
+                live().stream().filter(SimulatedNode::isLeader).findFirst().orElse(null);
         if (leader == null || voters - 1 < cluster.quorums().election()) {
             return;
         }
-        long messages = cluster.watch().electionMessages();
+        long messages = cluster.monitor().electionMessages();
         long epoch = epochOf(leader);
         boolean silent = cluster.time().random().nextBoolean();
         leader.crash(silent ? Loss.RANDOM : Loss.NONE);
-        double took = awaitLeader(() -> live().stream().anyMatch(SimulatedNode::leads));
-        elections = new Elections.OfRun(
+        double took = awaitLeader(() -> live().stream().anyMatch(SimulatedNode::isLeader));
+        elections = new ElectionStats.Sample(
                 elections.afterFaults(),
                 silent,
                 took,
-                cluster.watch().electionMessages() - messages,
+                cluster.monitor().electionMessages() - messages,
                 live().stream()
-                        .filter(SimulatedNode::leads)
+                        .filter(SimulatedNode::isLeader)
                         .mapToLong(node -> epochOf(node) - epoch)
                         .findFirst()
                         .orElse(0));
@@ -378,26 +384,27 @@ public final class Simulation {
         return status == null ? 0 : status.epoch();
     }
 
-    /** Takes all elements that are left, reads all keys everywhere. */
+    /** Drains all queues, and reads every key on every node. */
     private void drain() {
         List<CompletableFuture<?>> calls = new ArrayList<>();
-        SimulatedNode taker = taker();
+        SimulatedNode drainer = drainer();
         for (History.Queue queue : recorder.history().queues()) {
             boolean[] empty = {false};
             while (!empty[0]) {
-                Caller caller = workload.caller(taker);
+                Caller caller = workload.caller(drainer);
                 long before = recorder.answered();
                 CompletableFuture<?> poll =
                         caller.call(new Call.Poll(queue.name(), 50, false), 0, 5 * SECOND, () -> {});
                 await("[S4]", "a poll of " + queue.name() + " after all faults", 5 * SECOND + GRACE, poll::isDone);
-                cluster.watch()
+                cluster.monitor()
                         .require(
                                 recorder.answered() > before || !isCreated(queue),
                                 "[S4]",
                                 () -> "a poll of " + queue.name() + " after all faults is not answered");
-                cluster.watch().check();
+                cluster.monitor().check();
                 empty[0] =
-                        recorder.lastTaken() == 0 || !isCreated(queue); // its creation may be lost, with durability os
+                        // with durability os, the queue's creation may have been lost
+                        recorder.lastTaken() == 0 || !isCreated(queue);
             }
         }
         for (SimulatedNode node : live()) {
@@ -413,31 +420,31 @@ public final class Simulation {
                 () -> calls.stream().allMatch(CompletableFuture::isDone));
     }
 
-    /** Not one whose disk has rotted, if there is another: when it notices, its callers get errors [D2]. */
-    private SimulatedNode taker() {
-        List<SimulatedNode> sound = voters().toList();
-        List<SimulatedNode> takers = sound.isEmpty() ? live() : sound;
-        return takers.get((int) (plan.seed() & 0xff) % takers.size());
+    /** Prefers a node with an undamaged disk, because a node that detects corruption fails its calls [D2]. */
+    private SimulatedNode drainer() {
+        List<SimulatedNode> healthy = voters().toList();
+        List<SimulatedNode> candidates = healthy.isEmpty() ? live() : healthy;
+        return candidates.get((int) (plan.seed() & 0xff) % candidates.size());
     }
 
     private boolean isCreated(History.Queue queue) {
-        return cluster.watch().states.latest().queues().containsKey(queue.name());
+        return cluster.monitor().states.latest().queues().containsKey(queue.name());
     }
 
-    /** All nodes come to the same state. */
+    /** Waits until all nodes have reached the same state. */
     private void converge() {
-        long index = cluster.watch().logs.committedIndex();
+        long index = cluster.monitor().logs.committedIndex();
         for (long lowest = lowestApplied(); lowest < index; lowest = lowestApplied()) {
-            long next = Math.min(index, lowest + CATCH_UP); // one may have begun with an empty disk
+            long next = Math.min(index, lowest + CATCH_UP_ENTRIES); // a node may have started from an empty disk
             await("[R6]", "every node has applied entry " + next, 5 * SECOND, () -> lowestApplied() >= next);
         }
         for (SimulatedNode node : live()) {
             GridState state = node.state();
             if (state != null) {
-                cluster.watch().states.applied(node.toString(), state, true);
+                cluster.monitor().states.applied(node.toString(), state, true);
             }
         }
-        cluster.watch().check();
+        cluster.monitor().check();
     }
 
     private long lowestApplied() {
@@ -454,12 +461,12 @@ public final class Simulation {
                 .toList();
     }
 
-    /** Those whose disks have not rotted. */
+    /** The live nodes whose storage is undamaged. */
     private Stream<SimulatedNode> voters() {
-        return live().stream().filter(node -> !node.isDoomed());
+        return live().stream().filter(node -> !node.isDamaged());
     }
 
-    private boolean isWhole() {
+    private boolean isFullyConnected() {
         for (SimulatedNode node : live()) {
             for (SimulatedNode other : live()) {
                 if (node != other && !cluster.network().areConnected(node.id(), other.id())) {
@@ -471,40 +478,40 @@ public final class Simulation {
     }
 
     /**
-     * All nodes are voters, with the disks that they have now, and no change is under way. One whose identity is damaged does not
-     * start [D2].
+     * Whether every node is a voter with its current storage and no change is in progress. A node with a corrupt
+     * identity file refuses to start and is exempt [D2].
      */
     private boolean isComplete() {
-        Configuration configuration = cluster.watch().members.latest();
+        Configuration configuration = cluster.monitor().members.latest();
         return configuration != null
                 && !configuration.isJoint()
                 && cluster.nodes().stream()
                         .allMatch(node -> configuration.voter(node.id()) != null || node.refusedToStart() != null)
                 && cluster.nodes().stream()
-                        .noneMatch(node -> node.isDoomed() && node.isLost() && node.refusedToStart() == null);
+                        .noneMatch(node -> node.isDamaged() && node.isLost() && node.refusedToStart() == null);
     }
 
-    private boolean isLed() {
-        return isLed(Set.of());
+    private boolean hasLeader() {
+        return hasLeader(Set.of());
     }
 
-    /** One leads, all others follow it, perhaps but for some. */
-    private boolean isLed(Set<SimulatedNode> without) {
+    /** Whether there is exactly one leader, followed by all live nodes except the given ones. */
+    private boolean hasLeader(Set<SimulatedNode> exempt) {
         List<SimulatedNode> live = live();
-        long leading = live.stream().filter(SimulatedNode::leads).count();
-        return leading == 1
+        long leaders = live.stream().filter(SimulatedNode::isLeader).count();
+        return leaders == 1
                 && live.stream()
-                        .allMatch(node -> node.leads() || node.is(NodeState.FOLLOWER) || without.contains(node));
+                        .allMatch(node -> node.isLeader() || node.is(NodeState.FOLLOWER) || exempt.contains(node));
     }
 
     private void await(String rule, String what, long limitNanos, BooleanSupplier condition) {
-        boolean reached = cluster.time().runUntilOrFor(condition, limitNanos);
-        cluster.watch()
+        boolean reached = cluster.time().tryRunUntil(condition, limitNanos);
+        cluster.monitor()
                 .require(
                         reached,
                         rule,
-                        () -> "not within " + limitNanos / 1_000_000 + " ms after the faults: " + what + "; "
+                        () -> "timed out " + limitNanos / 1_000_000 + " ms after the faults: " + what + "; "
                                 + cluster.states());
-        cluster.watch().check();
+        cluster.monitor().check();
     }
 }

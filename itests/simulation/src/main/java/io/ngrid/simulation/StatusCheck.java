@@ -16,7 +16,10 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the status of every running node with the actual cluster, once that has not changed for a while [M9]. */
+/**
+ * Compares the status that each running node reports with the actual cluster, once the cluster has been stable for a
+ * while [M9].
+ */
 final class StatusCheck {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final long SAMPLE_NANOS = SECOND / 10;
@@ -28,7 +31,7 @@ final class StatusCheck {
             NodeId node,
             int start,
             boolean voter,
-            int heard,
+            int reachable,
             boolean enough,
             int mayFail,
             boolean writes,
@@ -39,12 +42,15 @@ final class StatusCheck {
 
     StatusCheck(SimulatedCluster cluster, long electionTimeoutNanos) {
         this.cluster = cluster;
-        // A peer counts as away after one timeout, a peer's view of it may take another, and the status is a second old
-        // at most.
+        // A peer counts as unreachable after one timeout, another node's view may lag by a second timeout, and the
+        // status is at most one second old.
         this.stableNanos = 2 * electionTimeoutNanos + 3 * SECOND / 2;
     }
 
-    /** Kills or degrades nodes one at a time, beyond the loss of the quorum, and checks the status before and after each. */
+    /**
+     * Kills or degrades nodes one at a time, past the loss of the quorum, and checks the status before and after each
+     * failure.
+     */
     void checkWhileNodesFail(SplittableRandom random) {
         check();
         for (int i = random.nextInt(MAX_FAILURES + 1); i > 0; i--) {
@@ -75,12 +81,12 @@ final class StatusCheck {
         long limit = cluster.time().now() + SETTLE_LIMIT_NANOS;
         List<Expected> expected = expected();
         for (long since = cluster.time().now(); cluster.time().now() - since < stableNanos; ) {
-            cluster.watch()
+            cluster.monitor()
                     .require(
                             cluster.time().now() < limit,
                             "[M9]",
                             () -> "the cluster does not settle: " + cluster.states());
-            cluster.watch().check();
+            cluster.monitor().check();
             cluster.time().runFor(SAMPLE_NANOS);
             List<Expected> current = expected();
             if (!current.equals(expected)) {
@@ -89,7 +95,7 @@ final class StatusCheck {
             }
         }
         expected.forEach(this::compare);
-        cluster.watch().check();
+        cluster.monitor().check();
     }
 
     private void compare(Expected expected) {
@@ -108,7 +114,7 @@ final class StatusCheck {
                 quorums.mayFail(),
                 quorums.writesAllowed(),
                 status.leader());
-        cluster.watch()
+        cluster.monitor()
                 .require(
                         actual.equals(expected),
                         "[M9]",
@@ -133,7 +139,7 @@ final class StatusCheck {
         return all;
     }
 
-    /** A degraded node, or one without a leader, may never learn of the latest change of the voters. */
+    /** A degraded node, or one without a leader, may never learn of the latest membership change. */
     private boolean knows(SimulatedNode node, Configuration configuration) {
         NodeStatus status = status(node);
         return !configuration.isJoint()
@@ -143,7 +149,8 @@ final class StatusCheck {
                                 .toList())
                 && status.quorums().replication() == configuration.quorums().replication()
                 && (node.isMember()
-                        || status.log().commitIndex() >= cluster.watch().members.index());
+                        || status.log().commitIndex()
+                                >= cluster.monitor().members.index());
     }
 
     private Expected expected(SimulatedNode observer, Configuration configuration) {
@@ -158,7 +165,7 @@ final class StatusCheck {
                 .filter(node -> status(node).disk().health() == DiskHealth.FINE)
                 .count();
         SimulatedNode leader = observer.isMember()
-                ? working.stream().filter(SimulatedNode::leads).findFirst().orElse(null)
+                ? working.stream().filter(SimulatedNode::isLeader).findFirst().orElse(null)
                 : null;
         return new Expected(
                 observer.id(),

@@ -8,11 +8,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened, for people and for comparison: a digest of everything, the last lines, and every line for whoever
- * listens. The same seed gives the same trace, byte for byte.
+ * The event trace of a run. Keeps a digest of all events and the most recent lines, and passes every line to an
+ * optional listener. The same seed gives the same trace, byte for byte.
  */
 final class Trace {
-    private static final int KEPT = 60;
+    private static final int TAIL_LINES = 60;
 
     private final VirtualTime time;
     private final @Nullable Consumer<String> listener;
@@ -24,12 +24,12 @@ final class Trace {
         this.listener = listener;
     }
 
-    /** Something that people want to know. */
-    void note(String what) {
-        String line = line(what);
+    /** Records a significant event. */
+    void note(String text) {
+        String line = line(text);
         digest = digest * 31 + line.hashCode();
         last.add(line);
-        if (last.size() > KEPT) {
+        if (last.size() > TAIL_LINES) {
             last.remove();
         }
         if (listener != null) {
@@ -37,24 +37,23 @@ final class Trace {
         }
     }
 
-    /** Something frequent: its words are made only if somebody listens, the number counts always. */
-    void detail(long number, Supplier<String> what) {
+    /** Records a frequent event. The number always enters the digest; the text is built only if there is a listener. */
+    void detail(long number, Supplier<String> text) {
         digest = (digest * 31 + number) * 31 + time.now();
         if (listener != null) {
-            listener.accept(line(what.get()));
+            listener.accept(line(text.get()));
         }
     }
 
-    private String line(String what) {
+    private String line(String text) {
         long micros = time.now() / 1_000;
-        return String.format("%4d.%06d %s", micros / 1_000_000, micros % 1_000_000, what);
+        return String.format("%4d.%06d %s", micros / 1_000_000, micros % 1_000_000, text);
     }
 
     long digest() {
         return digest;
     }
 
-    /** The last lines. */
     List<String> last() {
         return new ArrayList<>(last);
     }

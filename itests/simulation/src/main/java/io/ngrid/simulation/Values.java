@@ -2,23 +2,23 @@ package io.ngrid.simulation;
 
 import java.nio.charset.StandardCharsets;
 
-/** Values as bytes: a number from 1 that is given out once, and some filling. */
+/** Encodes test values as a unique positive number followed by padding. */
 final class Values {
     private static final int DIGITS = 10;
 
     private Values() {}
 
-    static byte[] encode(long value, int filling) {
-        byte[] bytes = new byte[DIGITS + filling];
+    static byte[] encode(long value, int padding) {
+        byte[] bytes = new byte[DIGITS + padding];
         byte[] digits = String.format("%010d", value).getBytes(StandardCharsets.US_ASCII);
         System.arraycopy(digits, 0, bytes, 0, DIGITS);
-        for (int i = 0; i < filling; i++) {
+        for (int i = 0; i < padding; i++) {
             bytes[DIGITS + i] = (byte) (value + i);
         }
         return bytes;
     }
 
-    /** The number; 0 for none, -1 if the bytes are not what {@link #encode} made of any. */
+    /** Returns the number, or -1 if the bytes were not produced by {@link #encode}. */
     static long decode(byte[] bytes) {
         if (bytes.length < DIGITS) {
             return -1;

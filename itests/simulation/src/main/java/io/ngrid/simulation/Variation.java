@@ -1,37 +1,37 @@
 package io.ngrid.simulation;
 
-/** What is not as usual in a run, and no fault. */
+/** Unusual but legal conditions of a run, as opposed to faults. */
 enum Variation {
-    /** The bounds of what is sent and fetched at once are small enough to be met. */
+    /** Send and fetch limits are small enough to be reached. */
     SMALL_BOUNDS(30),
     /** The state has deadlines [R6]. */
     DEADLINES(30),
-    /** Leaders append configurations, some of which say the same with other words [E7]. */
+    /** Leaders append configuration entries, some of which express the same quorums differently [E7]. */
     CONFIGURATIONS(30),
-    /** Some values are larger than what is sent, cached, compared, or bounded at once. */
+    /** Some values exceed the limits for sending, caching, comparing and buffering. */
     LARGE_VALUES(15),
-    /** A node that nobody's list names wants to join [M1]. */
-    STRANGER(15),
-    /** Requests that a later one of their session calls settled come once more behind that one [S1]: real connections do not do that. */
+    /** A node that is in nobody's peer list tries to join [M1]. */
+    UNLISTED_NODE(15),
+    /** Settled requests are replayed after the request that settled them [S1]. Real connections never do this. */
     SETTLED_REQUESTS(15),
-    /** Nodes that are to be killed begin to close before: they take no calls any more, and wait for answers to writes. */
+    /** Nodes begin a graceful shutdown before they are killed: they reject new calls and wait for pending writes. */
     CLOSED_FIRST(25),
-    /** Nodes have {@code durability = os}: a power cut may take what they have acknowledged. */
+    /** Nodes use {@code durability = os}, so a power cut may lose acknowledged entries. */
     OS_DURABILITY(12),
-    /** With {@link #OS_DURABILITY}, nodes are killed where their power would fail: nothing may be lost. */
+    /** With {@link #OS_DURABILITY}, power cuts are replaced by kills, so nothing may be lost. */
     STEADY_POWER(40),
-    /** Nodes are upgraded one after the other, and the feature level rises [U1]. */
+    /** Nodes are upgraded one at a time, and the feature level rises [U1]. */
     UPGRADE(12),
-    /** Disks are set back to older copies of theirs [M8]. */
-    OLD_COPIES(25),
-    /** Callers make many calls at once, so that operations share entries. */
+    /** Disks are rolled back to older copies [M8]. */
+    ROLLBACKS(25),
+    /** Clients start many calls concurrently, so that operations share log entries. */
     BURSTS(15),
-    /** Some callers receive elements for a time, and acknowledge them or not. */
+    /** Some clients lease elements, and may or may not acknowledge them. */
     CONSUMERS(40),
-    /** Callers make several calls one right after the other, as threads do that have much to write. */
+    /** Clients make calls back to back, like threads with a backlog of writes. */
     BUSY_CALLERS(25);
 
-    /** In so many of a hundred runs. */
+    /** Percentage of runs that include this variation. */
     final int percent;
 
     Variation(int percent) {

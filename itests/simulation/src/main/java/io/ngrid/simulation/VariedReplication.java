@@ -23,7 +23,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A replication core of which more is asked than nodes do so far: deadlines, configurations, small bounds. */
+/**
+ * Wraps a replication core to exercise it more than a node does, with extra deadlines, configuration entries and small
+ * limits.
+ */
 final class VariedReplication implements Replication {
     private static final long MILLI = 1_000_000L;
     private static final int SMALL_BATCH = 4 << 10;
@@ -32,13 +35,13 @@ final class VariedReplication implements Replication {
     private final Replication core;
     private final Set<Variation> variations;
     private final SplittableRandom random;
-    private final Watch watch;
-    private boolean leads;
-    private boolean handsOver;
+    private final InvariantMonitor watch;
+    private boolean isLeader;
+    private boolean transferring;
     private boolean refusesWrites;
     private long lastTime;
     private long lastNanos;
-    private final long longestNanos;
+    private final long maxDeadlineNanos;
     private long deadline = Long.MAX_VALUE;
 
     private VariedReplication(
@@ -46,7 +49,7 @@ final class VariedReplication implements Replication {
             ReplicationOptions options,
             Set<Variation> variations,
             SplittableRandom random,
-            Watch watch,
+            InvariantMonitor watch,
             long nowNanos) {
         this.core = core;
         this.variations = variations;
@@ -54,34 +57,36 @@ final class VariedReplication implements Replication {
         this.watch = watch;
         this.lastTime = options.lastTime();
         this.lastNanos = nowNanos;
-        this.longestNanos =
-                random.nextBoolean() ? 3_000 * MILLI : 20 * MILLI; // or a leader that is cut off has a long tail
+        this.maxDeadlineNanos =
+                // short deadlines give an isolated leader a long uncommitted tail
+                random.nextBoolean() ? 3_000 * MILLI : 20 * MILLI;
     }
 
     static ReplicationFactory factory(
-            ReplicationFactory real, Set<Variation> variations, SplittableRandom random, Watch watch) {
+            ReplicationFactory delegate, Set<Variation> variations, SplittableRandom random, InvariantMonitor watch) {
         return new ReplicationFactory() {
             @Override
             public Replication create(ReplicationOptions options, LogReader log, long nowNanos) {
-                ReplicationOptions varied = variations.contains(Variation.SMALL_BOUNDS) ? small(options) : options;
+                ReplicationOptions varied =
+                        variations.contains(Variation.SMALL_BOUNDS) ? withSmallLimits(options) : options;
                 return new VariedReplication(
-                        real.create(varied, log, nowNanos), options, variations, random.split(), watch, nowNanos);
+                        delegate.create(varied, log, nowNanos), options, variations, random.split(), watch, nowNanos);
             }
 
             @Override
             public Formation createFormation(FormationOptions options, RandomGenerator ids, long nowNanos) {
-                return real.createFormation(options, ids, nowNanos);
+                return delegate.createFormation(options, ids, nowNanos);
             }
         };
     }
 
-    static boolean isConcerned(Set<Variation> variations) {
+    static boolean isNeeded(Set<Variation> variations) {
         return variations.contains(Variation.SMALL_BOUNDS)
                 || variations.contains(Variation.DEADLINES)
                 || variations.contains(Variation.CONFIGURATIONS);
     }
 
-    private static ReplicationOptions small(ReplicationOptions options) {
+    private static ReplicationOptions withSmallLimits(ReplicationOptions options) {
         return new ReplicationOptions(
                 options.self(),
                 options.configuration(),
@@ -102,11 +107,11 @@ final class VariedReplication implements Replication {
         List<ReplicationEffect> effects = new ArrayList<>();
         step(event, effects, nowNanos);
         if (event instanceof ReplicationEvent.Lead || event instanceof ReplicationEvent.Follow) {
-            leads = event instanceof ReplicationEvent.Lead;
-            handsOver = false;
+            isLeader = event instanceof ReplicationEvent.Lead;
+            transferring = false;
             refusesWrites = false;
         } else if (event instanceof ReplicationEvent.PrepareTransfer handOver) {
-            handsOver = handOver.voter() != null; // until then nothing is appended [E6]
+            transferring = handOver.voter() != null; // nothing is appended during a transfer [E6]
         }
         if (event instanceof ReplicationEvent.DeadlineSet set) {
             deadline = set.logTime();
@@ -114,11 +119,11 @@ final class VariedReplication implements Replication {
         if (event instanceof ReplicationEvent.WritesRefused writes) {
             refusesWrites = writes.refused();
         }
-        ReplicationEvent more = changesLog(effects) ? null : more(event);
-        if (more != null) {
-            step(more, effects, nowNanos);
+        ReplicationEvent extraEvent = changesLog(effects) ? null : extraEvent(event);
+        if (extraEvent != null) {
+            step(extraEvent, effects, nowNanos);
         }
-        if (leads && !handsOver && !refusesWrites && lastTime < deadline && deadline < Long.MAX_VALUE) {
+        if (isLeader && !transferring && !refusesWrites && lastTime < deadline && deadline < Long.MAX_VALUE) {
             long due = lastNanos + deadline - lastTime;
             long next = core.nextTickNanos();
             watch.require(next <= due, "[R6]", () -> "a tick is due at " + due + ", the next step is at " + next);
@@ -126,25 +131,27 @@ final class VariedReplication implements Replication {
         return effects;
     }
 
-    /** The core has to find the log as it left it: no more is asked until a change is carried out. */
+    /**
+     * The core expects the log to reflect its last effects, so no event is injected until a change has been applied.
+     */
     private static boolean changesLog(List<ReplicationEffect> effects) {
         return effects.stream()
                 .anyMatch(effect ->
                         effect instanceof ReplicationEffect.Append || effect instanceof ReplicationEffect.Truncate);
     }
 
-    private @Nullable ReplicationEvent more(ReplicationEvent event) {
-        if (leads
-                && !handsOver
+    private @Nullable ReplicationEvent extraEvent(ReplicationEvent event) {
+        if (isLeader
+                && !transferring
                 && event instanceof ReplicationEvent.Flushed
                 && variations.contains(Variation.CONFIGURATIONS)
                 && random.nextInt(STEPS_PER_CONFIGURATION) == 0) {
             return configuration();
         }
         if (variations.contains(Variation.DEADLINES)
-                && !variations.contains(Variation.CONSUMERS) // the state has deadlines of its own then
+                && !variations.contains(Variation.CONSUMERS) // with consumers, the state sets its own deadlines
                 && (deadline == Long.MAX_VALUE || lastTime >= deadline)) {
-            deadline = lastTime + random.nextLong(MILLI, longestNanos);
+            deadline = lastTime + random.nextLong(MILLI, maxDeadlineNanos);
             return new ReplicationEvent.DeadlineSet(deadline);
         }
         return null;
@@ -160,28 +167,28 @@ final class VariedReplication implements Replication {
         }
     }
 
-    /** A tick is appended only for a deadline that nothing before it reaches, and reaches it. */
+    /** A tick must reach the deadline, and may be appended only if no earlier entry has reached it. */
     private void appended(LogEntry entry, boolean received) {
         long before = lastTime;
         lastTime = entry.time();
-        if (entry.kind() == EntryKind.TICK && !received && leads) {
+        if (entry.kind() == EntryKind.TICK && !received && isLeader) {
             watch.require(
                     before < deadline && entry.time() >= deadline,
                     "[R6]",
-                    () -> "a tick of " + entry.time() + " behind " + before + " for the deadline " + deadline);
+                    () -> "a tick of " + entry.time() + " after " + before + " for the deadline " + deadline);
         }
     }
 
-    /** The present configuration: a majority as such, or as a number of the same quorums. */
+    /** Proposes the current configuration again, with W written either as "majority" or as an equivalent number. */
     private ReplicationEvent configuration() {
         Configuration present = core.view().configuration();
         Quorums quorums = present.quorums();
-        int[] same = IntStream.rangeClosed(0, quorums.voters())
+        int[] equivalent = IntStream.rangeClosed(0, quorums.voters())
                 .filter(w -> Quorums.of(quorums.voters(), w).equals(quorums))
                 .toArray();
         Configuration next = new Configuration(
                 present.cluster(),
-                new VoterSet(present.voters(), same[random.nextInt(same.length)]),
+                new VoterSet(present.voters(), equivalent[random.nextInt(equivalent.length)]),
                 present.former(),
                 present.removed(),
                 present.level());

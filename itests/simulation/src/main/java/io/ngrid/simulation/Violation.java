@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-/** A rule was broken. The first one ends the run. */
+/** Thrown when an invariant is violated. The first violation ends the run. */
 public final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -12,9 +12,9 @@ public final class Violation extends RuntimeException {
     }
 
     /**
-     * The rule.
+     * The violated rule.
      *
-     * @return its number in the protocol, as [R3]
+     * @return its tag in the protocol description, such as [R3]
      */
     public String rule() {
         return rule;

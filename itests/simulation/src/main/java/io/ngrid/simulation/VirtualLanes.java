@@ -10,14 +10,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The lanes of one start of a node, on virtual time and the node's own clock. A turn happens at one instant, but takes as
- * long as its disk operations: what it sends leaves, what it hands over arrives, and the lane turns again after that.
+ * The lanes of one incarnation of a node, on virtual time and the node's clock. A turn executes at a single instant,
+ * but is charged the duration of its disk operations: its messages leave, its tasks reach other lanes, and its next
+ * turn starts only after that time.
  */
 final class VirtualLanes implements Lanes {
     private static final long MIN_WAKE = 1_000;
 
     private final VirtualTime time;
-    private final Clock clock;
+    private final NodeClock clock;
     private final long maxWakeNanos;
     private final BiConsumer<String, Throwable> failures;
     private final List<VirtualLane> lanes = new ArrayList<>();
@@ -26,21 +27,17 @@ final class VirtualLanes implements Lanes {
     private boolean paused;
 
     /**
-     * Lanes without work.
-     *
-     * @param time the time
-     * @param clock the node's clock
-     * @param maxWakeNanos how long a lane takes to wake up at most
-     * @param failures told what a lane threw, before the node is
+     * @param maxWakeNanos maximum wake-up latency of a lane
+     * @param failures notified of anything that a lane throws, before the node is
      */
-    VirtualLanes(VirtualTime time, Clock clock, long maxWakeNanos, BiConsumer<String, Throwable> failures) {
+    VirtualLanes(VirtualTime time, NodeClock clock, long maxWakeNanos, BiConsumer<String, Throwable> failures) {
         this.time = time;
         this.clock = clock;
         this.maxWakeNanos = Math.max(maxWakeNanos, MIN_WAKE);
         this.failures = failures;
     }
 
-    /** They all stop here, also the one in the middle of its turn. */
+    /** Stops all lanes immediately, including one in the middle of a turn. */
     void crash() {
         crashed = true;
     }
@@ -49,7 +46,7 @@ final class VirtualLanes implements Lanes {
         return crashed;
     }
 
-    /** As SIGSTOP: nothing happens until {@link #resume}, but time passes. */
+    /** Like SIGSTOP: time passes, but nothing runs until {@link #resume}. */
     void pause() {
         paused = true;
     }
@@ -63,18 +60,18 @@ final class VirtualLanes implements Lanes {
         return paused;
     }
 
-    /** Whether a turn of some lane has not ended yet. */
+    /** Whether any lane is still in a turn. */
     boolean isBusy() {
         return lanes.stream().anyMatch(lane -> lane.readyAt > time.now());
     }
 
-    /** The present turn takes so much longer. */
+    /** Extends the current turn. */
     void busy(long nanos) {
         busyNanos += nanos;
     }
 
-    /** Virtual time as the present turn has it. */
-    long present() {
+    /** Virtual time, including the time charged to the current turn so far. */
+    long now() {
         return time.now() + busyNanos;
     }
 
@@ -88,7 +85,7 @@ final class VirtualLanes implements Lanes {
 
     @Override
     public long nanoTime() {
-        return clock.at(present());
+        return clock.at(now());
     }
 
     private final class VirtualLane implements Lane {
@@ -98,7 +95,7 @@ final class VirtualLanes implements Lanes {
         private final Deque<Runnable> tasks = new ArrayDeque<>();
         private boolean stopped;
         private boolean woken;
-        private long number;
+        private long generation;
         private long readyAt;
 
         VirtualLane(String role, Tick tick, Consumer<Throwable> failed) {
@@ -116,7 +113,7 @@ final class VirtualLanes implements Lanes {
                 tasks.add(task);
                 wake();
             } else {
-                time.at(present(), () -> {
+                time.at(now(), () -> {
                     tasks.add(task);
                     wake();
                 });
@@ -128,9 +125,9 @@ final class VirtualLanes implements Lanes {
         public void wake() {
             if (!woken) {
                 woken = true;
-                long mine = ++number;
-                long at = present() + time.random().nextLong(MIN_WAKE, maxWakeNanos + 1);
-                time.at(Math.max(at, readyAt), () -> run(mine));
+                long scheduled = ++generation;
+                long at = now() + time.random().nextLong(MIN_WAKE, maxWakeNanos + 1);
+                time.at(Math.max(at, readyAt), () -> run(scheduled));
             }
         }
 
@@ -142,13 +139,13 @@ final class VirtualLanes implements Lanes {
             stopped = true;
         }
 
-        private void run(long mine) {
-            if (mine != number || stopped || crashed || paused) {
-                woken &= !paused; // resuming wakes it anew
+        private void run(long scheduled) {
+            if (scheduled != generation || stopped || crashed || paused) {
+                woken &= !paused; // resume() wakes the lane again
                 return;
             }
             if (time.now() < readyAt) {
-                time.at(readyAt, () -> run(mine));
+                time.at(readyAt, () -> run(scheduled));
                 return;
             }
             woken = false;
@@ -156,8 +153,8 @@ final class VirtualLanes implements Lanes {
             readyAt = time.now() + busyNanos;
             busyNanos = 0;
             if (!woken && next != Long.MAX_VALUE && !crashed) {
-                long following = ++number;
-                time.at(Math.max(clock.virtual(next), readyAt + MIN_WAKE), () -> run(following));
+                long nextGeneration = ++generation;
+                time.at(Math.max(clock.toVirtual(next), readyAt + MIN_WAKE), () -> run(nextGeneration));
             }
         }
 
@@ -166,7 +163,7 @@ final class VirtualLanes implements Lanes {
             for (int i = 0; i < count && !crashed; i++) {
                 try {
                     tasks.remove().run();
-                } catch (Throwable e) { // as the threads do
+                } catch (Throwable e) { // real lane threads catch Throwable too
                     fail(e);
                 }
             }

@@ -14,81 +14,81 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network on virtual time, with the promises of the real transport and no others: within a connection messages keep
- * their order and are lost only at its end; a cut line holds them back, as TCP does; each end learns of a broken connection
- * at its own time, or only by silence; a connection that comes back may replace one that an end still believes in.
+ * A network on virtual time that gives exactly the guarantees of the real transport. Within a connection, messages stay
+ * in order and are lost only when it ends. A cut link holds messages back, as TCP does. Each end notices a broken
+ * connection independently, possibly only by idle timeout. A new connection may replace one that an end still considers
+ * open.
  *
- * <p>A hostile line loses and repeats messages within a connection too, those of clients excepted: TCP does not, but the
- * protocol says that it can bear it. Clients' requests come again only when they are settled, if at all.
+ * <p>A lossy link also drops and duplicates messages within a connection, except client messages. TCP never does that,
+ * but the protocol claims to tolerate it. Client requests are duplicated only after they are settled.
  */
 final class VirtualNetwork {
     private static final long MILLI = 1_000_000;
 
-    /** Sees every message as it leaves. */
-    interface Wire {
-        /** A message leaves. */
+    /** Observes every message as it is sent. */
+    interface Observer {
         void sent(Member from, NodeId to, Message message);
     }
 
     final VirtualTime time;
     final Trace trace;
-    final Wire wire;
+    final Observer observer;
     final long electionTimeoutNanos;
 
-    /** Bound of what waits to be sent in one direction, in bytes; until the faults end it may be less than a batch. */
+    /** Limit of the outbound buffer per direction, in bytes. Until the faults end it may be smaller than a batch. */
     private long maxOutboundBytes;
 
-    final LateAnswers lateAnswers;
+    final FetchResponseDelayer fetchDelayer;
 
     private @Nullable SettledRequests settledRequests;
 
     private final TreeMap<NodeId, Endpoint> endpoints = new TreeMap<>();
-    private final TreeMap<NodeId, TreeMap<NodeId, Line>> lines = new TreeMap<>();
+    private final TreeMap<NodeId, TreeMap<NodeId, Link>> links = new TreeMap<>();
 
-    VirtualNetwork(VirtualTime time, Trace trace, Wire wire, long electionTimeoutNanos, long maxOutboundBytes) {
+    VirtualNetwork(VirtualTime time, Trace trace, Observer observer, long electionTimeoutNanos, long maxOutboundBytes) {
         this.time = time;
         this.trace = trace;
-        this.wire = wire;
+        this.observer = observer;
         this.electionTimeoutNanos = electionTimeoutNanos;
         this.maxOutboundBytes = maxOutboundBytes;
-        this.lateAnswers = new LateAnswers(this, 7 * electionTimeoutNanos / 2); // a silent connection lives no longer
+        // shorter than the idle timeout of a connection
+        this.fetchDelayer = new FetchResponseDelayer(this, 7 * electionTimeoutNanos / 2);
     }
 
     List<NodeId> nodes() {
-        return List.copyOf(lines.keySet());
+        return List.copyOf(links.keySet());
     }
 
-    /** Adds a node: lines to all that are there, and somebody who looks after the connection with each. */
+    /** Adds a node, with links to all existing nodes and a task that maintains each connection. */
     void add(NodeId node, long minDelayNanos, long maxDelayNanos) {
-        TreeMap<NodeId, Line> outgoing = new TreeMap<>();
-        for (NodeId other : List.copyOf(lines.keySet())) {
-            outgoing.put(other, new Line(minDelayNanos, maxDelayNanos));
-            line(other).put(node, new Line(minDelayNanos, maxDelayNanos));
-            time.after(0, 20 * MILLI, () -> attend(other, node));
+        TreeMap<NodeId, Link> outgoing = new TreeMap<>();
+        for (NodeId other : List.copyOf(links.keySet())) {
+            outgoing.put(other, new Link(minDelayNanos, maxDelayNanos));
+            link(other).put(node, new Link(minDelayNanos, maxDelayNanos));
+            time.after(0, 20 * MILLI, () -> maintain(other, node));
         }
-        lines.put(node, outgoing);
+        links.put(node, outgoing);
     }
 
-    private TreeMap<NodeId, Line> line(NodeId from) {
-        TreeMap<NodeId, Line> outgoing = lines.get(from);
+    private TreeMap<NodeId, Link> link(NodeId from) {
+        TreeMap<NodeId, Link> outgoing = links.get(from);
         if (outgoing == null) {
             throw new IllegalArgumentException("no node " + from);
         }
         return outgoing;
     }
 
-    Line line(NodeId from, NodeId to) {
-        Line line = line(from).get(to);
+    Link link(NodeId from, NodeId to) {
+        Link line = link(from).get(to);
         if (line == null) {
-            throw new IllegalArgumentException("no line " + from + " to " + to);
+            throw new IllegalArgumentException("no link " + from + " to " + to);
         }
         return line;
     }
 
-    /** All lines. */
-    List<Line> lines() {
-        List<Line> all = new ArrayList<>();
-        lines.values().forEach(outgoing -> all.addAll(outgoing.values()));
+    List<Link> links() {
+        List<Link> all = new ArrayList<>();
+        links.values().forEach(outgoing -> all.addAll(outgoing.values()));
         return all;
     }
 
@@ -109,12 +109,13 @@ final class VirtualNetwork {
     }
 
     /**
-     * A node is gone. Killed: its machine tells the others; without power nobody does, they find out by its silence.
+     * Disconnects a crashed node. After a kill, its operating system closes the connections. After a power cut, peers
+     * notice only by idle timeout.
      */
-    void crash(NodeId node, boolean tells) {
+    void crash(NodeId node, boolean notifyPeers) {
         Endpoint endpoint = endpoints.get(node);
         if (endpoint != null) {
-            endpoint.die(tells);
+            endpoint.die(notifyPeers);
         }
     }
 
@@ -127,8 +128,8 @@ final class VirtualNetwork {
         }
     }
 
-    /** A line is open again: what was held back goes on. */
-    void mended(NodeId from, NodeId to) {
+    /** Resumes the delivery of the messages that a cut link held back. */
+    void healed(NodeId from, NodeId to) {
         Endpoint endpoint = endpoints.get(from);
         Connection open = endpoint == null ? null : endpoint.connection(to);
         if (open != null) {
@@ -140,15 +141,15 @@ final class VirtualNetwork {
         return outboundBytes <= maxOutboundBytes;
     }
 
-    /** All lines are as fast as usual again, also for what is on its way, and take as much as real ones. */
-    void hurry() {
+    /** Restores normal latency, including for messages in flight, and the production buffer limit. */
+    void restoreLatency() {
         maxOutboundBytes = TransportOptions.DEFAULT_MAX_OUTBOUND_BYTES;
         for (NodeId one : nodes()) {
             Endpoint endpoint = endpoints.get(one);
-            for (NodeId other : lines.headMap(one).keySet()) {
+            for (NodeId other : links.headMap(one).keySet()) {
                 Connection open = endpoint == null ? null : endpoint.connection(other);
                 if (open != null) {
-                    open.hurry();
+                    open.restoreLatency();
                 }
             }
         }
@@ -158,48 +159,51 @@ final class VirtualNetwork {
         Endpoint a = endpoints.get(one);
         Endpoint b = endpoints.get(other);
         Connection open = a == null ? null : a.connection(other);
-        return open != null && b != null && open == b.connection(one) && open.isWhole();
+        return open != null && b != null && open == b.connection(one) && open.isOpen();
     }
 
-    /** From now on requests of clients come again when they are settled. */
-    void repeatSettledRequests(SettledRequests those) {
-        settledRequests = those;
+    /** Enables the replay of settled client requests. */
+    void repeatSettledRequests(SettledRequests requests) {
+        settledRequests = requests;
     }
 
     @Nullable
-    ClientRequest comesAgainBehind(ClientRequest request) {
-        return settledRequests == null ? null : settledRequests.behind(request);
+    ClientRequest replayAfter(ClientRequest request) {
+        return settledRequests == null ? null : settledRequests.replayAfter(request);
     }
 
-    /** Rules for elections and replication hold without the order of a connection. A history that comes late is an older copy [M8]. */
+    /**
+     * Elections and replication must tolerate loss and reordering. Storage histories need not: a late one looks like a
+     * rollback [M8].
+     */
     static boolean mayBeLost(Message message) {
         return !(message instanceof ClientRequest
                 || message instanceof ClientResponse
                 || message instanceof StorageHistories);
     }
 
-    /** Connects two nodes if that is possible, drops silent connections, and looks again later. */
-    private void attend(NodeId one, NodeId other) {
+    /** Closes idle connections, connects the two nodes if possible, and reschedules itself. */
+    private void maintain(NodeId one, NodeId other) {
         Endpoint a = endpoints.get(one);
         Endpoint b = endpoints.get(other);
         if (a != null) {
-            a.dropSilent(other);
+            a.closeIfIdle(other);
         }
         if (b != null) {
-            b.dropSilent(one);
+            b.closeIfIdle(one);
         }
         boolean connected = areConnected(one, other);
         if (!connected && a != null && b != null) {
-            boolean reachable = a.answers()
-                    && b.answers()
-                    && !line(one, other).isCut()
-                    && !line(other, one).isCut();
+            boolean reachable = a.isResponsive()
+                    && b.isResponsive()
+                    && !link(one, other).isCut()
+                    && !link(other, one).isCut();
             if (reachable) {
                 Connection.open(a, b);
             }
         }
         long wait = connected ? 250 * MILLI : Math.max(20 * MILLI, electionTimeoutNanos / 2);
-        time.after(connected ? wait / 2 : 5 * MILLI, wait, () -> attend(one, other));
+        time.after(connected ? wait / 2 : 5 * MILLI, wait, () -> maintain(one, other));
     }
 
     @Nullable

@@ -4,7 +4,9 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
-/** Virtual time: one agenda for everything, one source of chance. The same seed gives the same run. */
+/**
+ * A discrete-event scheduler with a single event queue and a single random source. The same seed gives the same run.
+ */
 final class VirtualTime {
     private record Event(long at, long order, Runnable action) implements Comparable<Event> {
         @Override
@@ -13,7 +15,7 @@ final class VirtualTime {
         }
     }
 
-    private final PriorityQueue<Event> agenda = new PriorityQueue<>();
+    private final PriorityQueue<Event> queue = new PriorityQueue<>();
     private final SplittableRandom random;
     private Runnable afterEach = () -> {};
     private long now = 1_000_000_000L;
@@ -36,30 +38,30 @@ final class VirtualTime {
         return random;
     }
 
-    /** Runs something after each event; what it throws ends the run. */
+    /** Sets a check that runs after each event. An exception from it ends the run. */
     void afterEach(Runnable check) {
         afterEach = check;
     }
 
     void at(long time, Runnable action) {
-        agenda.add(new Event(Math.max(time, now), order++, action));
+        queue.add(new Event(Math.max(time, now), order++, action));
     }
 
-    /** Runs an action after a random delay out of a range. */
+    /** Schedules an action after a random delay within a range. */
     void after(long minNanos, long maxNanos, Runnable action) {
         at(now + random.nextLong(minNanos, maxNanos + 1), action);
     }
 
-    /** Runs events until a condition holds; false if time is up before. */
-    boolean runUntilOrFor(BooleanSupplier condition, long limitNanos) {
+    /** Runs events until a condition holds. Returns false on timeout. */
+    boolean tryRunUntil(BooleanSupplier condition, long limitNanos) {
         long end = now + limitNanos;
         while (!condition.getAsBoolean()) {
-            Event next = agenda.peek();
+            Event next = queue.peek();
             if (next == null || next.at > end) {
                 now = end;
                 return false;
             }
-            agenda.remove();
+            queue.remove();
             now = next.at;
             events++;
             next.action.run();
@@ -68,16 +70,15 @@ final class VirtualTime {
         return true;
     }
 
-    /** Runs events until a condition holds. */
+    /** Runs events until a condition holds, and fails on timeout. */
     void runUntil(BooleanSupplier condition, long limitNanos) {
-        if (!runUntilOrFor(condition, limitNanos)) {
+        if (!tryRunUntil(condition, limitNanos)) {
             throw new AssertionError("not reached within " + limitNanos / 1_000_000 + " ms of virtual time, at "
                     + now / 1_000_000 + " ms after " + events + " events");
         }
     }
 
-    /** Runs all events of a stretch of time. */
     void runFor(long nanos) {
-        runUntilOrFor(() -> false, nanos);
+        tryRunUntil(() -> false, nanos);
     }
 }

@@ -8,13 +8,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Callers on all nodes, each making one call after the other, or several at once. */
+/** Clients on all nodes, each of which makes calls sequentially or in bursts. */
 final class Workload {
     static final String MAP = "prices";
 
-    private static final int MOST_AT_ONCE = 6;
-    private static final int MOST_IN_A_ROW = 16;
-    private static final int LONGEST_PAUSE_NANOS = 60_000;
+    private static final int MAX_BURST = 6;
+    private static final int MAX_SERIES = 16;
+    private static final int MAX_PAUSE_NANOS = 60_000;
     private static final int ANY = 100;
     private static final int OFFERS_AND_POLLS = 53;
 
@@ -22,50 +22,50 @@ final class Workload {
     private final Plan plan;
     private final Recorder recorder;
     private final SplittableRandom random;
-    private final Creations creations;
-    private final BadCalls badCalls;
-    private final List<Person> persons = new ArrayList<>();
+    private final CatalogWorkload catalog;
+    private final InvalidCalls invalidCalls;
+    private final List<Client> clients = new ArrayList<>();
     private final int burst;
-    private final int mostInARow;
-    private boolean over;
+    private final int maxSeries;
+    private boolean stopped;
 
     Workload(SimulatedCluster cluster, Plan plan, Recorder recorder) {
         this.cluster = cluster;
         this.plan = plan;
         this.recorder = recorder;
         this.random = cluster.time().random().split();
-        this.creations = new Creations(cluster);
-        this.badCalls = new BadCalls(cluster);
-        this.burst = plan.variations().contains(Variation.BURSTS) ? MOST_AT_ONCE : 1;
-        this.mostInARow = plan.variations().contains(Variation.BUSY_CALLERS) ? MOST_IN_A_ROW : 1;
+        this.catalog = new CatalogWorkload(cluster);
+        this.invalidCalls = new InvalidCalls(cluster);
+        this.burst = plan.variations().contains(Variation.BURSTS) ? MAX_BURST : 1;
+        this.maxSeries = plan.variations().contains(Variation.BUSY_CALLERS) ? MAX_SERIES : 1;
         for (int i = 0; i < plan.queues(); i++) {
             recorder.history().add(plan.queue(i));
         }
         recorder.history().addMap(MAP);
         for (SimulatedNode node : cluster.nodes()) {
             for (int i = 0; i < plan.callers(); i++) {
-                persons.add(new Person(node, persons.size() + 1));
+                clients.add(new Client(node, clients.size() + 1));
             }
         }
-        cluster.onCrash(node -> persons.stream().filter(p -> p.node == node).forEach(Person::bereaved));
+        cluster.onCrash(node -> clients.stream().filter(p -> p.node == node).forEach(Client::onCrash));
     }
 
-    void begin() {
-        persons.forEach(Person::callLater);
+    void start() {
+        clients.forEach(Client::callLater);
     }
 
-    /** No more calls; those under way go on. */
-    void end() {
-        over = true;
+    /** Stops making calls. Calls in flight continue. */
+    void stop() {
+        stopped = true;
     }
 
     Caller caller(SimulatedNode node) {
-        return new Caller(cluster, recorder, creations, node);
+        return new Caller(cluster, recorder, catalog, node);
     }
 
-    /** Calls under way. */
+    /** Number of calls in flight. */
     int pending() {
-        return persons.stream().mapToInt(person -> person.pending.size()).sum();
+        return clients.stream().mapToInt(client -> client.pending.size()).sum();
     }
 
     String key(int number) {
@@ -98,7 +98,7 @@ final class Workload {
         } else if (kind < 86) {
             return new Call.Remove(MAP, key, random.nextBoolean() ? -1 : recorder.seenVersion(key));
         } else if (kind < 91) {
-            return ofAll(queue, key);
+            return bulkOperation(queue, key);
         }
         return new Call.Get(MAP, key);
     }
@@ -111,8 +111,8 @@ final class Workload {
         return values;
     }
 
-    /** Calls of several keys, or of a whole queue. */
-    private Call.Operation ofAll(String queue, String key) {
+    /** An operation on several keys or on a whole queue. */
+    private Call.Operation bulkOperation(String queue, String key) {
         return switch (random.nextInt(10)) {
             case 0 -> new Call.Clear(queue);
             case 1 -> new Call.ClearMap(MAP);
@@ -130,56 +130,57 @@ final class Workload {
         };
     }
 
-    private final class Person {
+    private final class Client {
         private final SimulatedNode node;
         private final Caller caller;
         private final List<CompletableFuture<?>> pending = new ArrayList<>();
         private final int number;
-        private int introducedTo;
-        private int inARow;
+        private int initializedStart;
+        private int seriesLeft;
 
-        Person(SimulatedNode node, int number) {
+        Client(SimulatedNode node, int number) {
             this.node = node;
             this.number = number;
-            this.caller = new Caller(cluster, recorder, creations, node);
+            this.caller = new Caller(cluster, recorder, catalog, node);
         }
 
         void callLater() {
-            long mean = plan.thinkNanos() * (1 + mostInARow) / 2;
+            long mean = plan.thinkNanos() * (1 + maxSeries) / 2;
             long wait = (long) (-Math.log(1 - random.nextDouble()) * mean);
             cluster.time().at(cluster.time().now() + wait, () -> {
-                if (!over) {
-                    inARow = mostInARow > 1 ? random.nextInt(mostInARow) : 0;
+                if (!stopped) {
+                    seriesLeft = maxSeries > 1 ? random.nextInt(maxSeries) : 0;
                     int calls = burst > 1 ? 1 + random.nextInt(burst) : 1;
                     call(ANY);
                     for (int i = 1; i < calls; i++) {
-                        call(OFFERS_AND_POLLS); // many calls of one key at once would take the checker for ever
+                        // many concurrent calls on one key would make the checker's search explode
+                        call(OFFERS_AND_POLLS);
                     }
                     callLater();
                 }
             });
         }
 
-        /** One right after the other. */
+        /** Makes the next call of a back-to-back series. */
         private void callAgain() {
-            if (inARow > 0 && !over) {
-                inARow--;
-                long pause = random.nextInt(LONGEST_PAUSE_NANOS);
+            if (seriesLeft > 0 && !stopped) {
+                seriesLeft--;
+                long pause = random.nextInt(MAX_PAUSE_NANOS);
                 cluster.time().at(cluster.time().now() + pause, () -> call(ANY));
             }
         }
 
         private void call(int kinds) {
-            if (!node.isUp() || node.isPaused() || over) {
+            if (!node.isUp() || node.isPaused() || stopped) {
                 return;
             }
             cluster.caller(number);
-            if (introducedTo != node.starts() || random.nextInt(100) == 0) {
-                introducedTo = node.starts();
+            if (initializedStart != node.starts() || random.nextInt(100) == 0) {
+                initializedStart = node.starts();
                 create();
             }
             if (random.nextInt(200) == 0) {
-                badCalls.make(node.client(), "orders-0", MAP, plan.operationTimeoutNanos());
+                invalidCalls.sendOne(node.client(), "orders-0", MAP, plan.operationTimeoutNanos());
             }
             if (pending.size() < Math.max(plan.depth(), burst)) {
                 long timeout = random.nextInt(10) == 0
@@ -194,13 +195,13 @@ final class Workload {
                 holder[0] = future;
                 if (!future.isDone()) {
                     pending.add(future);
-                    perhapsWithdraw(future);
+                    maybeWithdraw(future);
                 }
             }
         }
 
-        /** As an interrupted caller does. */
-        private void perhapsWithdraw(CompletableFuture<?> future) {
+        /** Sometimes withdraws a call, as an interrupted thread does. */
+        private void maybeWithdraw(CompletableFuture<?> future) {
             if (random.nextInt(20) == 0) {
                 int starts = node.starts();
                 long wait = random.nextInt(200) * 1_000_000L;
@@ -214,13 +215,13 @@ final class Workload {
 
         private void create() {
             for (History.Queue queue : recorder.history().queues()) {
-                creations.create(node.client(), queue, plan.operationTimeoutNanos());
+                catalog.create(node.client(), queue, plan.operationTimeoutNanos());
             }
-            creations.createMap(node.client(), MAP, plan.operationTimeoutNanos());
+            catalog.createMap(node.client(), MAP, plan.operationTimeoutNanos());
         }
 
-        /** Its node died: nobody answers any more. */
-        void bereaved() {
+        /** Forgets the pending calls of a crashed node, which will never complete. */
+        void onCrash() {
             pending.clear();
         }
     }

@@ -1,4 +1,4 @@
-/** Whole nodes in one thread on virtual time, all from one seed. */
+/** Deterministic simulation: complete nodes on one thread and on virtual time, driven by a single seed. */
 @NullMarked
 package io.ngrid.simulation;
 

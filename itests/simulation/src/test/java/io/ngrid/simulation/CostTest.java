@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What calls cost, in counts that do not depend on the machine. A change that makes them dearer fails here. */
+/** Regression limits for the cost of calls, in machine-independent counts. */
 class CostTest {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final int OFFERS = 20_000;
@@ -26,7 +26,9 @@ class CostTest {
     private static final int READS = 1_000;
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    /** @param allocated bytes of heap, by all nodes and by the simulator with its disks */
+    /**
+     * @param allocated heap bytes allocated by all nodes and by the simulator, including its disks
+     */
     private record Cost(long entries, long messages, long fsyncs, long allocated) {
         Cost since(Cost before) {
             return new Cost(
@@ -44,13 +46,13 @@ class CostTest {
                 .mapToLong(node -> node.disk().counters().forces())
                 .sum();
         return new Cost(
-                cluster.watch().logs.committedIndex(),
-                cluster.watch().messages(),
+                cluster.monitor().logs.committedIndex(),
+                cluster.monitor().messages(),
                 fsyncs,
                 THREADS.getCurrentThreadAllocatedBytes());
     }
 
-    /** Of a node that does not lead. */
+    /** Starts the cluster and returns the client of a follower. */
     private GridClient client() {
         cluster.startAll();
         cluster.awaitLeader();
@@ -59,13 +61,13 @@ class CostTest {
         return client;
     }
 
-    /** So many calls under way, all of one caller. */
-    private Cost offers(int underWay) {
+    /** Makes all offers from one caller, with the given number in flight. */
+    private Cost offers(int inFlight) {
         GridClient caller = client();
         Cost before = now();
         Deque<CompletableFuture<GridClient.Done>> calls = new ArrayDeque<>();
         for (int i = 0; i < OFFERS; i++) {
-            if (calls.size() == underWay) {
+            if (calls.size() == inFlight) {
                 cluster.await(calls.remove());
             }
             calls.add(caller.write(new QueueAction.Offer("orders", List.of(new byte[100])), 20 * SECOND));
@@ -75,32 +77,32 @@ class CostTest {
     }
 
     @Test
-    void aThousandCallsUnderWayShareEntriesMessagesAndFsyncs() {
+    void pipelinedCallsShareEntriesMessagesAndFsyncs() {
         Cost cost = offers(1_000);
         assertThat(cost.entries()).isLessThanOrEqualTo(25);
         assertThat(cost.messages()).isLessThanOrEqualTo(150);
         assertThat(cost.fsyncs()).isLessThanOrEqualTo(450); // most are for checkpoints
-        assertThat(cost.allocated() / OFFERS).as("bytes an offer").isLessThanOrEqualTo(5_200);
+        assertThat(cost.allocated() / OFFERS).as("bytes per offer").isLessThanOrEqualTo(5_200);
     }
 
-    /** Callers that call again as soon as they have an answer. */
+    /** Closed-loop callers: each makes its next call as soon as the previous one completes. */
     private final class BusyCallers {
         private final GridClient client = client();
         private final CompletableFuture<Void> end = new CompletableFuture<>();
         private int calls;
-        private int answers;
+        private int completed;
 
         void call(int caller) {
             calls++;
             cluster.caller(caller);
             client.write(new QueueAction.Offer("orders", List.of(new byte[100])), 20 * SECOND)
-                    .whenComplete((done, failure) -> answered(caller, failure));
+                    .whenComplete((done, failure) -> onComplete(caller, failure));
         }
 
-        private void answered(int caller, @Nullable Throwable failure) {
+        private void onComplete(int caller, @Nullable Throwable failure) {
             if (failure != null) {
                 end.completeExceptionally(failure);
-            } else if (++answers == OFFERS) {
+            } else if (++completed == OFFERS) {
                 end.complete(null);
             } else if (calls < OFFERS) {
                 long pause = cluster.time().random().nextLong(50_000);
@@ -121,23 +123,23 @@ class CostTest {
         assertThat(cost.entries()).isLessThanOrEqualTo(OFFERS / 15);
         assertThat(cost.messages()).isLessThanOrEqualTo(2 * OFFERS / 5);
         assertThat(cost.fsyncs()).isLessThanOrEqualTo(OFFERS / 5);
-        assertThat(cost.allocated() / OFFERS).as("bytes an offer").isLessThanOrEqualTo(10_500);
+        assertThat(cost.allocated() / OFFERS).as("bytes per offer").isLessThanOrEqualTo(10_500);
     }
 
-    /** Some of the third node's messages and fsyncs are for several calls [R4]. */
+    /** The third node batches some of its messages and fsyncs across calls [R4]. */
     @Test
-    void aLoneCallerCostsNoMoreThanItHasTo() {
+    void singleCallerHasMinimalCost() {
         Cost cost = offers(1);
         assertThat(cost.entries()).isLessThanOrEqualTo(OFFERS + 10);
         assertThat(cost.messages()).isLessThanOrEqualTo(5 * OFFERS + OFFERS / 3);
         assertThat(cost.fsyncs()).isLessThanOrEqualTo(5 * OFFERS / 2 + OFFERS / 20);
-        assertThat(cost.allocated() / OFFERS).as("bytes an offer").isLessThanOrEqualTo(90_000);
+        assertThat(cost.allocated() / OFFERS).as("bytes per offer").isLessThanOrEqualTo(90_000);
     }
 
-    /** Reads that are all under way at once. */
+    /** Issues all reads concurrently. */
     private Cost reads() {
         GridClient caller = client();
-        cluster.time().runFor(SECOND / 2); // all disks have the queue
+        cluster.time().runFor(SECOND / 2); // let the queue's creation reach every disk
         Cost before = now();
         List<CompletableFuture<GridClient.Read>> calls = Stream.generate(
                         () -> caller.read(new Query.QueueSize("orders"), 20 * SECOND))
@@ -148,20 +150,20 @@ class CostTest {
     }
 
     @Test
-    void readsShareARequestARoundAndAResponse() {
+    void concurrentReadsShareRequestRoundAndResponse() {
         Cost cost = reads();
 
         assertThat(cost.entries()).isZero();
         assertThat(cost.fsyncs()).isZero();
         assertThat(cost.messages())
-                .as("six, and perhaps everybody's heartbeats")
+                .as("six, plus at most one round of heartbeats")
                 .isLessThanOrEqualTo(12);
-        assertThat(cost.allocated() / READS).as("bytes a read").isLessThanOrEqualTo(5_200);
+        assertThat(cost.allocated() / READS).as("bytes per read").isLessThanOrEqualTo(5_200);
     }
 
     /** [U1] */
     @Test
-    void eachReadHasItsOwnMessagesWhileANodeCannotReadJoinedOnes() {
+    void readsAreNotBatchedBelowRequiredFeatureLevel() {
         cluster.node(3).version(FeatureLevel.JOINED_READS - 1);
 
         assertThat(reads().messages()).isGreaterThan(2 * READS);

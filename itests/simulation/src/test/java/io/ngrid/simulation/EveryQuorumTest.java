@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Commit by C, answer by W [R2], for every W of clusters of one to five: what goes on when one node after the other dies. */
+/**
+ * Entries commit on C nodes and are acknowledged on W nodes [R2]. Checks which operations still succeed as nodes fail
+ * one by one, for every W in clusters of one to five.
+ */
 class EveryQuorumTest {
     private static final long SECOND = SimulatedCluster.SECOND;
 
@@ -50,7 +53,7 @@ class EveryQuorumTest {
                 others.remove(0).crash();
                 cluster.time().runFor(2 * SECOND);
             }
-            Throwable offered = outcome(cluster, client.write(offer(), 2 * SECOND));
+            Throwable offered = failureOf(cluster, client.write(offer(), 2 * SECOND));
             if (alive >= w) {
                 assertThat(offered).as("a write with %s nodes", alive).isNull();
                 written++;
@@ -58,21 +61,24 @@ class EveryQuorumTest {
                 assertThat(offered).as("a write with %s nodes", alive).isInstanceOf(NoQuorumException.class);
             }
             CompletableFuture<GridClient.Read> size = client.read(new Query.QueueSize("orders"), 2 * SECOND);
-            Throwable read = outcome(cluster, size);
+            Throwable read = failureOf(cluster, size);
             if (alive >= quorums.commit()) {
                 assertThat(read).as("a read with %s nodes", alive).isNull();
                 assertThat(size.join().answer()).isEqualTo(new Answer.Count(written));
-                assertThat(leader.leads()).isTrue();
+                assertThat(leader.isLeader()).isTrue();
             } else {
                 assertThat(read).as("a read with %s nodes", alive).isInstanceOf(NoQuorumException.class);
-                assertThat(leader.leads()).isFalse();
+                assertThat(leader.isLeader()).isFalse();
             }
         }
     }
 
-    /** W is the caller's promise, C the cluster's progress: a no-op and a read do not wait for W. */
+    /**
+     * W is the durability guarantee for callers, while C governs the cluster's progress: neither a no-op nor a read
+     * waits for W.
+     */
     @Test
-    void withFewerThanWNodesANewLeaderIsElectedAndServesReads() {
+    void electsLeaderAndServesReadsWithFewerThanWNodes() {
         SimulatedCluster cluster = new SimulatedCluster(5, 5, 7);
         cluster.startAll();
         SimulatedNode first = cluster.awaitLeader();
@@ -83,9 +89,10 @@ class EveryQuorumTest {
         SimulatedNode second = cluster.awaitLeader();
         CompletableFuture<GridClient.Read> size = second.client().read(new Query.QueueSize("orders"), 20 * SECOND);
         assertThat(cluster.await(size).answer()).isEqualTo(new Answer.Count(1));
-        assertThat(outcome(cluster, second.client().write(offer(), 3 * SECOND))).isInstanceOf(NoQuorumException.class);
+        assertThat(failureOf(cluster, second.client().write(offer(), 3 * SECOND)))
+                .isInstanceOf(NoQuorumException.class);
         first.start();
-        assertThat(outcome(cluster, second.client().write(offer(), 20 * SECOND)))
+        assertThat(failureOf(cluster, second.client().write(offer(), 20 * SECOND)))
                 .isNull();
     }
 
@@ -93,7 +100,7 @@ class EveryQuorumTest {
         return new QueueAction.Offer("orders", List.of(new byte[1]));
     }
 
-    private static @Nullable Throwable outcome(SimulatedCluster cluster, CompletableFuture<?> call) {
+    private static @Nullable Throwable failureOf(SimulatedCluster cluster, CompletableFuture<?> call) {
         try {
             cluster.await(call);
             return null;

@@ -25,21 +25,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The worker of the user guide: for each order it writes an invoice, and adds to a total, in the step that acknowledges the order. Nodes die
- * at each point of that: before the first event in the cluster after an offer, before the second, and so on until both orders are done.
+ * Runs the worker from the user guide, which acknowledges an order, writes an invoice and updates a total in one atomic
+ * step. Nodes crash at every possible point: before the first cluster event after an offer, then before the second, and
+ * so on until both orders are processed.
  */
 class ExactlyOnceTest {
     private static final long SECOND = SimulatedCluster.SECOND;
-    private static final String ORDERS = DeliveryWatch.QUEUE; // so its rules are watched, too
+    private static final String ORDERS = DeliveryMonitor.QUEUE; // so that the delivery invariants are checked too
     private static final String INVOICES = "invoices";
     private static final String TOTALS = "totals";
     private static final byte[] ALL = {1};
     private static final Query TOTAL = new Query.Get(TOTALS, ALL);
     private static final long TIMEOUT = 20 * SECOND;
 
-    /** Few heartbeats, as most of the time is spent waiting for leases to end. */
+    /** A long election timeout means few heartbeats. Most of the time is spent waiting for leases to expire. */
     private final SimulatedCluster cluster =
-            new SimulatedCluster(3, 0, 7, Duration.ofSeconds(5), 32 << 20, Parts.real(), null);
+            new SimulatedCluster(3, 0, 7, Duration.ofSeconds(5), 32 << 20, Components.real(), null);
 
     private long offered;
 
@@ -58,17 +59,17 @@ class ExactlyOnceTest {
     }
 
     @Test
-    void aWorkerDiesAtEachPoint() {
+    void survivesWorkerCrashAtEveryPoint() {
         killAtEachPoint(() -> List.of(cluster.node(1)), Loss.NONE);
     }
 
     @Test
-    void theLeaderDiesAtEachPoint() {
+    void survivesLeaderCrashAtEveryPoint() {
         killAtEachPoint(() -> List.of(cluster.awaitLeader()), Loss.NONE);
     }
 
     @Test
-    void allNodesLoseTheirPowerAtEachPoint() {
+    void survivesClusterPowerCutAtEveryPoint() {
         killAtEachPoint(cluster::nodes, Loss.ALL);
     }
 
@@ -85,7 +86,7 @@ class ExactlyOnceTest {
             dying.stream().filter(node -> node != cluster.node(3)).forEach(this::work);
             cluster.time().runUntil(this::isDone, 60 * SECOND);
         }
-        cluster.time().runFor(60 * SECOND); // whatever else might come again
+        cluster.time().runFor(60 * SECOND); // allow time for any duplicate delivery
         assertThat(invoices())
                 .containsExactlyInAnyOrderElementsOf(
                         LongStream.rangeClosed(1, offered).boxed().toList());
@@ -106,7 +107,7 @@ class ExactlyOnceTest {
     }
 
     private GridState state() {
-        return cluster.watch().states.latest();
+        return cluster.monitor().states.latest();
     }
 
     private List<Long> invoices() {
@@ -129,10 +130,13 @@ class ExactlyOnceTest {
                 .whenComplete((done, error) -> {
                     if (node.isUp() && node.starts() == starts) {
                         if (error == null
-                                && done.result() instanceof Result.Received got
-                                && !got.sequences().isEmpty()) {
+                                && done.result() instanceof Result.Received received
+                                && !received.sequences().isEmpty()) {
                             DeliveryRef id = new DeliveryRef(
-                                    ORDERS, got.queue(), got.sequences().get(0), got.receipt());
+                                    ORDERS,
+                                    received.queue(),
+                                    received.sequences().get(0),
+                                    received.receipt());
                             bill(node, id, done.bodies().get(0));
                         } else {
                             work(node);

@@ -11,8 +11,8 @@ import io.ngrid.testkit.Loss;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A cluster of one voter that holds data is given peers [M2]. */
-class FirstPeersTest extends ThreeNodes {
+/** Adding peers to a single-voter cluster that already holds data [M2]. */
+class FirstPeersTest extends ThreeNodeFixture {
     private final SimulatedNode first = cluster.node(1);
     private final SimulatedNode second = cluster.node(2);
     private final SimulatedNode third = cluster.node(3);
@@ -51,13 +51,15 @@ class FirstPeersTest extends ThreeNodes {
     }
 
     @Test
-    void theListedNodesBecomeVotersInOneChange() {
+    void promotesListedNodesInOneChange() {
         startAloneWithData();
         restart(cluster.template(first));
         cluster.startAll();
         awaitThreeVoters();
-        assertThat(first.leads()).as("the promotion does not depose the leader").isTrue();
-        assertThat(cluster.watch().members.changes()).isEqualTo(1);
+        assertThat(first.isLeader())
+                .as("the promotion does not depose the leader")
+                .isTrue();
+        assertThat(cluster.monitor().members.changes()).isEqualTo(1);
         assertThat(configuration().quorums().replication()).isEqualTo(2);
         assertThat(cluster.await(first.change(operations -> operations.promote(second.id()))))
                 .as("for scripts that promote the nodes themselves")
@@ -71,7 +73,7 @@ class FirstPeersTest extends ThreeNodes {
     }
 
     @Test
-    void thePeersMayStartFirstAndTheFileSetsTheReplicationQuorum() {
+    void appliesConfiguredQuorumWhenPeersStartFirst() {
         startAloneWithData();
         first.crash(Loss.NONE);
         second.start();
@@ -83,21 +85,21 @@ class FirstPeersTest extends ThreeNodes {
     }
 
     @Test
-    void aNodeThatJoinsThroughALearnerIsFreshToo() {
+    void promotesNodeThatJoinedThroughLearner() {
         startAloneWithData();
-        cluster.network().line(first.id(), third.id()).cut();
-        cluster.network().line(third.id(), first.id()).cut();
+        cluster.network().link(first.id(), third.id()).cut();
+        cluster.network().link(third.id(), first.id()).cut();
         restart(cluster.template(first));
         cluster.startAll();
         cluster.time().runFor(5 * SECOND);
         assertThat(Objects.requireNonNull(third.status()).clusterId()).isNotEmpty();
-        cluster.network().lines().forEach(Line::mendAll);
-        cluster.network().mended(first.id(), third.id());
+        cluster.network().links().forEach(Link::healAll);
+        cluster.network().healed(first.id(), third.id());
         awaitThreeVoters();
     }
 
     @Test
-    void everyNodeReportsTheSingleVoterUntilAllListedNodesHaveJoined() {
+    void reportsSingleVoterUntilAllListedNodesJoin() {
         startAloneWithData();
         restart(cluster.template(first));
         second.start();
@@ -115,7 +117,7 @@ class FirstPeersTest extends ThreeNodes {
     }
 
     @Test
-    void existingLearnersStayLearnersAlsoWithANewDisk() {
+    void existingLearnersStayLearnersEvenWithNewDisk() {
         startAloneWithData();
         second.start();
         third.start();
@@ -129,7 +131,7 @@ class FirstPeersTest extends ThreeNodes {
 
         for (SimulatedNode learner : new SimulatedNode[] {second, third}) {
             learner.crash(Loss.NONE);
-            learner.empty();
+            learner.replaceDisk();
             learner.start();
         }
         assertOneVoter();
@@ -141,10 +143,10 @@ class FirstPeersTest extends ThreeNodes {
     }
 
     @Test
-    void aStrayNodeWithACopiedFileIsNeitherPromotedNorSuggested() {
+    void neitherPromotesNorSuggestsUnlistedNode() {
         startAloneWithData();
         restart(cluster.template(first));
-        SimulatedNode stray = cluster.addStranger("z-stray", 50_000, SECOND / 1_000);
+        SimulatedNode stray = cluster.addUnlisted("z-stray", 50_000, SECOND / 1_000);
         stray.start();
         second.start();
         assertOneVoter();
@@ -156,7 +158,7 @@ class FirstPeersTest extends ThreeNodes {
     }
 
     @Test
-    void aReplicationQuorumOfOneKeepsTheSingleVoterWithoutAWarning() {
+    void quorumOfOneKeepsSingleVoterWithoutWarning() {
         startAloneWithData();
         restart(cluster.template(first).replicationQuorum(1));
         second.start(cluster.template(second).replicationQuorum(1).build());
@@ -167,12 +169,12 @@ class FirstPeersTest extends ThreeNodes {
     }
 
     @Test
-    void removedNodesThatJoinAgainStayLearners() {
+    void rejoinedNodesStayLearners() {
         SimulatedNode leader = start();
         for (SimulatedNode node : new SimulatedNode[] {first, second}) {
             cluster.await(leader.change(operations -> operations.remove(node.id())));
             node.crash(Loss.NONE);
-            node.empty();
+            node.replaceDisk();
         }
         leader.crash(Loss.NONE);
         cluster.startAll();

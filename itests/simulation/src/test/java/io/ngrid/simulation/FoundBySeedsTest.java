@@ -14,15 +14,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the simulator has found, as scenarios of its own; the rules are checked after every event. */
+/** Regression tests for bugs that the simulator found. The invariants are checked after every event. */
 class FoundBySeedsTest {
-    /** [E1] The write of a promise fails; asked again in the same turn, the node gave the vote that it had not written. */
+    /**
+     * [E1] A vote write failed. When asked again in the same turn, the node granted the vote that it had not persisted.
+     */
     @Test
-    void aPromiseThatCouldNotBeWrittenIsNotActedUpon() {
+    void doesNotGrantVoteThatFailedToPersist() {
         for (long seed = 1; seed <= 40; seed++) {
             SimulatedCluster cluster = new SimulatedCluster(3, 0, seed);
             SimulatedNode voter = cluster.node(1);
-            voter.machine().maxWakeNanos = 300_000_000; // a candidate asks again before the voter's next turn
+            voter.machine().maxWakeNanos = 300_000_000; // the candidate retries before the voter's next turn
             cluster.startAll();
             SimulatedNode leader = cluster.awaitLeader();
             if (leader != voter) {
@@ -34,9 +36,11 @@ class FoundBySeedsTest {
         }
     }
 
-    /** A slow disk fails shortly before the faults end; the node hears of it behind that, and was left degraded. */
+    /**
+     * A slow disk failed just before the faults ended. The node was notified only afterwards, and was left degraded.
+     */
     @Test
-    void aFailureThatANodeHasNotHeardOfYetEndsWithTheFaultsToo() {
+    void endOfFaultsRestartsNodeWithUnreportedFailure() {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 5);
         cluster.startAll();
         SimulatedNode leader = cluster.awaitLeader();
@@ -51,14 +55,14 @@ class FoundBySeedsTest {
                         SimulatedCluster.SECOND);
         cluster.time().runUntil(broken::hasFailed, SimulatedCluster.SECOND);
         assertThat(broken.is(NodeState.DEGRADED)).isFalse();
-        new Faults(cluster, Plan.of(1, Options.any())).end();
+        new FaultInjector(cluster, Plan.of(1, Options.any())).stop();
         cluster.time().runFor(3 * SimulatedCluster.SECOND);
         assertThat(broken.is(NodeState.FOLLOWER)).isTrue();
     }
 
-    /** [M1] A voter that missed the formation was told the present configuration as the entry that formed the cluster. */
+    /** [M1] A voter that had missed the formation was sent the current configuration instead of the formation entry. */
     @Test
-    void whoAsksForTheFormationIsToldTheEntryThatFormedTheClusterWhateverCameSince() {
+    void lateVoterReceivesOriginalFormationEntry() {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 930873);
         cluster.vary(EnumSet.of(Variation.CONFIGURATIONS), new SplittableRandom(1));
         SimulatedNode late = cluster.node(1);
@@ -72,22 +76,23 @@ class FoundBySeedsTest {
         }
         cluster.nodes().stream().filter(node -> node != late).forEach(node -> {
             node.crash(Loss.NONE);
-            node.start(); // what it tells is not in its memory any more
+            node.start(); // the formation entry is no longer in memory
         });
         late.crash(Loss.NONE);
         late.start();
         cluster.time().runUntil(() -> late.is(NodeState.FOLLOWER), 20 * SimulatedCluster.SECOND);
         cluster.time().runFor(SimulatedCluster.SECOND);
-        assertThat(late.state()).isEqualTo(cluster.watch().states.latest());
+        assertThat(late.state()).isEqualTo(cluster.monitor().states.latest());
     }
 
     /**
-     * [M8] A copy of a time when its node was the only voter led at once; a node refused a snapshot that had all it was to protect; an
-     * offer that waited for more room than there was wrote a million entries.
+     * [M8] A node rolled back to a time when it was the only voter became leader immediately. A node rejected a
+     * snapshot that contained every entry it was protecting. An offer that waited for more than the queue's capacity
+     * wrote a million entries.
      */
     @ParameterizedTest
     @ValueSource(longs = {507_677, 508_028, 500_098})
-    void theseSeedsPass(long seed) {
+    void formerlyFailingSeedsPass(long seed) {
         Simulation.Outcome outcome = Simulation.run(seed, Options.any(), null);
         assertThat(outcome.rule()).as(outcome.message()).isNull();
     }

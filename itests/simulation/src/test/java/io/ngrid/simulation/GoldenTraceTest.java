@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** What proxies and leaders say to each other, in src/test/traces: whole nodes, in virtual time. */
+/**
+ * Compares the messages between client proxies and leaders with src/test/traces, using complete nodes on virtual time.
+ */
 class GoldenTraceTest {
     @TestFactory
     Stream<DynamicTest> traces() {
@@ -26,13 +28,13 @@ class GoldenTraceTest {
                 .map(trace -> DynamicTest.dynamicTest(trace.name(), () -> trace.verify(new Script()::step)));
     }
 
-    /** Steps name nodes by their numbers; node-1 is the caller. */
+    /** Steps refer to nodes by number. All calls are made on node-1. */
     private static final class Script {
         private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(20);
 
         private final List<String> lines = new ArrayList<>();
         private final SimulatedCluster cluster =
-                new SimulatedCluster(3, 0, 1, Duration.ofSeconds(1), 32 << 20, Parts.real(), this::hear);
+                new SimulatedCluster(3, 0, 1, Duration.ofSeconds(1), 32 << 20, Components.real(), this::onTraceLine);
 
         private Script() {
             for (int i = 0; i < 3; i++) {
@@ -40,13 +42,13 @@ class GoldenTraceTest {
             }
         }
 
-        /** Client messages and roles; no times, and no IDs that the seed makes. */
-        private void hear(String line) {
-            String what = line.strip().split(" ", 2)[1];
-            boolean internal = what.matches(
+        /** Keeps client messages only, without timestamps or seed-dependent IDs. */
+        private void onTraceLine(String line) {
+            String event = line.strip().split(" ", 2)[1];
+            boolean internal = event.matches(
                     "\\S+ -> \\S+ (Heartbeat|Election|Replication|LogFetch|LogEntries|Formation|StorageHistories|ClockReport).*");
-            if (what.contains(" -> ") && !internal) {
-                lines.add("  " + what.replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UUID"));
+            if (event.contains(" -> ") && !internal) {
+                lines.add("  " + event.replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UUID"));
             }
         }
 
@@ -64,10 +66,10 @@ class GoldenTraceTest {
                 case "poll" -> call("poll", new QueueAction.Poll("orders", 1));
                 case "run" -> cluster.time().runFor(TimeUnit.MILLISECONDS.toNanos(numbers[0]));
                 case "cut" -> line(numbers).cut();
-                case "mend" -> line(numbers).mend();
+                case "mend" -> line(numbers).heal();
                 case "crash" -> cluster.node(numbers[0]).crash();
                 case "restart" -> cluster.node(numbers[0]).start();
-                default -> throw new IllegalArgumentException("no step " + step);
+                default -> throw new IllegalArgumentException("unknown step " + step);
             }
             return List.copyOf(lines);
         }
@@ -81,9 +83,9 @@ class GoldenTraceTest {
             lines.clear();
         }
 
-        private Line line(int[] numbers) {
+        private Link line(int[] numbers) {
             return cluster.network()
-                    .line(
+                    .link(
                             cluster.node(numbers[0]).id(),
                             cluster.node(numbers[1]).id());
         }

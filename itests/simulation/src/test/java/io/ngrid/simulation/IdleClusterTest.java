@@ -22,8 +22,8 @@ class IdleClusterTest {
     private static final long SECOND = SimulatedCluster.SECOND;
 
     /**
-     * After the last change: one seal, and one checkpoint half a minute later. Open sessions, waiting calls, heartbeats and
-     * the eyes of people on it add nothing, whatever the time.
+     * The last change is followed by one seal and, half a minute later, one checkpoint. After that, open sessions,
+     * blocked calls, heartbeats and status queries never cause a write.
      */
     @Test
     void H39_sessionsHeartbeatsWaitingCallsAndViewsWriteNothing() {
@@ -51,9 +51,9 @@ class IdleClusterTest {
         assertThat(counters(cluster)).isEqualTo(before);
     }
 
-    /** Who watches a queue has to see that nobody takes from it. */
+    /** Monitoring must be able to see that a queue is not being consumed. */
     @Test
-    void Q20_theOldestElementAgesWhileNothingIsWritten() {
+    void Q20_oldestElementAgesWithoutWrites() {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 6);
         cluster.startAll();
         GridClient client = cluster.awaitLeader().client();
@@ -67,8 +67,8 @@ class IdleClusterTest {
                         .singleElement()
                         .satisfies(queue ->
                                 assertThat(queue.deliveries().oldestMillis()).isBetween(58_000L, 60_100L)));
-        GridClient.Read asked = cluster.await(client.read(new Query.Deliveries("orders"), 20 * SECOND));
-        assertThat(((Answer.Deliveries) asked.answer()).oldestNanos()).isBetween(59 * SECOND, 61 * SECOND);
+        GridClient.Read read = cluster.await(client.read(new Query.Deliveries("orders"), 20 * SECOND));
+        assertThat(((Answer.Deliveries) read.answer()).oldestNanos()).isBetween(59 * SECOND, 61 * SECOND);
     }
 
     private static List<MemoryDisk.Counters> counters(SimulatedCluster cluster) {

@@ -13,26 +13,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** [E6] A leader that closes hands over first: whole nodes, in virtual time, with calls on the others all the time. */
+/**
+ * [E6] A leader transfers leadership before it closes. Uses complete nodes on virtual time, with continuous load on the
+ * followers.
+ */
 class LeaderCloseTest {
     private static final long MILLI = 1_000_000L;
     private static final long TIMEOUT = 20 * SimulatedCluster.SECOND;
 
-    /** The network is quiet: a message takes a millisecond at most, and so does an fsync. */
-    private static final long AT_MOST = 200 * MILLI;
+    /** Assumes no faults: a message or an fsync takes at most a millisecond. */
+    private static final long MAX_PAUSE = 200 * MILLI;
 
     private final List<CompletableFuture<GridClient.Done>> offers = new ArrayList<>();
 
     @Test
-    void anotherOneLeadsAndServesWithin200MillisecondsAndNoCallFails() {
+    void successorServesWithin200MillisWithoutFailedCalls() {
         long longest = 0;
         for (long seed = 1; seed <= 5; seed++) {
             longest = Math.max(longest, close(seed));
         }
-        assertThat(longest).isLessThan(AT_MOST);
+        assertThat(longest).isLessThan(MAX_PAUSE);
     }
 
-    /** How long it takes until a write that is made when the leader begins to close is answered by the next one. */
+    /** Returns the time from the start of the leader's shutdown until its successor has completed a write. */
     private long close(long seed) {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, seed);
         cluster.startAll();
@@ -42,26 +45,29 @@ class LeaderCloseTest {
         load(cluster, SimulatedCluster.SECOND, () -> false);
         long epoch = leader.status().epoch();
 
-        long begun = cluster.time().now();
+        long start = cluster.time().now();
         leader.retire();
-        load(cluster, TIMEOUT, () -> cluster.node(2).leads());
+        load(cluster, TIMEOUT, () -> cluster.node(2).isLeader());
         CompletableFuture<GridClient.Done> first = offer(client);
         cluster.await(first);
-        long took = cluster.time().now() - begun;
+        long elapsed = cluster.time().now() - start;
 
         assertThat(cluster.node(2).status().epoch()).as("seed " + seed).isEqualTo(epoch + 1);
-        leader.crash(Loss.NONE); // it has closed
+        leader.crash(Loss.NONE); // shutdown complete
         load(cluster, SimulatedCluster.SECOND, () -> false);
-        cluster.await(CompletableFuture.allOf(offers.toArray(new CompletableFuture<?>[0]))); // none has failed
+        // throws if any offer failed
+        cluster.await(CompletableFuture.allOf(offers.toArray(new CompletableFuture<?>[0])));
         leader.start();
-        cluster.time().runUntil(leader::leads, TIMEOUT);
-        assertThat(leader.leads()).as("it gets the leadership back").isTrue();
-        return took;
+        cluster.time().runUntil(leader::isLeader, TIMEOUT);
+        assertThat(leader.isLeader())
+                .as("leadership returns to the restarted node")
+                .isTrue();
+        return elapsed;
     }
 
-    private void load(SimulatedCluster cluster, long atMostNanos, BooleanSupplier ends) {
-        long end = cluster.time().now() + atMostNanos;
-        while (!ends.getAsBoolean() && cluster.time().now() < end) {
+    private void load(SimulatedCluster cluster, long maxNanos, BooleanSupplier until) {
+        long end = cluster.time().now() + maxNanos;
+        while (!until.getAsBoolean() && cluster.time().now() < end) {
             offer(cluster.node(1).client());
             offer(cluster.node(2).client());
             cluster.time().runFor(MILLI);

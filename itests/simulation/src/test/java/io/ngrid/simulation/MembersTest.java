@@ -17,23 +17,23 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Nodes come, go, and lose their disks [M2], [M3], [M4], [M5]. */
-class MembersTest extends ThreeNodes {
-    /** What a node publishes about another one. */
-    private static NodeStatus.PeerView seen(SimulatedNode by, SimulatedNode other) {
-        return Objects.requireNonNull(by.status()).peers().stream()
+/** Nodes join, leave and lose their disks [M2], [M3], [M4], [M5]. */
+class MembersTest extends ThreeNodeFixture {
+    /** The status that one node reports for a peer. */
+    private static NodeStatus.PeerView peerView(SimulatedNode observer, SimulatedNode other) {
+        return Objects.requireNonNull(observer.status()).peers().stream()
                 .filter(peer -> peer.node().equals(other.id()))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private void awaitAnother(int number, Member than) {
+    private void awaitNewStorage(int number, Member previous) {
         cluster.time()
-                .runUntil(() -> !configuration().isJoint() && !voter(number).equals(than), 30 * SECOND);
+                .runUntil(() -> !configuration().isJoint() && !voter(number).equals(previous), 30 * SECOND);
     }
 
     @Test
-    void aNodeThatHasLostItsDiskGetsEverythingAndIsAVoterAgain() {
+    void wipedNodeCatchesUpAndBecomesVoterAgain() {
         SimulatedNode leader = start();
         SimulatedNode lost = cluster.node(2);
         Member before = voter(2);
@@ -41,18 +41,19 @@ class MembersTest extends ThreeNodes {
         lost.wipe();
         lost.start();
         cluster.time().runUntil(() -> lost.is(NodeState.FOLLOWER), 10 * SECOND);
-        offer(lost, 1); // its callers are served at once
-        assertThat(voter(2)).as("the old disk may come back yet").isEqualTo(before);
+        offer(lost, 1); // it serves calls immediately
+        assertThat(voter(2)).as("the old disk may still return").isEqualTo(before);
         cluster.time().runFor(SECOND);
-        assertThat(seen(leader, lost).role()).isEqualTo(MemberRole.LEARNER);
+        assertThat(peerView(leader, lost).role()).isEqualTo(MemberRole.LEARNER);
         assertThat(Objects.requireNonNull(lost.status()).role()).isEqualTo(MemberRole.LEARNER);
-        assertThat(seen(leader, lost).disk()).isEqualTo(DiskHealth.FINE);
-        assertThat(seen(leader, lost).lagBytes()).isZero();
+        assertThat(peerView(leader, lost).disk()).isEqualTo(DiskHealth.FINE);
+        assertThat(peerView(leader, lost).lagBytes()).isZero();
 
-        awaitAnother(2, before);
+        awaitNewStorage(2, before);
         cluster.time().runFor(SECOND);
-        assertThat(seen(leader, lost).role()).isEqualTo(MemberRole.VOTER);
-        assertThat(seen(leader, lost).storageId()).isEqualTo(voter(2).storage().toString());
+        assertThat(peerView(leader, lost).role()).isEqualTo(MemberRole.VOTER);
+        assertThat(peerView(leader, lost).storageId())
+                .isEqualTo(voter(2).storage().toString());
         cluster.node(1).crash(Loss.ALL);
         offer(leader, 3);
         leader.crash(Loss.NONE);
@@ -61,21 +62,27 @@ class MembersTest extends ThreeNodes {
     }
 
     @Test
-    void aNodeThatWasAwaySaysHowFarItHasCaughtUp() {
-        cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 20); // so the log keeps everything
+    void laggingNodeReportsCatchUpProgress() {
+        // large segments, so that the log is never compacted
+        cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 20);
         SimulatedNode leader = start();
-        SimulatedNode away = cluster.node(1);
-        away.crash(Loss.NONE);
+        SimulatedNode lagging = cluster.node(1);
+        lagging.crash(Loss.NONE);
         for (int i = 0; i < 40; i++) {
             cluster.await(
                     leader.client().write(new QueueAction.Offer("orders", List.of(new byte[500_000])), 20 * SECOND));
         }
-        away.machine().forcesTake(SECOND / 6); // not so long that the disk counts as slow
-        away.start();
+        lagging.machine().setFsyncLatency(SECOND / 6); // fast enough that the disk does not count as slow
+        lagging.start();
         cluster.time()
-                .runUntil(() -> note(away).matches("catching up with node-3: .* entries, about .* left"), 20 * SECOND);
-        away.machine().forcesTake(SECOND / 1_000);
-        cluster.time().runUntil(() -> note(away).isEmpty() && seen(leader, away).lagEntries() == 0, 20 * SECOND);
+                .runUntil(
+                        () -> note(lagging).matches("catching up with node-3: .* entries, about .* left"), 20 * SECOND);
+        lagging.machine().setFsyncLatency(SECOND / 1_000);
+        cluster.time()
+                .runUntil(
+                        () -> note(lagging).isEmpty()
+                                && peerView(leader, lagging).lagEntries() == 0,
+                        20 * SECOND);
     }
 
     private static String note(SimulatedNode node) {
@@ -84,7 +91,7 @@ class MembersTest extends ThreeNodes {
     }
 
     @Test
-    void allDisksAreReplacedOneAfterTheOther() {
+    void survivesRollingReplacementOfAllDisks() {
         start();
         for (int number = 1; number <= 3; number++) {
             Member before = voter(number);
@@ -93,28 +100,28 @@ class MembersTest extends ThreeNodes {
             node.wipe();
             node.start();
             offer(node, 3);
-            awaitAnother(number, before);
+            awaitNewStorage(number, before);
         }
-        assertThat(cluster.watch().members.changes()).isEqualTo(3);
+        assertThat(cluster.monitor().members.changes()).isEqualTo(3);
         offer(cluster.awaitLeader(), 3);
     }
 
     @Test
-    void aNodeWithADamagedLogGetsEverythingFromTheOthers() {
+    void nodeWithCorruptLogIsRebuiltFromPeers() {
         start();
         SimulatedNode damaged = cluster.node(1);
         Member before = voter(1);
         damaged.crash(Loss.NONE);
-        damaged.doom();
+        damaged.markDamaged();
         ProvenLog.Range log = damaged.proven().ranges().get(0);
         damaged.disk().flipBit(log.path(), log.length() / 2, 3);
         damaged.start();
-        awaitAnother(1, before);
+        awaitNewStorage(1, before);
         assertThat(damaged.is(NodeState.FOLLOWER)).isTrue();
     }
 
     @Test
-    void theReplicationQuorumChangesWhileWritesGoOn() {
+    void changesReplicationQuorumUnderLoad() {
         SimulatedNode leader = start();
         for (int quorum : new int[] {3, 1, 0}) {
             CompletableFuture<String> change = leader.change(engine -> engine.replicationQuorum(quorum));
@@ -125,7 +132,7 @@ class MembersTest extends ThreeNodes {
     }
 
     @Test
-    void aLeaderThatIsRemovedHandsOverAndIsTold() {
+    void removedLeaderTransfersLeadershipAndIsNotified() {
         SimulatedNode leader = start();
         CompletableFuture<String> change = leader.change(engine -> engine.remove(leader.id()));
         offer(cluster.node(1), 3);
@@ -137,20 +144,20 @@ class MembersTest extends ThreeNodes {
         offer(next, 1);
         assertThat(cluster.await(next.change(engine -> engine.remove(leader.id()))))
                 .isEqualTo("node-3 is removed");
-        assertThat(configuration().removed()).as("after a second time").hasSize(1);
+        assertThat(configuration().removed()).as("after a repeated removal").hasSize(1);
 
         leader.crash(Loss.NONE);
-        leader.empty();
+        leader.replaceDisk();
         leader.start();
         cluster.time().runUntil(() -> leader.is(NodeState.FOLLOWER), 20 * SECOND);
-        SimulatedNode present = cluster.awaitLeader();
+        SimulatedNode current = cluster.awaitLeader();
         cluster.time().runFor(SECOND);
-        assertThat(cluster.await(present.change(engine -> engine.promote(leader.id()))))
+        assertThat(cluster.await(current.change(engine -> engine.promote(leader.id()))))
                 .isEqualTo("node-3 is a voter now; voters: node-1, node-2, node-3");
     }
 
     @Test
-    void anOperatorIsToldThatAChangeWasTakenBack() {
+    void reportsRevertedChangeToOperator() {
         SimulatedNode leader = start();
         Configuration before = configuration();
         CompletableFuture<String> change = leader.change(engine -> engine.remove(new NodeId("node-1")));

@@ -54,6 +54,6 @@ class OldCopiesMutantsTest {
     }
 
     private static String test(String method) {
-        return OldCopiesTest.class.getName() + "#" + method;
+        return RollbackTest.class.getName() + "#" + method;
     }
 }

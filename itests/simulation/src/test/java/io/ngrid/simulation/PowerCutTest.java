@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** One node of three loses its power, while the only other one that has the last writes is away. */
+/** One of three nodes loses power while the only other node with the latest writes is down. */
 class PowerCutTest {
     private static final long SECOND = SimulatedCluster.SECOND;
 
     private final SimulatedCluster cluster =
-            new SimulatedCluster(3, 0, 7, Duration.ofSeconds(1), 32 << 20, Parts.real(), null);
+            new SimulatedCluster(3, 0, 7, Duration.ofSeconds(1), 32 << 20, Components.real(), null);
 
     private SimulatedNode leader;
     private SimulatedNode late;
@@ -27,7 +27,7 @@ class PowerCutTest {
     void withDurabilityOsAcknowledgedWritesAreLost() {
         writeToTwo(Durability.OS);
         leader.crash(Loss.NONE);
-        assertThat(goOnWithoutLeader(Loss.ALL).maps()).isEmpty();
+        assertThat(continueWithoutLeader(Loss.ALL).maps()).isEmpty();
         leader.start();
         assertAllAgree();
     }
@@ -36,7 +36,7 @@ class PowerCutTest {
     void withDurabilityOsAKillLosesNothing() {
         writeToTwo(Durability.OS);
         leader.crash(Loss.NONE);
-        assertThat(goOnWithoutLeader(Loss.NONE).maps()).isNotEmpty();
+        assertThat(continueWithoutLeader(Loss.NONE).maps()).isNotEmpty();
         leader.start();
         assertAllAgree();
     }
@@ -45,39 +45,39 @@ class PowerCutTest {
     void withDurabilityFsyncAPowerCutLosesNothing() {
         writeToTwo(Durability.FSYNC);
         leader.crash(Loss.NONE);
-        assertThat(goOnWithoutLeader(Loss.ALL).maps()).isNotEmpty();
+        assertThat(continueWithoutLeader(Loss.ALL).maps()).isNotEmpty();
         leader.start();
         assertAllAgree();
     }
 
-    /** It runs all the time, cut off from the others; the cluster's operator starts it anew. */
+    /** The old leader keeps running, isolated from the others, until an operator restarts it. */
     @Test
-    void aNodeThatHasAppliedWhatIsLostSaysSoAndFollowsAfterARestart() {
+    void strandedNodeDegradesAndFollowsAfterRestart() {
         writeToTwo(Durability.OS);
         for (SimulatedNode other : List.of(late, cut)) {
-            cluster.network().line(leader.id(), other.id()).cut();
-            cluster.network().line(other.id(), leader.id()).cut();
+            cluster.network().link(leader.id(), other.id()).cut();
+            cluster.network().link(other.id(), leader.id()).cut();
         }
-        assertThat(goOnWithoutLeader(Loss.ALL).maps()).isEmpty();
+        assertThat(continueWithoutLeader(Loss.ALL).maps()).isEmpty();
         for (SimulatedNode other : List.of(late, cut)) {
-            cluster.network().line(leader.id(), other.id()).mend();
-            cluster.network().line(other.id(), leader.id()).mend();
+            cluster.network().link(leader.id(), other.id()).heal();
+            cluster.network().link(other.id(), leader.id()).heal();
         }
         cluster.time().runUntil(() -> leader.is(NodeState.DEGRADED), 20 * SECOND);
         assertThat(leader.status().reason()).contains("a power cut has taken writes");
         assertAllAgree();
     }
 
-    /** A value's version was told only by calls that count no more, and a call under way removed it by that. */
+    /** In these seeds, only discounted calls had returned the version that a pending conditional remove used. */
     @Test
-    void whatIsLeftOfTheHistoryHoldsTogether() {
-        Options os = new Options(0, -1, 0, 1, Durability.OS, false, Parts.real());
+    void survivingHistoryIsConsistent() {
+        Options os = new Options(0, -1, 0, 1, Durability.OS, false, Components.real());
         for (long seed : new long[] {100715, 101114}) {
             assertThat(Simulation.run(seed, os, null).message()).isNull();
         }
     }
 
-    /** A write is acknowledged by two nodes, while the third one is away. */
+    /** Completes a write on two nodes while the third is down. */
     private void writeToTwo(Durability durability) {
         cluster.template().durability(durability);
         for (int i = 0; i < 3; i++) {
@@ -85,7 +85,7 @@ class PowerCutTest {
         }
         cluster.startAll();
         leader = cluster.awaitLeader();
-        cluster.time().runFor(2 * SECOND); // what came with the formation has its seal
+        cluster.time().runFor(2 * SECOND); // let the formation's entries be sealed
         List<SimulatedNode> others =
                 cluster.nodes().stream().filter(node -> node != leader).toList();
         late = others.get(0);
@@ -95,20 +95,20 @@ class PowerCutTest {
                 leader.client().write(new CatalogAction.CreateMap(MapSettings.of("prices", "bytes", "bytes")), SECOND));
     }
 
-    /** The second node with the write goes down and comes back, and so does the one that never had it. */
-    private GridState goOnWithoutLeader(Loss loss) {
+    /** Crashes the second node that has the write, and restarts it together with the node that never had it. */
+    private GridState continueWithoutLeader(Loss loss) {
         cut.crash(loss);
         late.start();
         cut.start();
-        cluster.time().runUntil(() -> late.leads() || cut.leads(), 20 * SECOND);
+        cluster.time().runUntil(() -> late.isLeader() || cut.isLeader(), 20 * SECOND);
         cluster.time().runFor(SECOND);
-        return (late.leads() ? late : cut).state();
+        return (late.isLeader() ? late : cut).state();
     }
 
     private void assertAllAgree() {
         cluster.time().runUntil(() -> leader.is(NodeState.FOLLOWER), 20 * SECOND);
         cluster.time().runFor(SECOND);
         assertThat(cluster.nodes()).allMatch(node -> node.state().equals(late.state()));
-        cluster.watch().check();
+        cluster.monitor().check();
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that closes its connections on purpose does not log that as a loss of the quorum. */
+/** A node that closes its connections deliberately does not log a loss of quorum. */
 @Timeout(300)
 @Isolated("replaces System.err")
 class QuorumLogTest {
@@ -46,24 +46,24 @@ class QuorumLogTest {
 
     @ParameterizedTest(name = "as a learner: {0}")
     @ValueSource(booleans = {true, false})
-    void installingASnapshotIsNoLossButAnOutageRightAfterItIs(boolean learner) {
+    void logsQuorumLossForOutageButNotForSnapshotInstall(boolean learner) {
         cluster.nodes().forEach(node -> node.machine().segmentBytes = 16 << 10);
         cluster.startAll();
         GridClient client = cluster.awaitLeader().client();
         cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
-        SimulatedNode away = cluster.node(1);
-        away.crash(Loss.NONE);
+        SimulatedNode lagging = cluster.node(1);
+        lagging.crash(Loss.NONE);
         cluster.time().runFor(5 * SECOND);
         for (int i = 0; i < 200; i++) {
             cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
         }
         cluster.time().runFor(40 * SECOND);
         if (learner) {
-            away.wipe();
+            lagging.wipe();
         }
 
-        away.start();
-        cluster.time().runUntil(() -> cluster.watch().logs.installs() > 0, 60 * SECOND);
+        lagging.start();
+        cluster.time().runUntil(() -> cluster.monitor().logs.installs() > 0, 60 * SECOND);
         cluster.time().runFor(3 * SECOND);
         assertThat(losses()).isEmpty();
 

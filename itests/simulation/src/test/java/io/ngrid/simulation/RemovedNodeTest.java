@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A removed node serves no calls and receives no entries [M5]. */
-class RemovedNodeTest extends ThreeNodes {
+class RemovedNodeTest extends ThreeNodeFixture {
     private static long lastIndex(SimulatedNode node) {
         return Objects.requireNonNull(node.status()).log().lastIndex();
     }
@@ -43,7 +43,7 @@ class RemovedNodeTest extends ThreeNodes {
 
     @ParameterizedTest(name = "node-{0}")
     @ValueSource(ints = {1, 3})
-    void aRemovedFollowerOrLeaderIsExcludedAlsoAfterARestart(int number) {
+    void removedVoterStaysExcludedAfterRestart(int number) {
         SimulatedNode leader = start();
         SimulatedNode removed = cluster.node(number);
         cluster.await(leader.change(operations -> operations.remove(removed.id())));
@@ -54,9 +54,9 @@ class RemovedNodeTest extends ThreeNodes {
     }
 
     @Test
-    void aRemovedLearnerIsExcluded() {
+    void removedLearnerIsExcluded() {
         SimulatedNode leader = start();
-        SimulatedNode learner = cluster.addStranger("a-learner", 50_000, SECOND / 1_000);
+        SimulatedNode learner = cluster.addUnlisted("a-learner", 50_000, SECOND / 1_000);
         learner.start();
         offer(learner, 1);
         cluster.await(leader.change(operations -> operations.remove(learner.id())));
@@ -65,7 +65,7 @@ class RemovedNodeTest extends ThreeNodes {
 
     @ParameterizedTest(name = "node-{0}")
     @ValueSource(ints = {1, 3})
-    void noWriteThatRacesWithTheRemovalIsExecutedWithoutAnAnswer(int number) {
+    void writesRacingWithRemovalAreExecutedOnlyIfAcknowledged(int number) {
         SimulatedNode leader = start();
         SimulatedNode removed = cluster.node(number);
         offer(removed, 1);

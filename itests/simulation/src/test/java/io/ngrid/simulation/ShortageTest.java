@@ -29,7 +29,7 @@ class ShortageTest {
     private static final Action OFFER = new QueueAction.Offer("orders", List.of(new byte[1_000]));
     private static final Action POLL = new QueueAction.Poll("orders", 1);
 
-    /** Takes space in the log only, so a node with a full disk accepts it. */
+    /** Needs space only in the log, so a node with a full disk accepts it. */
     private static final Action REMOVE = new MapAction.Remove("prices", new byte[4_000], null);
 
     private SimulatedCluster cluster;
@@ -48,7 +48,7 @@ class ShortageTest {
         create(nodes);
         cluster.startAll();
         SimulatedNode leader = cluster.node(nodes);
-        cluster.time().runUntil(leader::leads, 20 * SECOND);
+        cluster.time().runUntil(leader::isLeader, 20 * SECOND);
         write(leader, new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")));
         write(leader, new CatalogAction.CreateMap(MapSettings.of("prices", "bytes", "bytes")));
         return leader;
@@ -62,7 +62,7 @@ class ShortageTest {
         return cluster.await(node.client().write(action, 2 * SECOND).handle((done, failure) -> failure));
     }
 
-    /** Leaves the elements on disk only, and the node with a reserve. */
+    /** Afterwards the elements are only on disk, and the node has its reserve. */
     private void offerAndCheckpoint(SimulatedNode node, int elements) {
         for (int i = 0; i < elements; i++) {
             write(node, OFFER);
@@ -79,10 +79,10 @@ class ShortageTest {
     }
 
     private void awaitHealthy(SimulatedNode node) {
-        cluster.time().runUntil(() -> node.leads() && note(node).isEmpty(), 60 * SECOND);
+        cluster.time().runUntil(() -> node.isLeader() && note(node).isEmpty(), 60 * SECOND);
     }
 
-    /** Fails even writes within the log's files from now on, as a full copy-on-write file system does. */
+    /** From now on even overwrites in the log's files fail, as on a full copy-on-write file system. */
     private void suspend(SimulatedNode node) {
         node.disk().planShortage(Shortage.SPACE, 1, Integer.MAX_VALUE);
         node.client().write(new MapAction.Remove("prices", new byte[2], null), 20 * SECOND);
@@ -90,10 +90,10 @@ class ShortageTest {
     }
 
     @Test
-    void aSingleNodeServesPollsOnADiskThatAnotherProgramHasFilled() {
+    void singleNodeServesPollsOnFullDisk() {
         SimulatedNode node = start(1);
         offerAndCheckpoint(node, 1_000);
-        node.leaveRoom(0);
+        node.limitFreeSpace(0);
         cluster.time().runFor(2 * SECOND);
 
         assertThat(failureOf(node, OFFER)).isInstanceOf(StorageFullException.class);
@@ -107,10 +107,10 @@ class ShortageTest {
     }
 
     @Test
-    void aSingleNodeWhoseLogIsStalledRefusesWritesAsNotExecuted() {
+    void singleNodeWithStalledLogRejectsWritesAsNotExecuted() {
         SimulatedNode node = start(1);
         write(node, OFFER);
-        node.leaveRoom(0);
+        node.limitFreeSpace(0);
         stall(node);
 
         assertThat(failureOf(node, POLL))
@@ -121,7 +121,7 @@ class ShortageTest {
         assertThat(write(node, POLL).bodies()).hasSize(1);
     }
 
-    /** Writes until the log needs a segment that it cannot get. */
+    /** Writes until the log needs a new segment that it cannot allocate. */
     private void stall(SimulatedNode node) {
         for (int writes = 0; failureOf(node, REMOVE) == null; writes++) {
             assertThat(writes).isLessThan(100);
@@ -129,7 +129,7 @@ class ShortageTest {
     }
 
     @Test
-    void aLogThatLacksDescriptorsKeepsTheReserve() {
+    void keepsReserveWhenLogLacksDescriptors() {
         SimulatedNode node = start(1);
         offerAndCheckpoint(node, 1);
         node.disk().descriptors(0);
@@ -144,12 +144,12 @@ class ShortageTest {
     }
 
     @Test
-    void aLeaderWithoutDescriptorsNamesThemAndHandsOver() {
+    void leaderWithoutDescriptorsReportsCauseAndTransfersLeadership() {
         SimulatedNode leader = start(3);
         offerAndCheckpoint(leader, 10);
         leader.disk().descriptors(0);
 
-        cluster.time().runUntil(cluster.node(2)::leads, 5 * SECOND);
+        cluster.time().runUntil(cluster.node(2)::isLeader, 5 * SECOND);
         assertThat(note(leader)).startsWith("shortage: ").contains(NO_DESCRIPTORS);
         assertThat(write(leader, POLL).bodies()).hasSize(1);
 
@@ -158,7 +158,7 @@ class ShortageTest {
     }
 
     @Test
-    void aQuotaIsNamedAlthoughTheDiskHasFreeSpace() {
+    void reportsQuotaAlthoughDiskHasFreeSpace() {
         SimulatedNode node = start(1);
         node.disk().planShortage(Shortage.QUOTA, 1, Integer.MAX_VALUE);
         cluster.time().runFor(2 * SECOND);
@@ -170,7 +170,7 @@ class ShortageTest {
     }
 
     @Test
-    void aPollWaitsUntilItsElementCanBeRead() {
+    void pollWaitsUntilElementIsReadable() {
         SimulatedNode node = start(1);
         offerAndCheckpoint(node, 10);
         node.disk().onForce(path -> node.disk().planShortage(Shortage.MEMORY, 1, 5)); // after the poll's entry
@@ -184,10 +184,10 @@ class ShortageTest {
     }
 
     @Test
-    void theCallersOfASuspendedNodeWaitAndAreToldTheCause() {
+    void callsOnSuspendedNodeWaitOrFailWithCause() {
         SimulatedNode node = start(1);
         suspend(node);
-        CompletableFuture<GridClient.Done> patient = node.client().write(OFFER, 30 * SECOND);
+        CompletableFuture<GridClient.Done> pending = node.client().write(OFFER, 30 * SECOND);
 
         assertThat(status(node).state()).isEqualTo(NodeState.STARTING);
         assertThat(failureOf(node, OFFER))
@@ -195,16 +195,16 @@ class ShortageTest {
                 .hasMessageContaining(Shortage.SPACE.description());
 
         node.disk().clearFaults();
-        cluster.await(patient);
+        cluster.await(pending);
         assertThat(write(node, POLL).bodies()).hasSize(1);
         assertThat(write(node, POLL).bodies()).isEmpty();
     }
 
     @Test
-    void theOthersContinueWithoutASuspendedLeader() {
+    void clusterContinuesWithoutSuspendedLeader() {
         SimulatedNode leader = start(3);
         suspend(leader);
-        cluster.time().runUntil(cluster.node(2)::leads, 3 * SECOND);
+        cluster.time().runUntil(cluster.node(2)::isLeader, 3 * SECOND);
         offerAndCheckpoint(cluster.node(1), 300);
 
         leader.disk().clearFaults();
@@ -212,7 +212,7 @@ class ShortageTest {
     }
 
     @Test
-    void aFailedFsyncWhileTheNodeResumesIsFatal() {
+    void failedFsyncDuringResumeIsFatal() {
         SimulatedNode node = start(1);
         suspend(node);
         node.disk().clearFaults();
@@ -224,52 +224,55 @@ class ShortageTest {
     }
 
     @Test
-    void aShortageAtAnyStepOfTheFormationOnlyDelaysIt() {
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+    void shortageAtAnyStepOnlyDelaysFormation() {
+        boolean triggered = true;
+        for (int nth = 1; triggered; nth++) {
             create(2);
             SimulatedNode node = cluster.node(1);
             node.start();
             cluster.time().runFor(SECOND / 10);
             node.disk().planShortage(Shortage.SYSTEM_FILES, nth, 1);
             cluster.node(2).start();
-            cluster.time().runUntil(() -> node.is(NodeState.FOLLOWER) || node.leads(), 10 * SECOND);
-            struck = node.disk().shortages() > 0;
+            cluster.time().runUntil(() -> node.is(NodeState.FOLLOWER) || node.isLeader(), 10 * SECOND);
+            triggered = node.disk().shortages() > 0;
         }
     }
 
-    /** A checkpoint that cannot be read now must not be taken for a corrupt one: the node would delete its data [D2]. */
+    /**
+     * A checkpoint that is temporarily unreadable must not be treated as corrupt, or the node would delete its data
+     * [D2].
+     */
     @Test
-    void aShortageAtAnyStepOfTheRecoveryOnlyDelaysIt() {
+    void shortageAtAnyStepOnlyDelaysRecovery() {
         SimulatedNode node = start(1);
         byte[] severalBlocks = new byte[200_000];
         write(node, new MapAction.Put("prices", new byte[1], severalBlocks, MapAction.Condition.ALWAYS, 0));
         offerAndCheckpoint(node, 40);
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+        boolean triggered = true;
+        for (int nth = 1; triggered; nth++) {
             suspend(node);
             long before = node.disk().shortages();
             node.disk().planShortage(Shortage.MEMORY, nth, 1);
-            cluster.time().runUntil(node::leads, 20 * SECOND);
-            struck = node.disk().shortages() > before;
+            cluster.time().runUntil(node::isLeader, 20 * SECOND);
+            triggered = node.disk().shortages() > before;
             node.disk().clearFaults();
             cluster.time().runUntil(() -> status(node).activity().pendingOperations() == 0, 20 * SECOND);
         }
         assertThat(write(node, new QueueAction.Poll("orders", 100)).bodies()).hasSize(40);
     }
 
-    /** The shortage lasts, so it also fails the attempt to take back what the checkpoint has written. */
+    /** The shortage persists, so the cleanup of the partial checkpoint fails too. */
     @Test
-    void aShortageFromAnyStepOfACheckpointOnLosesNoElement() {
+    void shortageAtAnyCheckpointStepLosesNoElement() {
         SimulatedNode node = start(1);
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+        boolean triggered = true;
+        for (int nth = 1; triggered; nth++) {
             long checkpoint = status(node).applied().checkpointIndex();
             long before = node.disk().shortages();
             write(node, new QueueAction.Offer("orders", List.of(new byte[40_000], new byte[40_000])));
             node.disk().planShortage(Shortage.SYSTEM_FILES, nth, 4);
             cluster.time().runUntil(() -> status(node).applied().checkpointIndex() > checkpoint, 90 * SECOND);
-            struck = node.disk().shortages() > before;
+            triggered = node.disk().shortages() > before;
             node.disk().clearFaults();
             assertThat(write(node, new QueueAction.Poll("orders", 5)).bodies()).hasSize(2);
         }

@@ -9,30 +9,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The simulator's share of every build. More seeds: itests/bin/simulate. */
+/** The seeds that run in every build. Use itests/bin/simulate for more. */
 class SimulationTest {
     @Test
-    void seedsOfEveryBuild() throws InterruptedException {
+    void defaultSeedsPass() throws InterruptedException {
         assertThat(Simulate.run("--seeds", "1-160")).isTrue();
     }
 
-    /** One disk stays slow, hung or full, or one link broken, and the others go on. */
+    /** One disk stays slow, hung or full, or one link stays broken, and the other nodes must continue. */
     @Test
-    void seedsOfEveryBuildInWhichOneFaultStays() throws InterruptedException {
+    void seedsWithPersistentFaultPass() throws InterruptedException {
         assertThat(Simulate.run("--seeds", "161-200", "--lasting")).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--seeds 5-4", "--seeds 1-0", "--seed 1 --minutes 0"})
-    void aRunOfNoSeedIsRefused(String arguments) {
+    void rejectsEmptySeedRange(String arguments) {
         assertThatThrownBy(() -> Simulate.run(arguments.split(" ", -1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("no seed");
     }
 
     @Test
-    void sameSeedSameTraceByteForByte() {
-        for (long seed : new long[] {3, 15, 18, 31}) { // the last one has snapshots
+    void sameSeedGivesIdenticalTrace() {
+        for (long seed : new long[] {3, 15, 18, 31}) { // the last seed includes snapshots
             List<String> first = new ArrayList<>();
             List<String> second = new ArrayList<>();
             Simulation.run(seed, Options.any(), first::add);

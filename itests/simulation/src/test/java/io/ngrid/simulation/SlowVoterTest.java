@@ -16,18 +16,18 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * [R7] Node-1's disk is slower than what comes in at node-3, the leader: 1 MB/s, if nobody holds it up. The log's segments and the
- * bound are small, so that one second without backpressure would do for a snapshot.
+ * [R7] Node-1's disk cannot keep up with the load on the leader, node-3, which is 1 MB/s unless throttled. Segments and
+ * the lag limit are small, so one second without backpressure would force a snapshot.
  */
 class SlowVoterTest {
     private static final long MILLI = 1_000_000L;
     private static final long TIMEOUT = 10 * SimulatedCluster.SECOND;
     private static final long SEGMENT = 64 << 10;
-    private static final long BOUND = 64 << 10;
+    private static final long MAX_LAG_BYTES = 64 << 10;
     private static final int BODY = 1_000;
 
-    /** What is proposed in one turn may pass the bound. */
-    private static final long ENTRIES = BOUND / BODY + 8;
+    /** The proposals of a single turn may exceed the limit. */
+    private static final long MAX_LAG_ENTRIES = MAX_LAG_BYTES / BODY + 8;
 
     private SimulatedCluster cluster;
     private SimulatedNode slow;
@@ -36,8 +36,8 @@ class SlowVoterTest {
     private long done;
 
     private void start(Duration electionTimeout) {
-        cluster = new SimulatedCluster(3, 0, 7, electionTimeout, 32 << 20, Parts.real(), null);
-        cluster.template().replicationLagMax(BOUND);
+        cluster = new SimulatedCluster(3, 0, 7, electionTimeout, 32 << 20, Components.real(), null);
+        cluster.template().replicationLagMax(MAX_LAG_BYTES);
         for (int i = 0; i < 3; i++) {
             SimulatedNode.Machine machine = new SimulatedNode.Machine();
             machine.segmentBytes = SEGMENT;
@@ -45,7 +45,7 @@ class SlowVoterTest {
         }
         cluster.startAll();
         slow = cluster.node(1);
-        cluster.time().runUntil(() -> cluster.node(3).leads(), 100 * SimulatedCluster.SECOND);
+        cluster.time().runUntil(() -> cluster.node(3).isLeader(), 100 * SimulatedCluster.SECOND);
         cluster.await(client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
     }
 
@@ -53,7 +53,7 @@ class SlowVoterTest {
         return cluster.node(3).client();
     }
 
-    /** Offers one element a millisecond, as far as no more than 200 are not answered, and looks how far behind node-1 is. */
+    /** Offers one element per millisecond, with at most 200 in flight, and samples the lag of node-1. */
     private void offerFor(long nanos) {
         long end = cluster.time().now() + nanos;
         while (cluster.time().now() < end) {
@@ -69,45 +69,45 @@ class SlowVoterTest {
         }
     }
 
-    /** Entries that the leader has and node-1's disk does not. */
+    /** Number of the leader's entries that are not yet durable on node-1. */
     private long lag() {
         return copy(cluster.node(3)).staged.end() - copy(slow).durable.end();
     }
 
-    private LogCopy copy(SimulatedNode node) {
-        return cluster.watch().logs.copies().stream()
+    private ShadowLog copy(SimulatedNode node) {
+        return cluster.monitor().logs.copies().stream()
                 .filter(copy -> copy.member.node().equals(node.id()))
                 .findFirst()
                 .orElseThrow();
     }
 
     @Test
-    void H18_theInputGoesAtThePaceOfAConnectedVoterAndNoneFails() {
+    void H18_throttlesWritesToSlowVoterWithoutFailures() {
         start(Duration.ofSeconds(10)); // so that the disk does not count as slow [D3]
-        slow.machine().forcesTake(200 * MILLI);
+        slow.machine().setFsyncLatency(200 * MILLI);
         offerFor(8 * SimulatedCluster.SECOND);
-        assertThat(lags).as("entries behind").allMatch(lag -> lag <= ENTRIES);
-        assertThat(done).as("what its disk can take").isGreaterThan(8 * BOUND / BODY);
-        slow.machine().forcesTake(MILLI / 10);
+        assertThat(lags).as("lag in entries").allMatch(lag -> lag <= MAX_LAG_ENTRIES);
+        assertThat(done).as("throughput that the slow disk allows").isGreaterThan(8 * MAX_LAG_BYTES / BODY);
+        slow.machine().setFsyncLatency(MILLI / 10);
         cluster.time().runFor(SimulatedCluster.SECOND);
         assertThat(lag()).isZero();
-        assertThat(cluster.watch().logs.installs()).as("snapshots").isZero();
+        assertThat(cluster.monitor().logs.installs()).as("snapshots").isZero();
     }
 
     @Test
-    void H18_aVoterThatTakesNothingIsNotWaitedForAndGetsOneSnapshotLater() {
+    void H18_skipsStalledVoterAndSendsOneSnapshotLater() {
         start(Duration.ofSeconds(1));
         offerFor(SimulatedCluster.SECOND);
-        slow.machine().forcesTake(60 * SimulatedCluster.SECOND);
+        slow.machine().setFsyncLatency(60 * SimulatedCluster.SECOND);
         offerFor(3 * SimulatedCluster.SECOND);
         long before = done;
         offerFor(4 * SimulatedCluster.SECOND);
-        assertThat(done - before).as("the others go on").isGreaterThan(1_000);
+        assertThat(done - before).as("the other nodes continue").isGreaterThan(1_000);
         slow.crash(Loss.NONE);
-        slow.machine().forcesTake(MILLI / 10);
+        slow.machine().setFsyncLatency(MILLI / 10);
         slow.start();
         offerFor(6 * SimulatedCluster.SECOND);
-        assertThat(cluster.watch().logs.installs()).as("snapshots").isEqualTo(1);
-        assertThat(lags.subList(lags.size() - 1_000, lags.size())).allMatch(lag -> lag <= ENTRIES);
+        assertThat(cluster.monitor().logs.installs()).as("snapshots").isEqualTo(1);
+        assertThat(lags.subList(lags.size() - 1_000, lags.size())).allMatch(lag -> lag <= MAX_LAG_ENTRIES);
     }
 }

@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node whose whole disk has the size of a few segments of the log: some 300 MB, where a segment has 64 MiB. */
+/** A node whose entire disk holds only a few log segments, equivalent to about 300 MB with 64 MiB segments. */
 class SmallDiskTest {
     private static final long SECOND = SimulatedCluster.SECOND;
-    private static final int SEGMENT = 8 << 20; // the first one has 1 MiB, as in production
+    private static final int SEGMENT = 8 << 20; // the first segment has 1 MiB, as in production
     private static final byte[] BODY = new byte[80_000];
 
     private final SimulatedCluster cluster = new SimulatedCluster(1, 0, 11);
     private final SimulatedNode node = cluster.nodes().get(0);
 
-    private static String note(SimulatedNode of) {
-        return Objects.requireNonNull((NodeStatus) of.status()).disk().note();
+    private static String note(SimulatedNode target) {
+        return Objects.requireNonNull((NodeStatus) target.status()).disk().note();
     }
 
-    /** Offers until one is refused; returns how many were not. */
+    /** Offers until the disk is full, and returns the number of accepted offers. */
     private int fill() {
         for (int accepted = 0; ; accepted++) {
             CompletableFuture<Throwable> offer = node.client()
@@ -44,17 +44,19 @@ class SmallDiskTest {
         }
     }
 
-    private void empty(int elements) {
+    private void drain(int elements) {
         GridClient client = node.client();
         for (int i = 0; i < elements; i++) {
             cluster.await(client.write(new QueueAction.Poll("orders", 1), 20 * SECOND));
         }
     }
 
-    /** [D3] What the log keeps for its own comfort goes before an offer is refused for good. */
+    /**
+     * [D3] The log releases the segments that it keeps only as an optimization before offers are rejected permanently.
+     */
     @ParameterizedTest
     @ValueSource(longs = {4 * SEGMENT / 8 * 7, 300_000_000L / 8, 6 * SEGMENT})
-    void aQueueThatIsEmptyAgainTakesElementsAgain(long size) {
+    void drainedQueueAcceptsOffersAgain(long size) {
         node.machine().segmentBytes = SEGMENT;
         node.disk().capacity(size);
         cluster.startAll();
@@ -64,15 +66,18 @@ class SmallDiskTest {
         for (int round = 0; round < 4; round++) {
             int accepted = fill();
             assertThat(accepted).as("round " + round).isGreaterThan(20);
-            empty(accepted);
+            drain(accepted);
             cluster.time().runFor(40 * SECOND);
             assertThat(note(node)).as("round " + round).isEmpty();
         }
     }
 
-    /** [C1] Beside its own state it has no space for the new one: it says so, and gets it when there is some. */
+    /**
+     * [C1] The node has no space for a snapshot next to its current state. It reports that, and installs the snapshot
+     * once there is space.
+     */
     @Test
-    void aNodeWithoutSpaceForASnapshotSaysWhatItNeedsAndHas() {
+    void reportsRequiredAndFreeSpaceForSnapshot() {
         SimulatedCluster three = new SimulatedCluster(3, 0, 12);
         three.nodes().forEach(each -> each.machine().segmentBytes = 64 << 10);
         three.startAll();
@@ -99,20 +104,22 @@ class SmallDiskTest {
         small.disk().capacity(Long.MAX_VALUE);
         three.time()
                 .runUntil(
-                        () -> three.watch().logs.installs() == 1 && note(small).isEmpty(), 60 * SECOND);
+                        () -> three.monitor().logs.installs() == 1
+                                && note(small).isEmpty(),
+                        60 * SECOND);
     }
 
     /** [D3] The periodic save of the storage histories needs a new file. */
     @Test
-    void aDiskThatAnotherProgramFillsDoesNotDegradeTheNode() {
+    void diskFilledByAnotherProgramDoesNotDegradeNode() {
         cluster.startAll();
         cluster.awaitLeader();
         cluster.await(
                 node.client().write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         byte[] saved = node.disk().content("group-0/histories");
-        node.leaveRoom(0);
+        node.limitFreeSpace(0);
         cluster.time().runFor(25 * SECOND);
-        assertThat(node.leads()).isTrue();
+        assertThat(node.isLeader()).isTrue();
 
         node.disk().capacity(Long.MAX_VALUE);
         cluster.time().runFor(40 * SECOND);

@@ -20,7 +20,10 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** [C1] A voter that stayed away too long for the log gets a snapshot, while the others go on. Its state is compared at every step. */
+/**
+ * [C1] A voter that has fallen behind the start of the log receives a snapshot while the others keep serving. Its state
+ * is checked after every event.
+ */
 class SnapshotTest {
     private static final long TIMEOUT = 20 * SimulatedCluster.SECOND;
     private static final long SEGMENT = 16 << 10;
@@ -34,7 +37,7 @@ class SnapshotTest {
         return cluster;
     }
 
-    /** Offers, takes a part of it, puts; never waits for an answer. */
+    /** Offers, polls and puts without waiting for the results. */
     private void work(SimulatedCluster cluster, int rounds) {
         for (int i = 0; i < rounds; i++) {
             GridClient client = cluster.awaitLeader().client();
@@ -53,9 +56,9 @@ class SnapshotTest {
         cluster.await(client.write(new CatalogAction.CreateMap(MapSettings.of("prices", "bytes", "bytes")), TIMEOUT));
     }
 
-    /** A power cut, of which only its silence tells the others. */
-    private static void lost(SimulatedCluster cluster, SimulatedNode away) {
-        away.crash(Loss.RANDOM);
+    /** Cuts a node's power, and waits until its peers have noticed by timeout. */
+    private static void cutPower(SimulatedCluster cluster, SimulatedNode lagging) {
+        lagging.crash(Loss.RANDOM);
         cluster.time().runFor(5 * SimulatedCluster.SECOND);
     }
 
@@ -66,58 +69,61 @@ class SnapshotTest {
                             GridState state = node.state();
                             return state != null
                                     && state.appliedIndex()
-                                            == cluster.watch().logs.committedIndex();
+                                            == cluster.monitor().logs.committedIndex();
                         },
                         30 * SimulatedCluster.SECOND);
         GridState state = node.state();
         assertThat(state).isNotNull();
-        cluster.watch().states.applied(node.toString(), state, true);
-        cluster.watch().check();
+        cluster.monitor().states.applied(node.toString(), state, true);
+        cluster.monitor().check();
     }
 
     @Test
-    void H16_H17_H19_aVoterThatWasAwaySinceFormationEndsEqualUnderConstantLoad() {
+    void H16_H17_H19_absentVoterConvergesUnderConstantLoad() {
         for (long seed = 1; seed <= 2; seed++) {
             SimulatedCluster cluster = cluster(seed);
-            // entries are applied between a checkpoint's instant and its writing
+            // Slow lanes, so that entries are applied between freezing a checkpoint and writing it.
             cluster.nodes().forEach(node -> node.machine().maxWakeNanos = SLOW_WAKE);
             cluster.startAll();
             create(cluster);
-            SimulatedNode away = cluster.node(1);
-            lost(cluster, away);
+            SimulatedNode lagging = cluster.node(1);
+            cutPower(cluster, lagging);
             work(cluster, 400);
-            away.start();
+            lagging.start();
             work(cluster, 400);
-            awaitEqual(cluster, away);
-            assertThat(cluster.watch().logs.installs()).as("H18: no spiral").isEqualTo(1);
+            awaitEqual(cluster, lagging);
+            assertThat(cluster.monitor().logs.installs())
+                    .as("H18: no repeated snapshots")
+                    .isEqualTo(1);
         }
     }
 
     @Test
-    void H16_killedOnTheWayItStillDoes() {
+    void H16_convergesWhenReceiverCrashesDuringTransfer() {
         for (long seed = 10; seed <= 12; seed++) {
             SimulatedCluster cluster = cluster(seed);
             cluster.startAll();
             create(cluster);
-            SimulatedNode away = cluster.node(1);
-            lost(cluster, away);
+            SimulatedNode lagging = cluster.node(1);
+            cutPower(cluster, lagging);
             work(cluster, 600);
             for (int kill = 0; kill < 5; kill++) {
-                away.start();
+                lagging.start();
                 cluster.time().runFor(random.nextLong(1_500_000_000L));
                 work(cluster, 20);
-                away.crash(Loss.values()[random.nextInt(3)]);
+                lagging.crash(Loss.values()[random.nextInt(3)]);
                 work(cluster, 50);
             }
-            away.start();
-            awaitEqual(cluster, away);
-            assertThat(cluster.watch().logs.installs()).isGreaterThan(0);
+            lagging.start();
+            awaitEqual(cluster, lagging);
+            assertThat(cluster.monitor().logs.installs()).isGreaterThan(0);
         }
     }
 
-    /** Node-1 is away, and lacks 800 KB, which come at 128 KiB a second. */
-    private SimulatedCluster slowly() {
-        SimulatedCluster cluster = new SimulatedCluster(3, 0, 5, Duration.ofSeconds(1), 32 << 20, Parts.real(), null);
+    /** A cluster in which node-1 is down and lacks 800 KB, with snapshots limited to 128 KiB/s. */
+    private SimulatedCluster throttledCluster() {
+        SimulatedCluster cluster =
+                new SimulatedCluster(3, 0, 5, Duration.ofSeconds(1), 32 << 20, Components.real(), null);
         cluster.template().snapshotRate(128 << 10);
         for (int i = 0; i < 3; i++) {
             SimulatedNode.Machine machine = new SimulatedNode.Machine();
@@ -126,7 +132,7 @@ class SnapshotTest {
         }
         cluster.startAll();
         create(cluster);
-        lost(cluster, cluster.node(1));
+        cutPower(cluster, cluster.node(1));
         work(cluster, 100);
         for (int i = 0; i < 40; i++) {
             GridClient client = cluster.awaitLeader().client();
@@ -139,70 +145,72 @@ class SnapshotTest {
         return Objects.requireNonNull(node.status()).disk().note();
     }
 
-    /** For seconds; nobody's heartbeats wait, nobody else stands. */
+    /** The transfer takes seconds, but delays no heartbeats and triggers no election. */
     @Test
-    void H16_aSnapshotGoesAtItsRateAndDisturbsNobody() {
-        SimulatedCluster cluster = slowly();
-        SimulatedNode away = cluster.node(1);
-        away.start();
-        int epochs = cluster.watch().logs.epochsLed();
+    void H16_snapshotRespectsRateLimitWithoutDisruption() {
+        SimulatedCluster cluster = throttledCluster();
+        SimulatedNode lagging = cluster.node(1);
+        lagging.start();
+        int epochs = cluster.monitor().logs.epochsWithLeader();
         cluster.time().runFor(4 * SimulatedCluster.SECOND);
-        assertThat(cluster.watch().logs.installs())
-                .as("800 KB take more than that")
+        assertThat(cluster.monitor().logs.installs())
+                .as("800 KB take longer than 4 s")
                 .isZero();
-        assertThat(note(away)).matches("receiving a snapshot at .* from node-3, 0 of 0 MiB, about \\d s left");
+        assertThat(note(lagging)).matches("receiving a snapshot at .* from node-3, 0 of 0 MiB, about \\d s left");
         assertThat(note(cluster.node(3))).matches("sending a snapshot at .* to node-1, 0 of 0 MiB, about \\d s left");
-        awaitEqual(cluster, away);
-        assertThat(cluster.watch().logs.installs()).isEqualTo(1);
-        assertThat(cluster.watch().logs.epochsLed()).isEqualTo(epochs);
+        awaitEqual(cluster, lagging);
+        assertThat(cluster.monitor().logs.installs()).isEqualTo(1);
+        assertThat(cluster.monitor().logs.epochsWithLeader()).isEqualTo(epochs);
     }
 
-    /** It never lives long enough for all of it. */
+    /** The node never stays up long enough to receive the whole snapshot. */
     @Test
-    void H16_aVoterThatStartsAnewGoesOnWhereItWas() {
-        SimulatedCluster cluster = slowly();
-        SimulatedNode away = cluster.node(1);
-        for (int life = 0; cluster.watch().logs.installs() == 0; life++) {
-            assertThat(life).as("lives").isLessThan(12);
-            away.start();
+    void H16_restartedVoterResumesTransfer() {
+        SimulatedCluster cluster = throttledCluster();
+        SimulatedNode lagging = cluster.node(1);
+        for (int attempt = 0; cluster.monitor().logs.installs() == 0; attempt++) {
+            assertThat(attempt).as("restarts").isLessThan(12);
+            lagging.start();
             cluster.time().runFor(3 * SimulatedCluster.SECOND);
-            away.crash(Loss.values()[life % Loss.values().length]);
+            lagging.crash(Loss.values()[attempt % Loss.values().length]);
         }
-        away.start();
-        awaitEqual(cluster, away);
-        assertThat(cluster.watch().logs.installs()).isEqualTo(1);
+        lagging.start();
+        awaitEqual(cluster, lagging);
+        assertThat(cluster.monitor().logs.installs()).isEqualTo(1);
     }
 
-    /** The sender's successor has another checkpoint: it is sent from the beginning. */
+    /** The next leader has a different checkpoint, so the transfer restarts from the beginning. */
     @Test
-    void H16_theLeaderKilledOnTheWayItStillDoes() {
+    void H16_convergesWhenLeaderCrashesDuringTransfer() {
         for (long seed = 20; seed <= 22; seed++) {
             SimulatedCluster cluster = new SimulatedCluster(5, 0, seed);
             cluster.nodes().forEach(node -> node.machine().segmentBytes = SEGMENT);
             cluster.startAll();
             create(cluster);
-            SimulatedNode away = cluster.node(1);
-            lost(cluster, away);
+            SimulatedNode lagging = cluster.node(1);
+            cutPower(cluster, lagging);
             work(cluster, 400);
-            away.start();
+            lagging.start();
             cluster.time().runFor(random.nextLong(1_500_000_000L));
             SimulatedNode leader = cluster.awaitLeader();
             leader.crash(Loss.RANDOM);
             work(cluster, 100);
             leader.start();
-            awaitEqual(cluster, away);
-            assertThat(cluster.watch().logs.installs()).isGreaterThan(0);
+            awaitEqual(cluster, lagging);
+            assertThat(cluster.monitor().logs.installs()).isGreaterThan(0);
         }
     }
 
-    /** [D2] A leader that nobody has asked for an element since its segment rotted learns of it from whom it sends it to. */
+    /**
+     * [D2] The leader has not read its corrupt segment since the damage, and learns of it from the snapshot's receiver.
+     */
     @Test
-    void H43_aLeaderWhoseSnapshotIsDamagedLooksAtItAndLetsAnotherSend() {
+    void H43_leaderWithCorruptSnapshotStepsDown() {
         SimulatedCluster cluster = cluster(40);
         cluster.startAll();
         create(cluster);
-        SimulatedNode away = cluster.node(1);
-        lost(cluster, away);
+        SimulatedNode lagging = cluster.node(1);
+        cutPower(cluster, lagging);
         work(cluster, 400);
         SimulatedNode leader = cluster.awaitLeader();
         List<String> segments = leader.disk().files().stream()
@@ -211,27 +219,27 @@ class SnapshotTest {
                 .toList();
         String unread = segments.get(segments.size() / 2);
         String storage = leader.status().storageId();
-        leader.doom();
+        leader.markDamaged();
         leader.disk().flipBit(unread, leader.disk().content(unread).length / 2, 3);
 
-        away.start();
-        awaitEqual(cluster, away);
+        lagging.start();
+        awaitEqual(cluster, lagging);
 
         assertThat(cluster.awaitLeader()).isNotSameAs(leader);
         cluster.time().runUntil(() -> leader.is(NodeState.FOLLOWER), 20 * SimulatedCluster.SECOND);
-        assertThat(leader.status().storageId()).as("it has begun anew").isNotEqualTo(storage);
+        assertThat(leader.status().storageId()).as("the storage was rebuilt").isNotEqualTo(storage);
     }
 
-    /** [D1], [C1] It stays up and connected, and takes nothing more: nobody keeps the log for it. */
+    /** [D1], [C1] The voter stays up and connected but accepts nothing more. No node may retain its log for it. */
     @Test
-    void H18_aVoterThatIsDegradedInTheMiddleOfASnapshotDoesNotKeepTheLog() {
-        SimulatedCluster cluster = slowly();
-        SimulatedNode away = cluster.node(1);
-        away.diskFault(true);
-        away.start();
+    void H18_voterDegradedDuringSnapshotDoesNotPinLog() {
+        SimulatedCluster cluster = throttledCluster();
+        SimulatedNode lagging = cluster.node(1);
+        lagging.diskFault(true);
+        lagging.start();
         cluster.time().runFor(2 * SimulatedCluster.SECOND);
-        away.disk().failForce(path -> path.contains("gen-2"), 1);
-        cluster.time().runUntil(() -> away.is(NodeState.DEGRADED), 30 * SimulatedCluster.SECOND);
+        lagging.disk().failForce(path -> path.contains("gen-2"), 1);
+        cluster.time().runUntil(() -> lagging.is(NodeState.DEGRADED), 30 * SimulatedCluster.SECOND);
         for (int second = 0; second < 240; second++) {
             work(cluster, 2);
             cluster.time().runFor(SimulatedCluster.SECOND);
@@ -244,13 +252,14 @@ class SnapshotTest {
         }
     }
 
-    /** It answers nothing to the next leader, which so does not know where it is. */
+    /** The degraded node never responds to the next leader, which therefore does not know its position. */
     @Test
-    void H38_aLeaderThatIsDegradedAndStaysConnectedDoesNotKeepTheNextLeadersLog() {
+    void H38_degradedFormerLeaderDoesNotPinLog() {
         long segment = 1 << 20;
-        int most = 16;
-        SimulatedCluster cluster = new SimulatedCluster(3, 0, 31, Duration.ofSeconds(1), 32 << 20, Parts.real(), null);
-        cluster.template().replicationLagMax(most * segment);
+        int maxSegments = 16;
+        SimulatedCluster cluster =
+                new SimulatedCluster(3, 0, 31, Duration.ofSeconds(1), 32 << 20, Components.real(), null);
+        cluster.template().replicationLagMax(maxSegments * segment);
         for (int i = 0; i < 3; i++) {
             SimulatedNode.Machine machine = new SimulatedNode.Machine();
             machine.segmentBytes = segment;
@@ -263,26 +272,27 @@ class SnapshotTest {
         first.disk().failForce(path -> path.contains("/log/"), 1);
         cluster.awaitLeader().client().write(new QueueAction.Offer("orders", List.of(new byte[1])), TIMEOUT);
         cluster.time().runUntil(() -> first.is(NodeState.DEGRADED), 30 * SimulatedCluster.SECOND);
-        for (int i = 0; i < 800; i++) { // three times the bound
+        for (int i = 0; i < 800; i++) { // three times the lag limit
             GridClient client = cluster.awaitLeader().client();
             cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[60_000])), TIMEOUT));
             cluster.await(client.write(new QueueAction.Poll("orders", 1), TIMEOUT));
         }
-        cluster.time().runFor(40 * SimulatedCluster.SECOND); // a checkpoint
+        cluster.time().runFor(40 * SimulatedCluster.SECOND); // wait for a checkpoint
         for (SimulatedNode node : cluster.nodes()) {
             long log = node.disk().files().stream()
                     .filter(file -> file.contains("/log/"))
                     .count();
-            assertThat(node == first ? 0 : log).as("segments of " + node).isLessThanOrEqualTo(most + 4);
+            assertThat(node == first ? 0 : log).as("segments of " + node).isLessThanOrEqualTo(maxSegments + 4);
         }
     }
 
     /**
-     * [D3] Node-1 has space for a checkpoint and for a snapshot, of one value, but not for an entry of its log. It applies
-     * what the others have, and its checkpoint of that waits for its log: the snapshot must not wait for that checkpoint.
+     * [D3] Node-1 has space for a checkpoint and for a snapshot of one value, but not for a log entry. It applies the
+     * entries that the others have committed, and its checkpoint of them waits for its own log. The snapshot must not
+     * wait for that checkpoint.
      */
     @Test
-    void H16_aStalledLogDoesNotKeepAWholeSnapshotFromBeingInstalled() {
+    void H16_stalledLogDoesNotBlockSnapshotInstall() {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 50);
         cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 10);
         cluster.startAll();
@@ -293,7 +303,8 @@ class SnapshotTest {
                 .sum();
         full.disk().capacity(used + (30 << 10));
         Action large = new MapAction.Put("prices", new byte[1], new byte[120_000], MapAction.Condition.ALWAYS, 0);
-        cluster.await(cluster.awaitLeader().client().write(large, TIMEOUT)); // for its log, not for its state
+        // too large for the log; overwritten in the state below
+        cluster.await(cluster.awaitLeader().client().write(large, TIMEOUT));
         put(cluster, 150);
         cluster.time().runFor(40 * SimulatedCluster.SECOND);
         NodeStatus stalled = Objects.requireNonNull(full.status());
@@ -302,7 +313,7 @@ class SnapshotTest {
                 .isLessThanOrEqualTo(stalled.log().flushedIndex());
         String published = String.format("/checkpoint-%012d", stalled.applied().checkpointIndex());
         assertThat(full.disk().files())
-                .as("another one is written")
+                .as("a newer checkpoint is pending")
                 .anyMatch(path -> path.contains("/checkpoint-") && !path.endsWith(published));
 
         cut(cluster, full, true);
@@ -311,11 +322,11 @@ class SnapshotTest {
         cut(cluster, full, false);
         awaitEqual(cluster, full);
 
-        assertThat(cluster.watch().logs.installs()).isEqualTo(1);
+        assertThat(cluster.monitor().logs.installs()).isEqualTo(1);
         assertThat(full.disk().files()).noneMatch(path -> path.contains("/gen-1/"));
     }
 
-    /** One key's value, again and again: the state stays as small as it is. */
+    /** Overwrites one key repeatedly, so that the log grows but the state does not. */
     private static void put(SimulatedCluster cluster, int times) {
         for (int i = 0; i < times; i++) {
             byte[] value = ByteBuffer.allocate(1_000).putInt(i).array();
@@ -327,22 +338,22 @@ class SnapshotTest {
     private static void cut(SimulatedCluster cluster, SimulatedNode node, boolean cut) {
         for (SimulatedNode other : cluster.nodes()) {
             if (other != node) {
-                for (Line line : List.of(
-                        cluster.network().line(node.id(), other.id()),
-                        cluster.network().line(other.id(), node.id()))) {
+                for (Link line : List.of(
+                        cluster.network().link(node.id(), other.id()),
+                        cluster.network().link(other.id(), node.id()))) {
                     if (cut) {
                         line.cut();
                     } else {
-                        line.mend();
+                        line.heal();
                     }
                 }
             }
         }
     }
 
-    /** [C1] Nobody waits for a voter that is away: the log stays bounded. */
+    /** [C1] The log is not retained for an absent voter, so its size stays bounded. */
     @Test
-    void H38_H40_theLogIsCompactedWithoutWaitingForAnAbsentVoter() {
+    void H38_H40_compactsLogWithoutWaitingForAbsentVoter() {
         SimulatedCluster cluster = cluster(30);
         cluster.startAll();
         create(cluster);

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** What whole nodes make of faults of their disks [D1], [D2]. */
+/** How complete nodes react to disk faults [D1], [D2]. */
 class StorageFaultTest {
     private static final long SECOND = SimulatedCluster.SECOND;
     private static final Predicate<String> LOG = path -> path.startsWith("group-0/log/");
@@ -64,22 +64,22 @@ class StorageFaultTest {
         return ((Answer.Count) read.answer()).value();
     }
 
-    /** [D1] A restart calls fsync for what it is about to believe. */
-    private static void assertSaysToRestart(SimulatedNode node) {
+    /** [D1] A restart is safe, because recovery fsyncs everything that it relies on. */
+    private static void assertAdvisesRestart(SimulatedNode node) {
         assertThat(status(node).reason()).contains("check the disk of ", "then restart the node");
     }
 
-    /** Where the record begins that holds a byte of a segment of the log. */
+    /** The offset of the log record that contains a given byte of a segment. */
     private static long recordAt(byte[] segment, int at) {
         ByteBuffer bytes = ByteBuffer.wrap(segment);
-        int start = 64; // behind the header
+        int start = 64; // after the header
         for (int next = start; next <= at; next += (56 + bytes.getInt(start + 4) + 7) / 8 * 8) {
             start = next;
         }
         return start;
     }
 
-    /** Paths for which a node calls fsync from now on. */
+    /** Collects the paths that a node fsyncs from now on. */
     private static List<String> forcesOf(SimulatedNode node) {
         List<String> forced = new ArrayList<>();
         node.disk().onForce(forced::add);
@@ -87,7 +87,7 @@ class StorageFaultTest {
     }
 
     @Test
-    void H42_aLeaderWhoseLogCannotBeForcedStepsDownAndTriesNothingAgain() {
+    void H42_leaderStepsDownWithoutRetryWhenLogFsyncFails() {
         SimulatedNode leader = start();
         cluster.await(offer(leader));
         SimulatedNode caller = others(leader).get(0);
@@ -95,13 +95,13 @@ class StorageFaultTest {
         leader.disk().failForce(LOG, 1);
         CompletableFuture<GridClient.Done> inFlight = offer(caller);
         awaitDegraded(leader, "group-0/log");
-        assertSaysToRestart(leader);
+        assertAdvisesRestart(leader);
         List<String> forced = forcesOf(leader);
         long failedAt = cluster.time().now();
         SimulatedNode next = cluster.awaitLeader();
         assertThat(next).isNotSameAs(leader);
         assertThat(cluster.time().now() - failedAt)
-                .as("it says at once that it leads no more")
+                .as("the leader announces immediately that it has stepped down")
                 .isLessThan(SECOND / 2);
         cluster.await(inFlight);
         cluster.await(offer(caller));
@@ -112,10 +112,10 @@ class StorageFaultTest {
     }
 
     @Test
-    void aNodeWhoseLogCannotBeForcedNeitherAcknowledgesNorVotes() {
+    void neitherAcknowledgesNorVotesAfterLogFsyncFails() {
         SimulatedNode leader = start();
         SimulatedNode broken = others(leader).get(0);
-        SimulatedNode sound = others(leader, broken).get(0);
+        SimulatedNode healthy = others(leader, broken).get(0);
         broken.diskFault(true);
         broken.disk().failForce(LOG, 1);
         cluster.await(offer(leader));
@@ -126,13 +126,13 @@ class StorageFaultTest {
         cluster.await(offer(leader));
         cluster.time().runFor(2 * SECOND);
         assertThat(matchIndex(leader, broken)).isEqualTo(acknowledged);
-        sound.crash();
-        cluster.time().runUntil(() -> !leader.leads(), 5 * SECOND);
+        healthy.crash();
+        cluster.time().runUntil(() -> !leader.isLeader(), 5 * SECOND);
         cluster.time().runFor(20 * SECOND);
-        assertThat(cluster.nodes()).as("a quorum would need its vote").noneMatch(SimulatedNode::leads);
-        sound.start();
+        assertThat(cluster.nodes()).as("a quorum would need its vote").noneMatch(SimulatedNode::isLeader);
+        healthy.start();
         cluster.awaitLeader();
-        assertThat(size(sound)).isEqualTo(2);
+        assertThat(size(healthy)).isEqualTo(2);
     }
 
     private static long matchIndex(SimulatedNode leader, SimulatedNode follower) {
@@ -144,7 +144,7 @@ class StorageFaultTest {
     }
 
     @Test
-    void H42_aVoteThatCannotBeForcedIsNotGiven() {
+    void H42_doesNotGrantVoteWhenFsyncFails() {
         SimulatedNode leader = start();
         SimulatedNode broken = others(leader).get(0);
         SimulatedNode candidate = others(leader, broken).get(0);
@@ -152,17 +152,17 @@ class StorageFaultTest {
         broken.disk().failForce(VOTE, 1);
         leader.crash();
         awaitDegraded(broken, "group-0/vote");
-        assertSaysToRestart(broken);
+        assertAdvisesRestart(broken);
         List<String> forced = forcesOf(broken);
         cluster.time().runFor(20 * SECOND);
-        assertThat(candidate.leads()).isFalse();
+        assertThat(candidate.isLeader()).isFalse();
         assertThat(forced).noneMatch(VOTE);
         leader.start();
         cluster.awaitLeader();
     }
 
     @Test
-    void H42_aCheckpointThatCannotBeForcedIsAFaultTooAndNothingItWouldReplaceIsDeleted() {
+    void H42_degradesAndKeepsLogWhenCheckpointFsyncFails() {
         SimulatedNode leader = start();
         SimulatedNode broken = others(leader).get(0);
         cluster.await(offer(leader));
@@ -170,21 +170,21 @@ class StorageFaultTest {
         broken.disk().failForce(path -> path.contains("/checkpoint-"), 1);
         cluster.time().runFor(35 * SECOND);
         awaitDegraded(broken, "checkpoint");
-        assertSaysToRestart(broken);
+        assertAdvisesRestart(broken);
         assertThat(status(broken).applied().checkpointIndex()).isZero();
         assertThat(status(broken).log().firstIndex()).isEqualTo(1);
         cluster.await(offer(leader));
         assertThat(size(leader)).isEqualTo(2);
     }
 
-    /** [D2] a bad record in front of a good one that proves that it was once on disk. */
+    /** [D2] A bad record is followed by a good one, which proves that it was once durable. */
     @Test
-    void H43_aNodeWithACorruptLogStaysUpWithoutVoteOrAcknowledgementAndSaysWhere() {
+    void H43_degradesAndReportsOffsetWhenLogIsCorrupt() {
         SimulatedNode leader = start();
         SimulatedNode broken = others(leader).get(0);
         for (int i = 0; i < 5; i++) {
             cluster.await(offer(leader));
-            cluster.time().runFor(2 * SECOND); // a seal
+            cluster.time().runFor(2 * SECOND); // let the entry be sealed
         }
         broken.crash();
         broken.diskFault(true);
@@ -199,9 +199,9 @@ class StorageFaultTest {
         assertNeitherVotesNorAcknowledges(leader, broken);
     }
 
-    /** [D2] a vote file without a valid slot is no default. */
+    /** [D2] A vote file without a valid slot must not be read as a default vote. */
     @Test
-    void H24_aNodeWithoutAValidVoteStaysUpWithoutVoteOrAcknowledgement() {
+    void H24_degradesWhenVoteFileIsCorrupt() {
         SimulatedNode leader = start();
         SimulatedNode broken = others(leader).get(0);
         cluster.await(offer(leader));
@@ -215,9 +215,9 @@ class StorageFaultTest {
         assertNeitherVotesNorAcknowledges(leader, broken);
     }
 
-    /** [D2] it has nobody to refill from; that its list of peers names itself changes nothing. */
+    /** [D2] There is no peer to rebuild from, even though the peer list names the node itself. */
     @Test
-    void aClusterOfOneWithoutAValidVoteRefusesToStartAndNamesTheWaysOut() {
+    void singleNodeWithCorruptVoteRefusesToStartAndListsRemedies() {
         SimulatedCluster alone = new SimulatedCluster(1, 0, 12);
         alone.startAll();
         SimulatedNode node = alone.awaitLeader();
@@ -235,12 +235,12 @@ class StorageFaultTest {
 
     private void assertNeitherVotesNorAcknowledges(SimulatedNode leader, SimulatedNode broken) {
         others(leader, broken).get(0).crash();
-        cluster.time().runUntil(() -> !leader.leads(), 5 * SECOND);
+        cluster.time().runUntil(() -> !leader.isLeader(), 5 * SECOND);
         cluster.time().runFor(20 * SECOND);
-        assertThat(cluster.nodes()).noneMatch(SimulatedNode::leads);
+        assertThat(cluster.nodes()).noneMatch(SimulatedNode::isLeader);
     }
 
-    private static void leave(SimulatedNode node, long bytes) {
+    private static void limitFreeSpace(SimulatedNode node, long bytes) {
         long used = node.disk().files().stream()
                 .mapToLong(path -> node.disk().content(path).length)
                 .sum();
@@ -249,7 +249,7 @@ class StorageFaultTest {
 
     /** [D3] */
     @Test
-    void onANearlyFullDiskOffersFailAtOnceAndPollsMakeRoom() {
+    void offersFailFastAndPollsFreeSpaceOnNearlyFullDisk() {
         cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 10);
         SimulatedNode leader = start();
         GridClient client = leader.client();
@@ -257,7 +257,7 @@ class StorageFaultTest {
         for (int i = 0; i < 300; i++) {
             cluster.await(client.write(new QueueAction.Offer("orders", List.of(body)), 20 * SECOND));
         }
-        cluster.nodes().forEach(node -> leave(node, 30 << 10));
+        cluster.nodes().forEach(node -> limitFreeSpace(node, 30 << 10));
         cluster.time().runFor(2 * SECOND);
         CompletableFuture<GridClient.Done> offer =
                 client.write(new QueueAction.Offer("orders", List.of(body)), 20 * SECOND);
@@ -269,37 +269,39 @@ class StorageFaultTest {
         for (int i = 0; i < 300; i++) {
             cluster.await(client.write(new QueueAction.Poll("orders", 1), 20 * SECOND));
         }
-        cluster.nodes().forEach(node -> leave(node, 100 << 10));
+        cluster.nodes().forEach(node -> limitFreeSpace(node, 100 << 10));
         cluster.time().runUntil(() -> status(leader).disk().note().isEmpty(), 20 * SECOND);
         cluster.await(client.write(new QueueAction.Offer("orders", List.of(body)), 20 * SECOND));
     }
 
-    /** [D3] Offers are refused long before the log finds no space: then already others should lead. */
+    /** [D3] Offers are rejected long before the log runs out of space, so leadership must move at that point. */
     @Test
-    void oneNearlyFullDiskStopsNobodysOffersWhereverItIs() {
+    void oneNearlyFullDiskDoesNotBlockOffers() {
         cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 10);
         SimulatedNode full = start();
-        leave(full, 100 << 10);
-        cluster.time().runUntil(() -> others(full).stream().anyMatch(SimulatedNode::leads), 5 * SECOND);
+        limitFreeSpace(full, 100 << 10);
+        cluster.time().runUntil(() -> others(full).stream().anyMatch(SimulatedNode::isLeader), 5 * SECOND);
         SimulatedNode next = cluster.awaitLeader();
         cluster.await(offer(full));
 
         full.crash(Loss.NONE);
-        leave(full, 100 << 10);
+        limitFreeSpace(full, 100 << 10);
         full.start();
         cluster.time().runFor(20 * SECOND);
 
-        assertThat(next.leads()).as("nor is the leadership handed back").isTrue();
+        assertThat(next.isLeader())
+                .as("leadership does not return to the full node")
+                .isTrue();
         cluster.await(offer(full));
     }
 
-    /** [D3] Not [D1]: it goes on by itself when there is space again. */
+    /** [D3] Unlike [D1], the node recovers automatically once there is space again. */
     @Test
-    void aFollowerWithoutSpaceForItsLogAcknowledgesNothingAndCatchesUpLater() {
+    void followerWithFullDiskStopsAcknowledgingAndCatchesUpLater() {
         cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 10);
         SimulatedNode leader = start();
         SimulatedNode full = others(leader).get(0);
-        leave(full, 1_000);
+        limitFreeSpace(full, 1_000);
         GridClient client = leader.client();
         for (int i = 0; i < 400; i++) {
             cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
@@ -318,9 +320,9 @@ class StorageFaultTest {
         assertThat(size(full)).isEqualTo(400);
     }
 
-    /** [D3] The reserve is made again where there is room for it beside what has to be left, not only where there is plenty. */
+    /** [D3] The reserve is recreated as soon as it fits on top of the minimum free space. */
     @Test
-    void aNodeWhoseReserveWasGivenIsNotFullAnyMoreWhenItFitsAgain() {
+    void recoversFromFullDiskOnceReserveFitsAgain() {
         long segment = 64 << 10;
         cluster.nodes().forEach(node -> node.machine().segmentBytes = (int) segment);
         SimulatedNode leader = start();
@@ -328,26 +330,26 @@ class StorageFaultTest {
         GridClient client = leader.client();
         cluster.time().runFor(40 * SECOND);
         assertThat(full.disk().files()).contains("group-0/reserve");
-        leave(full, 1_000);
-        for (int i = 0; i < 200; i++) { // no checkpoint has space for them, so the log stays as long as they are
+        limitFreeSpace(full, 1_000);
+        for (int i = 0; i < 200; i++) { // there is no space for a checkpoint, so the log keeps all of these entries
             cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
         }
         cluster.time().runFor(10 * SECOND);
         assertThat(full.disk().files()).doesNotContain("group-0/reserve");
         assertThat(status(full).disk().note()).contains("the log ran out of space, and no reserve is held");
-        leave(full, 9 * segment / 2 + 10_000); // 5/4 of two segments, and two for the reserve
+        limitFreeSpace(full, 9 * segment / 2 + 10_000); // 5/4 of two segments, plus two segments for the reserve
         cluster.time().runUntil(() -> status(full).disk().note().isEmpty(), 20 * SECOND);
         assertThat(full.disk().files()).contains("group-0/reserve");
     }
 
-    /** [D3] The reserve is made only after the first checkpoint. */
+    /** [D3] The reserve is created only after the first checkpoint. */
     @Test
-    void aNodeThatNeverHadAReserveDoesNotReportUsingIt() {
+    void doesNotReportReserveInUseIfNoneExisted() {
         cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 10);
         SimulatedNode leader = start();
         SimulatedNode full = others(leader).get(0);
         assertThat(full.disk().files()).doesNotContain("group-0/reserve");
-        leave(full, 1_000);
+        limitFreeSpace(full, 1_000);
         for (int i = 0; i < 200; i++) {
             cluster.await(
                     leader.client().write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
@@ -356,27 +358,27 @@ class StorageFaultTest {
         assertThat(status(full).disk().note()).doesNotContain("in use").contains("no reserve is held");
     }
 
-    /** [D3] No call fails but those that would take space, and those only while nobody with space leads. */
+    /** [D3] Only calls that need space fail, and only until a node with space is the leader. */
     @Test
-    void aLeaderWithoutSpaceForItsLogHandsOverAndOffersGoOn() {
+    void leaderWithFullDiskTransfersLeadershipAndOffersContinue() {
         cluster.nodes().forEach(node -> node.machine().segmentBytes = 64 << 10);
         SimulatedNode full = start();
         GridClient client = others(full).get(0).client();
         cluster.await(
                 client.write(new CatalogAction.CreateMap(MapSettings.of("prices", "bytes", "bytes")), 20 * SECOND));
-        leave(full, 1_000);
-        for (int i = 0; i < 100 && full.leads(); i++) { // removals take space in the log only
+        limitFreeSpace(full, 1_000);
+        for (int i = 0; i < 100 && full.isLeader(); i++) { // removals need space only in the log
             cluster.await(client.write(new MapAction.Remove("prices", new byte[10_000], null), 20 * SECOND));
             cluster.time().runFor(SECOND / 10);
         }
-        cluster.time().runUntil(() -> others(full).stream().anyMatch(SimulatedNode::leads), 20 * SECOND);
+        cluster.time().runUntil(() -> others(full).stream().anyMatch(SimulatedNode::isLeader), 20 * SECOND);
         SimulatedNode next = cluster.awaitLeader();
         for (int i = 0; i < 100; i++) {
             cluster.await(client.write(new QueueAction.Offer("orders", List.of(new byte[1_000])), 20 * SECOND));
         }
-        assertThat(next.leads()).isTrue();
+        assertThat(next.isLeader()).isTrue();
         full.disk().capacity(Long.MAX_VALUE);
-        cluster.time().runUntil(full::leads, 60 * SECOND);
+        cluster.time().runUntil(full::isLeader, 60 * SECOND);
         assertThat(size(full)).isEqualTo(100);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Log time across restarts, [T1] to [T5]. */
-class TimeTest extends ThreeNodes {
+class TimeTest extends ThreeNodeFixture {
     private static final Duration WEEKEND = Duration.ofHours(60);
 
     private String downtimeMax = "";
@@ -41,7 +41,7 @@ class TimeTest extends ThreeNodes {
     }
 
     private GridState state() {
-        return cluster.watch().states.latest();
+        return cluster.monitor().states.latest();
     }
 
     private NodeStatus status(int number) {
@@ -59,7 +59,7 @@ class TimeTest extends ThreeNodes {
 
     private void limit(String value) {
         downtimeMax = value;
-        cluster.watch().time.allowPauses();
+        cluster.monitor().time.allowPauses();
     }
 
     private void run(int seconds) {
@@ -81,7 +81,7 @@ class TimeTest extends ThreeNodes {
 
     @ParameterizedTest
     @CsvSource({"125, 0", "0, 120", "60, 60"})
-    void aDelayEndsOnTimeAcrossARestart(int uptime, int downtime) {
+    void delayExpiresOnTimeAcrossRestart(int uptime, int downtime) {
         begin();
         delay(Duration.ofSeconds(135));
         long offered = cluster.time().now();
@@ -95,12 +95,12 @@ class TimeTest extends ThreeNodes {
 
     @ParameterizedTest
     @CsvSource({"0, 600, 600", "20s, 600, 600", "20s, 10, 0", "'', 2591990, 0", "'', 2592010, 2592010"})
-    void quietUptimeCountsWhateverBecomesOfTheGap(String max, long downtime, long uncounted) {
+    void idleUptimeCountsRegardlessOfDowntimeLimit(String max, long downtime, long uncounted) {
         limit(max);
         begin();
         long index = state().appliedIndex();
         run(60);
-        assertThat(state().appliedIndex()).as("nothing is appended for it").isEqualTo(index);
+        assertThat(state().appliedIndex()).as("idle time appends no entries").isEqualTo(index);
         down(Duration.ofSeconds(downtime));
         up(1, 2, 3);
         assertUncounted(Duration.ofSeconds(uncounted));
@@ -108,7 +108,7 @@ class TimeTest extends ThreeNodes {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void oneClockThatIsAheadExpiresNothingEarly(int wrong) {
+    void oneFastClockExpiresNothingEarly(int wrong) {
         begin();
         down(Duration.ofMinutes(10));
         cluster.node(wrong).jumpWallClock(WEEKEND);
@@ -117,7 +117,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void aClockThatIsBehindOnlyMakesDeadlinesLater() {
+    void slowClockOnlyPostponesDeadlines() {
         begin();
         run(30);
         down(WEEKEND);
@@ -127,7 +127,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void clocksThatAreSetWhileTheNodesRunChangeNothing() {
+    void clockChangesWhileRunningHaveNoEffect() {
         begin();
         cluster.nodes().forEach(node -> node.jumpWallClock(Duration.ofDays(9)));
         run(2);
@@ -137,7 +137,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void aRunningVoterMeasuresTheGapWithoutWallClocks() {
+    void runningVoterMeasuresGapWithoutWallClocks() {
         limit("0");
         begin();
         cluster.node(2).crash();
@@ -149,7 +149,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void aRollingRestartLosesNothing() {
+    void rollingRestartLosesNoTime() {
         limit("0");
         begin();
         for (int number = 1; number <= 3; number++) {
@@ -162,7 +162,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void startsWithoutAQuorumNeitherLoseNorRepeatAGap() {
+    void startsWithoutQuorumNeitherLoseNorRepeatGap() {
         begin();
         for (int number : List.of(3, 2, 3, 1)) {
             down(WEEKEND);
@@ -186,7 +186,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void aVoterThatMissedABridgedGapDoesNotRepeatIt() {
+    void voterThatMissedBridgedGapDoesNotRepeatIt() {
         begin();
         down(WEEKEND);
         up(1, 2);
@@ -199,7 +199,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void aVoterThatMissedARefusedGapDoesNotBringItBack() {
+    void voterThatMissedRejectedGapDoesNotReviveIt() {
         limit("1h");
         begin();
         down(WEEKEND);
@@ -215,7 +215,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void aVoterThatReceivedASnapshotHasAnEstimate() {
+    void voterHasEstimateAfterReceivingSnapshot() {
         begin();
         cluster.node(1).crash();
         for (int i = 0; i < 40; i++) {
@@ -231,7 +231,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void aDamagedClockFileCountsNoDowntimeAndIsRepaired() {
+    void corruptClockFileCountsNoDowntimeAndIsRepaired() {
         begin();
         down(WEEKEND);
         cluster.node(2).disk().flipBit("group-0/clock", 30, 1);
@@ -245,20 +245,20 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void quietUptimeCountsOnFullDisks() {
+    void idleUptimeCountsOnFullDisks() {
         limit("0");
         begin();
         run(45);
-        cluster.nodes().forEach(node -> node.leaveRoom(0));
+        cluster.nodes().forEach(node -> node.limitFreeSpace(0));
         run(60);
         down(Duration.ZERO);
-        cluster.nodes().forEach(node -> node.leaveRoom(1L << 32));
+        cluster.nodes().forEach(node -> node.limitFreeSpace(1L << 32));
         up(1, 2, 3);
         assertUncounted(Duration.ZERO);
     }
 
     @Test
-    void aFailedWriteOfTheClockIsRetried() {
+    void retriesFailedClockWrite() {
         limit("0");
         begin();
         cluster.nodes().forEach(node -> node.disk().failWrite(path -> path.endsWith("/clock"), 1));
@@ -269,7 +269,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void savingEndsWithTheLastDeadline() {
+    void stopsSavingClockAfterLastDeadline() {
         start();
         delay(Duration.ofSeconds(10));
         run(80);
@@ -279,7 +279,7 @@ class TimeTest extends ThreeNodes {
     }
 
     @Test
-    void anUpgradedClusterCountsDowntimeOnlyOnceTheLimitIsSet() {
+    void upgradedClusterCountsDowntimeOnlyOnceLimitIsSet() {
         cluster.nodes().forEach(node -> node.version(FeatureLevel.DOWNTIME - 1));
         begin();
         run(30);

@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Three whole nodes, storage included, in one thread on virtual time. */
+/** Three complete nodes, including storage, on one thread and on virtual time. */
 class WholeNodesTest {
     private static final long TIMEOUT = 20 * SimulatedCluster.SECOND;
 
     @Test
-    void thousandOffersAcrossALeaderCrashGiveTheSameTraceTwice() {
+    void leaderCrashScenarioIsDeterministic() {
         assertThat(thousandOffersAcrossALeaderCrash(1)).isEqualTo(thousandOffersAcrossALeaderCrash(1));
     }
 
     @Test
-    void severalSeedsLoseAndDoubleNothing() {
+    void leaderCrashNeitherLosesNorDuplicatesOffers() {
         for (long seed = 2; seed < 8; seed++) {
             thousandOffersAcrossALeaderCrash(seed);
         }
@@ -77,9 +77,12 @@ class WholeNodesTest {
         return cluster.notes();
     }
 
-    /** H31, H42: all nodes lose their power at once, right after an acknowledgement, and with it all that had no fsync. */
+    /**
+     * H31, H42: all nodes lose power simultaneously right after an acknowledgement, and lose all data that was not
+     * fsynced.
+     */
     @Test
-    void H42_nothingAcknowledgedIsMissingAfterAPowerCutOfAllNodes() {
+    void H42_acknowledgedOffersSurvivePowerCutOfAllNodes() {
         for (long seed = 20; seed < 26; seed++) {
             SimulatedCluster cluster = new SimulatedCluster(3, 0, seed);
             cluster.startAll();
@@ -95,12 +98,12 @@ class WholeNodesTest {
             }
             assertThat(acknowledged).as("seed " + seed).isNotEmpty().hasSizeLessThan(300);
             cluster.nodes().forEach(node -> node.crash(Loss.ALL));
-            List<Integer> promised = List.copyOf(acknowledged);
+            List<Integer> acknowledgedBeforeCut = List.copyOf(acknowledged);
             cluster.startAll();
             cluster.awaitLeader();
             assertThat(pollAll(cluster, cluster.node(1).client()))
                     .as("seed " + seed)
-                    .containsAll(promised)
+                    .containsAll(acknowledgedBeforeCut)
                     .isSorted()
                     .doesNotHaveDuplicates();
         }
@@ -118,7 +121,7 @@ class WholeNodesTest {
     }
 
     @Test
-    void H03_aLoneNodeOfThreeAcknowledgesNothing() {
+    void H03_minorityAcknowledgesNothing() {
         SimulatedCluster cluster = new SimulatedCluster(3, 0, 77);
         cluster.startAll();
         SimulatedNode leader = cluster.awaitLeader();

@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** A consumer bundle, as a jar in memory: a component that is given the queue {@code orders}, and a class of its own. */
+/**
+ * Builds a consumer bundle in memory. It has a component that is injected with the queue {@code orders}, and a private
+ * element class.
+ */
 public final class DeskBundle {
-    /** Filter of the service by which a test tells the component what to do. */
+    /** Filter for the service through which a test controls the component. */
     public static final String SERVICE = "(&(objectClass=java.util.function.Function)(component.name=desk))";
 
     private static final String COMPONENT = """
@@ -22,9 +25,9 @@ public final class DeskBundle {
     private DeskBundle() {}
 
     /**
-     * Makes the jar.
+     * Builds the bundle.
      *
-     * @return its bytes
+     * @return the bytes of the jar
      */
     public static byte[] jar() throws IOException {
         return ComponentJar.of("desk", List.of(Desk.class, Order.class), Map.of("desk", COMPONENT));

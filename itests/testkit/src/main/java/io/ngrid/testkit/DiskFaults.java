@@ -8,25 +8,25 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Faults that a {@link MemoryDisk} was told to make. Guarded by the disk's lock. */
+/** The faults planned for a {@link MemoryDisk}. Guarded by the disk's lock. */
 final class DiskFaults {
     enum Operation {
         READ,
         WRITE,
         FORCE,
-        /** Names and lengths: open, list, make, rename, cut, delete, or ask for them. */
+        /** Metadata operations: open, list, create, rename, truncate, delete and queries. */
         OTHER
     }
 
     private static final class Planned {
         final @Nullable Operation operation;
         final Predicate<String> path;
-        int left;
+        int remaining;
 
-        Planned(@Nullable Operation operation, Predicate<String> path, int left) {
+        Planned(@Nullable Operation operation, Predicate<String> path, int remaining) {
             this.operation = operation;
             this.path = path;
-            this.left = left;
+            this.remaining = remaining;
         }
     }
 
@@ -48,7 +48,7 @@ final class DiskFaults {
     int shortageLength;
     long shortages;
 
-    /** Counts an operation, and returns the resource that it lacks. */
+    /** Counts an operation, and returns the resource that it lacks, if any. */
     @Nullable
     Shortage nextShortage() {
         if (shortage == null || shortageLength == 0) {
@@ -75,14 +75,14 @@ final class DiskFaults {
         planned.add(new Planned(operation, path, nth));
     }
 
-    /** Whether this operation is one that is to fail; counts it. */
-    boolean strikes(Operation operation, String path) {
+    /** Counts an operation, and returns whether it must fail. */
+    boolean shouldFail(Operation operation, String path) {
         boolean hit = false;
         for (var all = planned.iterator(); all.hasNext(); ) {
             Planned fault = all.next();
             if ((fault.operation == null || fault.operation == operation)
                     && fault.path.test(path)
-                    && --fault.left == 0) {
+                    && --fault.remaining == 0) {
                 all.remove();
                 hit = true;
             }

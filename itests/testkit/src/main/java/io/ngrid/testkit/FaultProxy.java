@@ -15,12 +15,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP forwarder on loopback that behaves like a bad network on request. A direction that is a black hole keeps what is
- * sent into it, as TCP does, and delivers it when it is healed, unless the connection has ended meanwhile. Safe for any
- * thread.
+ * A TCP proxy on loopback that injects network faults on request. A black-holed direction buffers its data, as TCP
+ * does, and delivers it when healed unless the connection has closed in the meantime. Thread-safe.
  */
 public final class FaultProxy implements AutoCloseable {
-    /** Where bytes flow, seen from whoever connected to the proxy. */
+    /** The direction of traffic. */
     public enum Direction {
         /** From the client to the target. */
         FORTH,
@@ -46,10 +45,10 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * A proxy to a port on loopback.
+     * Starts a proxy to a loopback port.
      *
-     * @param port the target's port
-     * @return the proxy, listening
+     * @param port the target port
+     * @return the listening proxy
      * @throws IOException if it cannot listen
      */
     public static FaultProxy to(int port) throws IOException {
@@ -57,9 +56,9 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * A proxy without a target: it closes every connection until {@link #target} is called.
+     * Starts a proxy without a target. It closes every connection until {@link #target} is called.
      *
-     * @return the proxy, listening
+     * @return the listening proxy
      * @throws IOException if it cannot listen
      */
     public static FaultProxy toNowhere() throws IOException {
@@ -67,7 +66,7 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * The port at which it listens.
+     * The listening port.
      *
      * @return the port
      */
@@ -76,9 +75,9 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * Sets where later connections lead.
+     * Sets the target of future connections.
      *
-     * @param port a port on loopback
+     * @param port a loopback port
      */
     public void target(int port) {
         change(() -> target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -90,18 +89,18 @@ public final class FaultProxy implements AutoCloseable {
         connections.forEach(ProxiedConnection::close);
     }
 
-    /** Closes all connections once; new ones are served. */
+    /** Closes the open connections, but keeps accepting new ones. */
     public void reset() {
         connections.forEach(ProxiedConnection::close);
     }
 
-    /** Makes both directions black holes, for open connections and new ones, until {@link #heal}. */
+    /** Black-holes both directions of all open and future connections until {@link #heal}. */
     public void blackHole() {
         change(() -> blackHoles.addAll(EnumSet.allOf(Direction.class)));
     }
 
     /**
-     * Makes one direction a black hole, until {@link #heal}.
+     * Black-holes one direction until {@link #heal}.
      *
      * @param direction the direction
      */
@@ -110,7 +109,7 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * Delays what is read from now on, in both directions; the order stays.
+     * Delays data in both directions from now on, preserving its order.
      *
      * @param value the delay
      */
@@ -119,15 +118,15 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * Lets no more through each direction of each connection, from now on.
+     * Limits the bandwidth of each direction of each connection.
      *
-     * @param value bytes a second
+     * @param value bytes per second
      */
     public void pace(long value) {
         change(() -> bytesPerSecond = value);
     }
 
-    /** Ends cuts, black holes, delays and paces. */
+    /** Removes all cuts, black holes, delays and bandwidth limits. */
     public void heal() {
         change(() -> {
             cut = false;
@@ -158,7 +157,7 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    /** When bytes read now are due. */
+    /** The delivery time of bytes that are read now. */
     long dueNanos() {
         lock.lock();
         try {
@@ -168,8 +167,8 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    /** How long so many bytes take. */
-    long passageNanos(int bytes) {
+    /** The time needed to transmit this many bytes. */
+    long transmitNanos(int bytes) {
         lock.lock();
         try {
             return bytes * 1_000_000_000L / bytesPerSecond;
@@ -178,16 +177,16 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    /** Waits until bytes may pass. */
-    void awaitPassage(Direction direction, long dueNanos, ProxiedConnection connection) throws InterruptedException {
+    /** Blocks until the bytes are due and the direction is open. */
+    void awaitDelivery(Direction direction, long dueNanos, ProxiedConnection connection) throws InterruptedException {
         lock.lock();
         try {
             while (!connection.isClosed()) {
-                long left = dueNanos - System.nanoTime();
+                long remaining = dueNanos - System.nanoTime();
                 if (blackHoles.contains(direction)) {
                     changed.await();
-                } else if (left > 0) {
-                    changed.await(left, TimeUnit.NANOSECONDS);
+                } else if (remaining > 0) {
+                    changed.await(remaining, TimeUnit.NANOSECONDS);
                 } else {
                     return;
                 }
@@ -199,7 +198,7 @@ public final class FaultProxy implements AutoCloseable {
 
     void ended(ProxiedConnection connection) {
         connections.remove(connection);
-        change(() -> {}); // whoever waits for passage looks again
+        change(() -> {}); // wake up waiters so that they see the closed connection
     }
 
     private void accept() throws IOException {
@@ -213,7 +212,7 @@ public final class FaultProxy implements AutoCloseable {
             ProxiedConnection connection = new ProxiedConnection(this, client, to);
             connections.add(connection);
             connection.start();
-            if (openTarget() == null) { // cut meanwhile
+            if (openTarget() == null) { // cut concurrently
                 connection.close();
             }
         }

@@ -10,21 +10,22 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A scenario in a text file, with the whole trace that it must give, so that a change of behaviour shows in review.
+ * A scenario stored in a text file together with the complete trace that it must produce, so that a change in behaviour
+ * shows up in review.
  *
  * <pre>
- * # what the scenario shows
+ * # what the scenario demonstrates
  * &gt; a step
- * what the step leads to, line by line
+ * the output of the step, line by line
  *
  * &gt; the next step
  * </pre>
  *
- * <p>{@code -Dngrid.traces=write} writes what the steps led to into the file instead; the test fails all the same, since
- * nobody has read it yet.
+ * <p>With {@code -Dngrid.traces=write}, the actual output is written back to the file. The test still fails, because
+ * the new trace has not been reviewed yet.
  */
 public final class GoldenTrace {
-    private static final boolean WRITES = "write".equals(System.getProperty("ngrid.traces"));
+    private static final boolean REWRITE = "write".equals(System.getProperty("ngrid.traces"));
 
     private final Path file;
 
@@ -33,10 +34,10 @@ public final class GoldenTrace {
     }
 
     /**
-     * The traces of a module.
+     * Lists the traces of a module.
      *
-     * @param directory where their files lie, as seen from the module, such as {@code src/test/traces}
-     * @return at least one
+     * @param directory their directory, relative to the module, such as {@code src/test/traces}
+     * @return at least one trace
      */
     public static List<GoldenTrace> in(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
@@ -54,9 +55,9 @@ public final class GoldenTrace {
     }
 
     /**
-     * What the trace is about.
+     * The name of the scenario.
      *
-     * @return the file's name without its ending
+     * @return the file name without its extension
      */
     public String name() {
         String name = file.getFileName().toString();
@@ -64,10 +65,10 @@ public final class GoldenTrace {
     }
 
     /**
-     * Carries out the steps and compares what they lead to.
+     * Executes the steps and compares their output with the file.
      *
-     * @param step carries a step out and returns what it led to; no line empty, or beginning with {@code >} or {@code #}
-     * @throws AssertionError at the first line that differs
+     * @param step executes one step and returns its output; no line may be empty or start with {@code >} or {@code #}
+     * @throws AssertionError with the first line that differs
      */
     public void verify(Function<String, List<String>> step) {
         List<String> expected = read();
@@ -81,7 +82,7 @@ public final class GoldenTrace {
             }
         }
         if (!actual.equals(expected)) {
-            if (WRITES) {
+            if (REWRITE) {
                 write(actual);
             }
             throw new AssertionError(difference(expected, actual));
@@ -96,11 +97,11 @@ public final class GoldenTrace {
         }
         return file + ":" + (first + 1) + ": expected\n  " + line(expected, first) + "\nbut was\n  "
                 + line(actual, first)
-                + (WRITES ? "\nwritten; read it" : "\nin the whole trace\n" + String.join("\n", actual));
+                + (REWRITE ? "\nthe file was rewritten; review it" : "\ncomplete trace:\n" + String.join("\n", actual));
     }
 
     private static String line(List<String> lines, int number) {
-        return number < lines.size() ? lines.get(number) : "the end";
+        return number < lines.size() ? lines.get(number) : "end of trace";
     }
 
     private List<String> read() {

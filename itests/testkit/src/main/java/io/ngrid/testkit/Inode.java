@@ -5,46 +5,46 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A file: what programs see, what is on the platter, and the changes between the two. */
+/** A file: its visible content, its durable content, and the pending changes between the two. */
 final class Inode implements Namespace.Node {
     private static final int SECTOR = 512;
 
-    /** A change that had no fsync: a write of some bytes, or, without bytes, a cut at the position. */
+    /** A change that has not been fsynced: a write, or a truncation at {@code position} if {@code bytes} is null. */
     private record Change(long position, byte @Nullable [] bytes) {}
 
-    /** Its name, for faults and messages. */
+    /** The file's current path, used to match faults and in messages. */
     String path;
 
-    private Content seen;
-    private Content durable;
+    private FileContent visible;
+    private FileContent durable;
     private List<Change> pending = new ArrayList<>();
 
     Inode(String path) {
-        this(path, new Content(), new Content());
+        this(path, new FileContent(), new FileContent());
     }
 
-    private Inode(String path, Content seen, Content durable) {
+    private Inode(String path, FileContent visible, FileContent durable) {
         this.path = path;
-        this.seen = seen;
+        this.visible = visible;
         this.durable = durable;
     }
 
-    Content seen() {
-        return seen;
+    FileContent visible() {
+        return visible;
     }
 
     void write(long position, byte[] bytes, int count) {
         if (count == 0) {
             return; // an empty write does not extend the file
         }
-        byte[] kept = count == bytes.length ? bytes : java.util.Arrays.copyOf(bytes, count);
-        seen.write(kept, 0, count, position);
-        pending.add(new Change(position, kept));
+        byte[] data = count == bytes.length ? bytes : java.util.Arrays.copyOf(bytes, count);
+        visible.write(data, 0, count, position);
+        pending.add(new Change(position, data));
     }
 
     void truncate(long size) {
-        if (size < seen.length()) {
-            seen.truncate(size);
+        if (size < visible.length()) {
+            visible.truncate(size);
             pending.add(new Change(size, null));
         }
     }
@@ -56,44 +56,44 @@ final class Inode implements Namespace.Node {
         pending = new ArrayList<>();
     }
 
-    /** As after a failed fsync: some of it reached the platter, and no later fsync will write the rest. */
+    /** Models a failed fsync: some pending changes become durable, and no later fsync writes the rest. */
     void failForce(RandomGenerator random) {
         durable = afterCrash(Loss.RANDOM, random);
         pending = new ArrayList<>();
     }
 
-    /** Changes both what is seen and what is durable, as rot does. */
-    void rot(long position, byte[] bytes) {
+    /** Overwrites both the visible and the durable content, like bit rot. */
+    void corrupt(long position, byte[] bytes) {
         force();
-        seen.write(bytes, 0, bytes.length, position);
+        visible.write(bytes, 0, bytes.length, position);
         durable.write(bytes, 0, bytes.length, position);
     }
 
     Inode copy() {
-        Inode copy = new Inode(path, seen.copy(), durable.copy());
+        Inode copy = new Inode(path, visible.copy(), durable.copy());
         copy.pending.addAll(pending);
         return copy;
     }
 
-    /** Leaves what a power cut leaves. */
+    /** Reduces the file to what survives a power cut. */
     void crash(Loss loss, RandomGenerator random) {
         durable = afterCrash(loss, random);
-        seen = durable.copy();
+        visible = durable.copy();
         pending = new ArrayList<>();
     }
 
-    private Content afterCrash(Loss loss, RandomGenerator random) {
-        Content left = durable.copy();
+    private FileContent afterCrash(Loss loss, RandomGenerator random) {
+        FileContent surviving = durable.copy();
         if (loss == Loss.ALL) {
-            return left;
+            return surviving;
         }
         for (Change change : pending) {
-            applyInPart(change, left, random);
+            applyPartially(change, surviving, random);
         }
-        return left;
+        return surviving;
     }
 
-    private static void apply(Change change, Content content) {
+    private static void apply(Change change, FileContent content) {
         byte[] bytes = change.bytes;
         if (bytes == null) {
             content.truncate(change.position);
@@ -102,8 +102,11 @@ final class Inode implements Namespace.Node {
         }
     }
 
-    /** Kept, lost, torn at some byte, or any of its sectors: the pages of one write reach the disk in any order. */
-    private static void applyInPart(Change change, Content content, RandomGenerator random) {
+    /**
+     * Keeps a change, loses it, tears it at some byte, or keeps an arbitrary subset of its sectors. The pages of one
+     * write can reach the disk in any order.
+     */
+    private static void applyPartially(Change change, FileContent content, RandomGenerator random) {
         byte[] bytes = change.bytes;
         int fate = random.nextInt(8);
         if (bytes == null) {
@@ -114,7 +117,7 @@ final class Inode implements Namespace.Node {
             content.write(bytes, 0, bytes.length, change.position);
         } else if (fate < 5) {
             if (random.nextBoolean()) {
-                content.grow(change.position + bytes.length); // the length got there, the bytes did not
+                content.grow(change.position + bytes.length); // the new length became durable, but the data did not
             }
         } else if (fate < 7) {
             content.write(bytes, 0, random.nextInt(bytes.length + 1), change.position);

@@ -1,11 +1,11 @@
 package io.ngrid.testkit;
 
-/** What a crash does to what had no fsync. */
+/** What a crash does to data that has not been fsynced. */
 public enum Loss {
-    /** Nothing is lost yet: the process died, the operating system lives on; what had no fsync still has none. */
+    /** Nothing is lost: only the process dies. The data stays in the page cache, still not fsynced. */
     NONE,
-    /** All of it is lost. */
+    /** All such data is lost. */
     ALL,
-    /** Each change is kept, lost or torn, as the seed says: a power cut. */
+    /** A power cut: each change is kept, lost or torn, as determined by the seed. */
     RANDOM
 }

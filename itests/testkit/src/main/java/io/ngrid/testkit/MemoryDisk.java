@@ -18,33 +18,33 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory, with a page cache: what had no fsync is at the mercy of {@link #crash}. Writes, lengths, names,
- * renames and deletions each count for themselves. Everything that happens by chance comes from the seed, so one thread
- * sees the same disk for the same calls.
+ * An in-memory disk with a page cache. Anything that has not been fsynced may be lost by {@link #crash}. Writes, file
+ * lengths, creations, renames and deletions are lost independently of each other. All randomness comes from the seed,
+ * so the same calls from a single thread give the same result.
  *
- * <p>After a crash this object is dead, files opened from it included: every call throws. The disk that {@code crash}
- * returned goes on, without faults. {@link #close} only gives up the lock; the disk may be opened again.
+ * <p>After a crash, every call on this object or its open files throws. Continue with the disk that {@code crash}
+ * returns, which has no planned faults. {@link #close} only releases the lock, so the disk can be opened again.
  */
 public final class MemoryDisk implements Disk {
-    /** Sees each fsync before it takes effect, on the thread that calls it; may throw to make it fail. */
+    /** Observes each fsync on the calling thread before it takes effect. */
     @FunctionalInterface
     public interface ForceHook {
         /**
          * Called before an fsync.
          *
          * @param path the file or directory
-         * @throws IOException to let the fsync fail
+         * @throws IOException to make the fsync fail
          */
         void beforeForce(String path) throws IOException;
     }
 
     /**
-     * What was done on a disk.
+     * Operation counters.
      *
-     * @param reads reads
-     * @param writes writes
-     * @param forces fsyncs of files
-     * @param directoryForces fsyncs of directories
+     * @param reads number of reads
+     * @param writes number of writes
+     * @param forces number of file fsyncs
+     * @param directoryForces number of directory fsyncs
      * @param bytesRead bytes read
      * @param bytesWritten bytes written
      */
@@ -62,12 +62,12 @@ public final class MemoryDisk implements Disk {
     private final Set<OpenFile> openFiles = new HashSet<>();
     private final Set<OpenDirectory> openDirectories = new HashSet<>();
     private boolean locked;
-    private boolean dead;
+    private boolean crashed;
 
     /**
-     * An empty disk.
+     * Creates an empty disk.
      *
-     * @param seed decides what is lost in crashes and failed fsyncs
+     * @param seed determines what is lost in crashes and failed fsyncs
      */
     public MemoryDisk(long seed) {
         this(new Random(seed), new Namespace());
@@ -79,26 +79,26 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * A power cut: each change that had no fsync is kept, lost or torn.
+     * Simulates a power cut: each change that has not been fsynced is kept, lost or torn.
      *
-     * @return the disk as it comes back
+     * @return the disk after the restart
      */
     public MemoryDisk crash() {
         return crash(Loss.RANDOM);
     }
 
     /**
-     * A crash.
+     * Simulates a crash.
      *
-     * @param loss what becomes of what had no fsync
-     * @return the disk as it comes back
+     * @param loss what happens to data that has not been fsynced
+     * @return the disk after the restart
      */
     public MemoryDisk crash(Loss loss) {
         synchronized (lock) {
-            if (dead) {
-                throw new IllegalStateException("this disk has crashed already; go on with the one that crash() gave");
+            if (crashed) {
+                throw new IllegalStateException("this disk has already crashed; use the disk that crash() returned");
             }
-            dead = true;
+            crashed = true;
             faults.held = null;
             lock.notifyAll();
             return new MemoryDisk(new Random(random.nextLong()), names.crashed(loss, random));
@@ -106,8 +106,8 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * The disk as another process would find it if this one were killed now: nothing is lost, and what had no fsync still
-     * has none. This one lives on.
+     * Copies the disk as another process would find it if this one were killed now. Nothing is lost, and nothing
+     * becomes durable. This disk stays usable.
      *
      * @return an independent disk
      */
@@ -118,7 +118,7 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * The disk as it would come back from a crash in which all is lost that had no fsync; this one lives on.
+     * Copies only the data that has been fsynced. This disk stays usable.
      *
      * @return an independent disk
      */
@@ -129,41 +129,41 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Lets the n-th write from now fail; a part of it may be written.
+     * Makes the n-th write from now fail, possibly after writing part of its data.
      *
-     * @param path which files count
-     * @param nth 1 for the next
+     * @param path selects the files
+     * @param nth 1 for the next write
      */
     public void failWrite(Predicate<String> path, int nth) {
         plan(Operation.WRITE, path, nth);
     }
 
     /**
-     * Lets the n-th fsync from now fail, of files or directories. Afterwards some of what it was for is on disk, and
-     * no later fsync brings the rest there.
+     * Makes the n-th fsync of a file or directory fail. Some of the pending data becomes durable, and no later fsync
+     * writes the rest.
      *
-     * @param path which files and directories count
-     * @param nth 1 for the next
+     * @param path selects the files and directories
+     * @param nth 1 for the next fsync
      */
     public void failForce(Predicate<String> path, int nth) {
         plan(Operation.FORCE, path, nth);
     }
 
     /**
-     * Lets the n-th read from now fail.
+     * Makes the n-th read from now fail.
      *
-     * @param path which files count
-     * @param nth 1 for the next
+     * @param path selects the files
+     * @param nth 1 for the next read
      */
     public void failRead(Predicate<String> path, int nth) {
         plan(Operation.READ, path, nth);
     }
 
     /**
-     * Lets the n-th operation from now fail, whatever it is: a read, write or fsync, as above; opening, listing, making,
-     * renaming, cutting or deleting a file, which then does not happen; or a question.
+     * Makes the n-th operation of any kind fail. Reads, writes and fsyncs fail as described above. Metadata operations
+     * (open, list, create, rename, truncate, delete and queries) fail without any effect.
      *
-     * @param nth 1 for the next
+     * @param nth 1 for the next operation
      */
     public void failOperation(int nth) {
         synchronized (lock) {
@@ -172,9 +172,9 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Whether a planned fault has not been made yet.
+     * Checks for planned faults.
      *
-     * @return true if so
+     * @return whether any has not been triggered yet
      */
     public boolean hasPlannedFaults() {
         synchronized (lock) {
@@ -182,7 +182,7 @@ public final class MemoryDisk implements Disk {
         }
     }
 
-    /** Takes back the faults planned and not yet made, the hook, held fsyncs, shortages and limits. */
+    /** Removes all planned faults, shortages, limits and the hook, and releases held fsyncs. */
     public void clearFaults() {
         synchronized (lock) {
             faults.clear();
@@ -193,15 +193,15 @@ public final class MemoryDisk implements Disk {
         }
     }
 
-    /** Makes every fsync wait until {@link #releaseForces}. */
+    /** Blocks every fsync until {@link #releaseForces}. */
     public void holdForces() {
         holdForces(path -> true);
     }
 
     /**
-     * Makes fsyncs wait, on their threads, until {@link #releaseForces}.
+     * Blocks the threads that call fsync until {@link #releaseForces}.
      *
-     * @param path which files and directories
+     * @param path selects the files and directories
      */
     public void holdForces(Predicate<String> path) {
         synchronized (lock) {
@@ -209,7 +209,7 @@ public final class MemoryDisk implements Disk {
         }
     }
 
-    /** Lets held fsyncs go on. */
+    /** Releases the held fsyncs. */
     public void releaseForces() {
         synchronized (lock) {
             faults.held = null;
@@ -218,9 +218,9 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Fsyncs that are being held.
+     * Counts the held fsyncs.
      *
-     * @return how many threads wait
+     * @return the number of blocked threads
      */
     public int heldForces() {
         synchronized (lock) {
@@ -229,7 +229,8 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Sees every fsync before it takes effect; for use with a single thread, where {@link #holdForces} would wait for ever.
+     * Sets a hook that runs before every fsync. Meant for single-threaded tests, in which {@link #holdForces} would
+     * block forever.
      *
      * @param newHook the hook, or null for none
      */
@@ -240,10 +241,10 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Bounds the disk. A write that does not fit writes the part that does, and fails. A deleted file takes space until it is
-     * closed.
+     * Limits the size of the disk. A write that does not fit writes as much as it can and then fails. A deleted file
+     * occupies space until it is closed.
      *
-     * @param bytes the bound
+     * @param bytes the capacity
      */
     public void capacity(long bytes) {
         synchronized (lock) {
@@ -259,7 +260,8 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Limits file descriptors, like {@code ulimit -n}. Opening a file, listing a directory and its fsync each need a free one.
+     * Limits file descriptors, like {@code ulimit -n}. Opening a file, listing a directory and fsyncing a directory
+     * each need a free descriptor.
      *
      * @param limit the limit, which may be below {@link #openDescriptors}; {@link Integer#MAX_VALUE} for none
      */
@@ -292,7 +294,8 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Fails consecutive operations of any kind with a shortage, except for fsyncs and closing. A part of a write may be written.
+     * Fails consecutive operations of any kind, except fsync and close, with a shortage. A failing write may write part
+     * of its data.
      *
      * @param shortage the missing resource
      * @param nth the first operation to fail, 1 for the next
@@ -318,10 +321,10 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Flips a bit, on the platter and in the cache. What was pending in that file counts as durable.
+     * Flips a bit both on disk and in the page cache. The file's pending changes become durable first.
      *
      * @param path the file
-     * @param offset the byte
+     * @param offset offset of the byte
      * @param bit 0 to 7
      */
     public void flipBit(String path, long offset, int bit) {
@@ -330,27 +333,27 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * Overwrites bytes, on the platter and in the cache. What was pending in that file counts as durable.
+     * Overwrites bytes both on disk and in the page cache. The file's pending changes become durable first.
      *
      * @param path the file
-     * @param offset where
+     * @param offset offset of the first byte
      * @param bytes the new bytes
      */
     public void overwrite(String path, long offset, byte... bytes) {
         synchronized (lock) {
-            existing(path).rot(offset, bytes);
+            existing(path).corrupt(offset, bytes);
         }
     }
 
     /**
-     * A file's bytes as programs see them.
+     * The visible content of a file.
      *
      * @param path the file
      * @return a copy
      */
     public byte[] content(String path) {
         synchronized (lock) {
-            Content content = existing(path).seen();
+            FileContent content = existing(path).visible();
             byte[] bytes = new byte[(int) content.length()];
             content.read(bytes, 0, bytes.length, 0);
             return bytes;
@@ -358,7 +361,7 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * All files.
+     * Lists all files.
      *
      * @return their paths, sorted
      */
@@ -371,7 +374,7 @@ public final class MemoryDisk implements Disk {
     }
 
     /**
-     * What was done since the disk was made.
+     * The operations since the disk was created.
      *
      * @return the counters
      */
@@ -385,8 +388,8 @@ public final class MemoryDisk implements Disk {
     public DiskFile open(String path, boolean create) throws IOException {
         synchronized (lock) {
             check(path);
-            mayFail("open", path);
-            needDescriptor(path);
+            checkFaults("open", path);
+            requireDescriptor(path);
             OpenFile opened = new OpenFile(names.open(path, create));
             openFiles.add(opened);
             return opened;
@@ -397,7 +400,7 @@ public final class MemoryDisk implements Disk {
     public boolean exists(String path) throws IOException {
         synchronized (lock) {
             check(path);
-            mayFail("exists", path);
+            checkFaults("exists", path);
             return names.find(path) != null;
         }
     }
@@ -406,9 +409,9 @@ public final class MemoryDisk implements Disk {
     public List<String> list(String directory) throws IOException {
         synchronized (lock) {
             check(directory);
-            mayFail("list", directory);
+            checkFaults("list", directory);
             if (names.find(directory) instanceof Namespace.Directory) {
-                needDescriptor(directory);
+                requireDescriptor(directory);
             }
             return names.list(directory);
         }
@@ -418,7 +421,7 @@ public final class MemoryDisk implements Disk {
     public void createDirectory(String directory) throws IOException {
         synchronized (lock) {
             check(directory);
-            mayFail("createDirectory", directory);
+            checkFaults("createDirectory", directory);
             names.createDirectory(directory);
         }
     }
@@ -428,7 +431,7 @@ public final class MemoryDisk implements Disk {
         synchronized (lock) {
             check(from);
             check(to);
-            mayFail("rename", from);
+            checkFaults("rename", from);
             names.rename(from, to);
         }
     }
@@ -437,7 +440,7 @@ public final class MemoryDisk implements Disk {
     public void delete(String path) throws IOException {
         synchronized (lock) {
             check(path);
-            mayFail("delete", path);
+            checkFaults("delete", path);
             names.delete(path);
         }
     }
@@ -453,8 +456,8 @@ public final class MemoryDisk implements Disk {
     public OpenDirectory openDirectory(String directory) throws IOException {
         synchronized (lock) {
             check(directory);
-            mayLack(directory);
-            needDescriptor(directory);
+            checkShortage(directory);
+            requireDescriptor(directory);
             Namespace.Directory entries = names.directory(directory);
             OpenDirectory opened = new OpenDirectory() {
                 @Override
@@ -480,7 +483,7 @@ public final class MemoryDisk implements Disk {
             check(directory);
             Counters c = counters;
             counters = new Counters(c.reads, c.writes, c.forces, c.directoryForces + 1, c.bytesRead, c.bytesWritten);
-            if (faults.strikes(Operation.FORCE, directory)) {
+            if (faults.shouldFail(Operation.FORCE, directory)) {
                 throw DiskFaults.failure("force", directory);
             }
             names.force(entries);
@@ -504,7 +507,7 @@ public final class MemoryDisk implements Disk {
     public long usableBytes() throws IOException {
         synchronized (lock) {
             check("");
-            mayFail("usableBytes", "");
+            checkFaults("usableBytes", "");
             return Math.max(0, faults.capacity - used());
         }
     }
@@ -513,7 +516,7 @@ public final class MemoryDisk implements Disk {
     public long totalBytes() throws IOException {
         synchronized (lock) {
             check("");
-            mayFail("totalBytes", "");
+            checkFaults("totalBytes", "");
             return faults.capacity;
         }
     }
@@ -536,22 +539,22 @@ public final class MemoryDisk implements Disk {
         }
     }
 
-    private void needDescriptor(String path) throws ShortageException {
+    private void requireDescriptor(String path) throws ShortageException {
         if (openDescriptors() >= faults.descriptors) {
             throw faults.refuse(Shortage.PROCESS_FILES, path);
         }
     }
 
-    private void mayLack(String path) throws ShortageException {
+    private void checkShortage(String path) throws ShortageException {
         Shortage missing = faults.nextShortage();
         if (missing != null) {
             throw faults.refuse(missing, path);
         }
     }
 
-    private void mayFail(String operation, String path) throws IOException {
-        mayLack(path);
-        if (faults.strikes(Operation.OTHER, path)) {
+    private void checkFaults(String operation, String path) throws IOException {
+        checkShortage(path);
+        if (faults.shouldFail(Operation.OTHER, path)) {
             throw DiskFaults.failure(operation, path);
         }
     }
@@ -568,12 +571,12 @@ public final class MemoryDisk implements Disk {
         names.forEachFile((path, file) -> files.add(file));
         openFiles.forEach(open -> files.add(open.file));
         return files.stream()
-                .mapToLong(file -> file.seen().space(faults.wholePages))
+                .mapToLong(file -> file.visible().space(faults.wholePages))
                 .sum();
     }
 
     private void check(String path) throws IOException {
-        if (dead) {
+        if (crashed) {
             throw new IOException("the disk has crashed");
         }
         if (!path.isEmpty()
@@ -582,12 +585,12 @@ public final class MemoryDisk implements Disk {
         }
     }
 
-    /** Waits while fsyncs are held. Interrupts do not end the wait: a real fsync cannot be interrupted either. */
+    /** Blocks while fsyncs are held. Ignores interrupts, because a real fsync cannot be interrupted either. */
     private void beforeForce(String path) throws IOException {
-        ForceHook seen;
+        ForceHook currentHook;
         boolean interrupted = false;
         synchronized (lock) {
-            seen = hook;
+            currentHook = hook;
             boolean holds = faults.held != null && faults.held.test(path);
             faults.waiting += holds ? 1 : 0;
             for (Predicate<String> held = faults.held; held != null && held.test(path); held = faults.held) {
@@ -602,8 +605,8 @@ public final class MemoryDisk implements Disk {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        if (seen != null) {
-            seen.beforeForce(path);
+        if (currentHook != null) {
+            currentHook.beforeForce(path);
         }
     }
 
@@ -619,8 +622,8 @@ public final class MemoryDisk implements Disk {
         public long size() throws IOException {
             synchronized (lock) {
                 checkOpen();
-                mayFail("size", file.path);
-                return file.seen().length();
+                checkFaults("size", file.path);
+                return file.visible().length();
             }
         }
 
@@ -628,12 +631,12 @@ public final class MemoryDisk implements Disk {
         public int read(ByteBuffer target, long position) throws IOException {
             synchronized (lock) {
                 checkOpen();
-                mayLack(file.path);
-                if (faults.strikes(Operation.READ, file.path)) {
+                checkShortage(file.path);
+                if (faults.shouldFail(Operation.READ, file.path)) {
                     throw DiskFaults.failure("read", file.path);
                 }
                 byte[] bytes = new byte[target.remaining()];
-                int n = file.seen().read(bytes, 0, bytes.length, position);
+                int n = file.visible().read(bytes, 0, bytes.length, position);
                 target.put(bytes, 0, n);
                 Counters c = counters;
                 counters = new Counters(
@@ -662,9 +665,10 @@ public final class MemoryDisk implements Disk {
                         c.reads, c.writes + 1, c.forces, c.directoryForces, c.bytesRead, c.bytesWritten + count);
                 int fits = faults.capacity == Long.MAX_VALUE
                         ? count
-                        : file.seen()
-                                .fitting(position, count, Math.max(0, faults.capacity - used()), faults.wholePages);
-                if (faults.strikes(Operation.WRITE, file.path)) {
+                        : file.visible()
+                                .bytesThatFit(
+                                        position, count, Math.max(0, faults.capacity - used()), faults.wholePages);
+                if (faults.shouldFail(Operation.WRITE, file.path)) {
                     file.write(position, bytes, Math.min(fits, random.nextInt(count + 1)));
                     throw DiskFaults.failure("write", file.path);
                 }
@@ -680,7 +684,7 @@ public final class MemoryDisk implements Disk {
             }
         }
 
-        /** The zeros are in the file, or it is as it was. */
+        /** Either writes all the zeros or leaves the file unchanged. */
         @Override
         public void prepare(long from, long to) throws IOException {
             long size = size();
@@ -696,7 +700,7 @@ public final class MemoryDisk implements Disk {
         public void truncate(long size) throws IOException {
             synchronized (lock) {
                 checkOpen();
-                mayFail("truncate", file.path);
+                checkFaults("truncate", file.path);
                 file.truncate(size);
             }
         }
@@ -709,7 +713,7 @@ public final class MemoryDisk implements Disk {
                 Counters c = counters;
                 counters =
                         new Counters(c.reads, c.writes, c.forces + 1, c.directoryForces, c.bytesRead, c.bytesWritten);
-                if (faults.strikes(Operation.FORCE, file.path)) {
+                if (faults.shouldFail(Operation.FORCE, file.path)) {
                     file.failForce(random);
                     throw DiskFaults.failure("force", file.path);
                 }
@@ -732,7 +736,7 @@ public final class MemoryDisk implements Disk {
         }
 
         private void checkOpen() throws IOException {
-            if (dead) {
+            if (crashed) {
                 throw new IOException(file.path + ": the disk has crashed");
             }
             if (closed) {

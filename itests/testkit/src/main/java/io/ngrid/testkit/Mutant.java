@@ -16,32 +16,33 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * A fault, planted by replacing source text of a bundle. For tests of a module two directories below the root.
+ * A deliberate bug, injected by replacing source text in a bundle. The tests that use it must be in a module two
+ * directories below the project root.
  *
- * @param number its number in docs/testing.md
- * @param name what is wrong with it
+ * @param number its number in the testing documentation
+ * @param name a description of the bug
  * @param edits the replacements
  */
 public record Mutant(String number, String name, List<Edit> edits) {
     /**
      * One replacement.
      *
-     * @param file the source file, below bundles
-     * @param was the text there, once
-     * @param is the text instead
+     * @param file the source file, relative to {@code bundles}
+     * @param original the original text, which must occur exactly once
+     * @param replacement the replacement
      */
-    public record Edit(String file, String was, String is) {}
+    public record Edit(String file, String original, String replacement) {}
 
-    /** A mutant with one edit; more may follow. */
-    public static Mutant of(String number, String name, String file, String was, String is) {
-        return new Mutant(number, name, List.of(new Edit(file, was, is)));
+    /** Creates a mutant with one edit. Use {@link #and} to add more. */
+    public static Mutant of(String number, String name, String file, String original, String replacement) {
+        return new Mutant(number, name, List.of(new Edit(file, original, replacement)));
     }
 
-    /** One edit more. */
-    public Mutant and(String file, String was, String is) {
-        List<Edit> more = new ArrayList<>(edits);
-        more.add(new Edit(file, was, is));
-        return new Mutant(number, name, more);
+    /** Returns a copy with an additional edit. */
+    public Mutant and(String file, String original, String replacement) {
+        List<Edit> extended = new ArrayList<>(edits);
+        extended.add(new Edit(file, original, replacement));
+        return new Mutant(number, name, extended);
     }
 
     /**
@@ -54,16 +55,18 @@ public record Mutant(String number, String name, List<Edit> edits) {
         for (Edit edit : edits) {
             Path file = bundles().resolve(edit.file);
             String source = sources.computeIfAbsent(file, Mutant::read);
-            int at = source.indexOf(edit.was);
-            if (at < 0 || source.indexOf(edit.was, at + 1) >= 0) {
-                throw new AssertionError("mutant " + number + ": " + edit.file + " has not once the text " + edit.was);
+            int at = source.indexOf(edit.original);
+            if (at < 0 || source.indexOf(edit.original, at + 1) >= 0) {
+                throw new AssertionError("mutant " + number + ": " + edit.file
+                        + " must contain exactly one occurrence of " + edit.original);
             }
-            sources.put(file, source.substring(0, at) + edit.is + source.substring(at + edit.was.length()));
+            sources.put(
+                    file, source.substring(0, at) + edit.replacement + source.substring(at + edit.original.length()));
         }
         return sources;
     }
 
-    /** Compiles it into a directory. */
+    /** Compiles the mutated sources into a directory. */
     public void compile(Path directory) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Map.Entry<Path, String> source : sources().entrySet()) {
@@ -73,18 +76,18 @@ public record Mutant(String number, String name, List<Edit> edits) {
             files.add(copy);
         }
         JavaCompiler compiler = Objects.requireNonNull(ToolProvider.getSystemJavaCompiler());
-        StringWriter said = new StringWriter();
+        StringWriter diagnostics = new StringWriter();
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path", ""));
         List<String> options = List.of("-proc:none", "-nowarn", "-d", directory.toString(), "-cp", classPath);
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
-            if (!compiler.getTask(said, manager, null, options, null, manager.getJavaFileObjectsFromPaths(files))
+            if (!compiler.getTask(diagnostics, manager, null, options, null, manager.getJavaFileObjectsFromPaths(files))
                     .call()) {
-                throw new AssertionError("mutant " + number + " does not compile: " + said);
+                throw new AssertionError("mutant " + number + " does not compile: " + diagnostics);
             }
         }
     }
 
-    /** A function of a class that is loaded anew, with the mutant that lies compiled in a directory. */
+    /** Instantiates a class in a new class loader that prefers the compiled mutant in a directory. */
     @SuppressWarnings("unchecked")
     public static LongFunction<String> load(Path directory, Class<? extends LongFunction<String>> type)
             throws ReflectiveOperationException {

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Loads all of NGrid anew, tests included: mutated classes where there are any, the others as they are. */
+/** Reloads all NGrid classes, including tests, and substitutes the mutated ones. */
 final class MutantLoader extends ClassLoader {
     private final Path mutated;
 

@@ -12,15 +12,16 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
 /**
- * A mutant, and a test that has to find it, of the module whose tests are running.
+ * A mutant together with the test, in the current module, that must detect it.
  *
  * @param mutant the mutant
- * @param test class, hash, method; in brackets behind it the types of its parameters, where it has any
+ * @param test a JUnit method selector: {@code class#method}, followed by the parameter types in parentheses if there
+ *     are any
  */
 public record MutationCase(Mutant mutant, String test) {
-    private static final int SHOWN = 100;
+    private static final int MAX_MESSAGE_LENGTH = 100;
 
-    /** Those whose numbers the system property {@code ngrid.mutants} lists; all if it does not. */
+    /** Selects the mutants listed in the system property {@code ngrid.mutants}, or all if it is not set. */
     public static List<MutationCase> selected(List<MutationCase> all) {
         List<String> wanted = List.of(System.getProperty("ngrid.mutants", "").split(","));
         return all.stream()
@@ -30,9 +31,9 @@ public record MutationCase(Mutant mutant, String test) {
     }
 
     /**
-     * Runs the test with the mutant, and prints what came of it.
+     * Runs the test against the mutant and prints the result.
      *
-     * @param directory where the mutant is compiled
+     * @param directory output directory for the compiled mutant
      * @return whether the test failed
      */
     public boolean isDetected(Path directory) throws IOException {
@@ -42,16 +43,16 @@ public record MutationCase(Mutant mutant, String test) {
                 "mutant %-4s %-85s %s%n",
                 mutant.number(),
                 mutant.name(),
-                failure.map(told -> "found by " + test + ": " + told).orElse("SURVIVES"));
+                failure.map(message -> "found by " + test + ": " + message).orElse("SURVIVES"));
         return failure.isPresent();
     }
 
     /**
-     * Runs a test with all of NGrid loaded anew.
+     * Runs a test in a new class loader.
      *
-     * @param mutated where a mutant lies compiled, or nothing
-     * @return how it failed, if it did
-     * @throws AssertionError if it was not run at all, or not to its end
+     * @param mutated directory with the compiled mutant; may be empty
+     * @return the failure message, if the test failed
+     * @throws AssertionError if the test was skipped or did not run to completion
      * @throws org.junit.platform.commons.JUnitException if there is no such test
      */
     public static Optional<String> failure(String test, Path mutated) {
@@ -64,9 +65,10 @@ public record MutationCase(Mutant mutant, String test) {
                         listener);
         TestExecutionSummary summary = listener.getSummary();
         long found = summary.getTestsFoundCount();
-        long ended = summary.getTestsSucceededCount() + summary.getTestsFailedCount();
-        if (ended == 0 || ended != found || summary.getContainersFailedCount() > 0) {
-            throw new AssertionError(test + ": of " + found + " tests " + ended + " were run; " + failures(summary));
+        long completed = summary.getTestsSucceededCount() + summary.getTestsFailedCount();
+        if (completed == 0 || completed != found || summary.getContainersFailedCount() > 0) {
+            throw new AssertionError(
+                    test + ": only " + completed + " of " + found + " tests were run; " + failures(summary));
         }
         return failures(summary).stream().findFirst();
     }
@@ -75,7 +77,7 @@ public record MutationCase(Mutant mutant, String test) {
         return summary.getFailures().stream()
                 .map(Failure::getException)
                 .map(failure -> failure.toString().strip().replaceAll("\\s+", " "))
-                .map(told -> told.substring(0, Math.min(SHOWN, told.length())))
+                .map(message -> message.substring(0, Math.min(MAX_MESSAGE_LENGTH, message.length())))
                 .toList();
     }
 

@@ -23,14 +23,14 @@ final class Namespace {
     sealed interface Node permits Inode, Directory {}
 
     static final class Directory implements Node {
-        private final TreeMap<String, Node> seen = new TreeMap<>();
+        private final TreeMap<String, Node> visible = new TreeMap<>();
         private final TreeMap<String, Node> durable = new TreeMap<>();
     }
 
     private record Entry(Directory directory, String name) {
         @Nullable
         Node node() {
-            return directory.seen.get(name);
+            return directory.visible.get(name);
         }
     }
 
@@ -55,7 +55,7 @@ final class Namespace {
         if (path.isEmpty()) {
             return root;
         }
-        return find(parent(path)) instanceof Directory parent ? parent.seen.get(name(path)) : null;
+        return find(parent(path)) instanceof Directory parent ? parent.visible.get(name(path)) : null;
     }
 
     Directory directory(String path) throws IOException {
@@ -84,7 +84,7 @@ final class Namespace {
     }
 
     List<String> list(String path) {
-        return find(path) instanceof Directory directory ? new ArrayList<>(directory.seen.keySet()) : List.of();
+        return find(path) instanceof Directory directory ? new ArrayList<>(directory.visible.keySet()) : List.of();
     }
 
     void forEachFile(BiConsumer<String, Inode> action) {
@@ -93,7 +93,7 @@ final class Namespace {
 
     private static void forEachFile(String path, Node node, BiConsumer<String, Inode> action) {
         if (node instanceof Directory directory) {
-            directory.seen.forEach((name, child) -> forEachFile(child(path, name), child, action));
+            directory.visible.forEach((name, child) -> forEachFile(child(path, name), child, action));
         } else {
             action.accept(path, (Inode) node);
         }
@@ -127,7 +127,7 @@ final class Namespace {
         if (replaced != null && replaced.getClass() != node.getClass()) {
             throw error(to, node instanceof Directory ? "Not a directory" : "Is a directory");
         }
-        if (replaced instanceof Directory directory && !directory.seen.isEmpty()) {
+        if (replaced instanceof Directory directory && !directory.visible.isEmpty()) {
             throw error(to, "Directory not empty");
         }
         change(new Change(target, node, source));
@@ -136,7 +136,7 @@ final class Namespace {
 
     void delete(String path) throws IOException {
         Node node = find(path);
-        if (node instanceof Directory directory && !directory.seen.isEmpty()) {
+        if (node instanceof Directory directory && !directory.visible.isEmpty()) {
             throw new DirectoryNotEmptyException(path);
         }
         try {
@@ -149,7 +149,7 @@ final class Namespace {
         }
     }
 
-    /** A move between directories is atomic, so it takes along the earlier changes of the other directory. */
+    /** A move between directories is atomic, so it also makes the earlier changes of the other directory durable. */
     void force(Directory directory) {
         Set<Directory> affected = new HashSet<>(Set.of(directory));
         Deque<Change> forced = new ArrayDeque<>();
@@ -165,7 +165,7 @@ final class Namespace {
         forced.forEach(Namespace::makeDurable);
     }
 
-    /** The same names after a crash. If nothing is lost, what had no fsync still has none. */
+    /** The directory tree after a crash. With {@link Loss#NONE}, pending changes stay pending. */
     Namespace crashed(Loss loss, RandomGenerator random) {
         Namespace copy = new Copy().of(this);
         if (loss != Loss.NONE) {
@@ -182,7 +182,7 @@ final class Namespace {
 
     /** Makes the durable entries visible. A file may keep two names; a directory keeps its first. */
     private static void revert(String path, Directory directory, Set<Node> visited, Loss loss, RandomGenerator random) {
-        directory.seen.clear();
+        directory.visible.clear();
         directory.durable.forEach((name, node) -> {
             boolean first = visited.add(node);
             if (first && node instanceof Inode file) {
@@ -192,10 +192,10 @@ final class Namespace {
                 revert(child(path, name), (Directory) node, visited, loss, random);
             }
             if (first || node instanceof Inode) {
-                directory.seen.put(name, node);
+                directory.visible.put(name, node);
             }
         });
-        directory.durable.keySet().retainAll(directory.seen.keySet());
+        directory.durable.keySet().retainAll(directory.visible.keySet());
     }
 
     /** A deep copy that preserves which entries share a node. */
@@ -225,7 +225,7 @@ final class Namespace {
             Node copy = node instanceof Inode file ? file.copy() : new Directory();
             copies.put(node, copy);
             if (node instanceof Directory from && copy instanceof Directory to) {
-                from.seen.forEach((name, child) -> to.seen.put(name, of(child)));
+                from.visible.forEach((name, child) -> to.visible.put(name, of(child)));
                 from.durable.forEach((name, child) -> to.durable.put(name, of(child)));
             }
             return copy;
@@ -234,13 +234,13 @@ final class Namespace {
 
     private void change(Change change) {
         if (change.from != null) {
-            change.from.directory.seen.remove(change.from.name);
+            change.from.directory.visible.remove(change.from.name);
         }
-        change.entry.directory.seen.compute(change.entry.name, (name, old) -> change.node);
+        change.entry.directory.visible.compute(change.entry.name, (name, old) -> change.node);
         pending.add(change);
     }
 
-    /** A directory stays until the deletions in it are durable, so code that omits their fsync is found. */
+    /** A directory survives until the deletions in it are durable, which exposes code that omits their fsync. */
     private static void makeDurable(Change change) {
         if (change.from != null) {
             change.from.directory.durable.remove(change.from.name);

@@ -8,8 +8,8 @@ import java.net.ServerSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ports that stay free while their listener is down. They are below the ranges of outgoing connections and of the demo. Each JVM
- * reserves a block of them by listening on the first one, so tests in parallel JVMs never get the same port.
+ * Allocates ports that stay free while their listener is down. They are below the ephemeral range and the demo's ports.
+ * Each JVM reserves a block by listening on its first port, so tests in parallel JVMs never get the same port.
  */
 public final class Ports {
     private static final int FROM = 9_000;

@@ -10,7 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** One connection through a {@link FaultProxy}: for each direction a thread that reads and one that writes. */
+/** One connection through a {@link FaultProxy}, with a reader thread and a writer thread for each direction. */
 final class ProxiedConnection {
     private static final int CHUNK_BYTES = 16 << 10;
     private static final int CHUNKS = 16;
@@ -30,7 +30,7 @@ final class ProxiedConnection {
 
     private record Chunk(byte[] bytes, long dueNanos) {}
 
-    /** A thread's work, which ends with its sockets. */
+    /** The body of a thread. It ends when its sockets close. */
     interface Work {
         void run() throws IOException, InterruptedException;
     }
@@ -41,7 +41,7 @@ final class ProxiedConnection {
                     try {
                         work.run();
                     } catch (IOException | InterruptedException e) {
-                        // The sockets are closed: that is how these threads end.
+                        // Expected: closing the sockets is how these threads are stopped.
                     }
                 },
                 "fault-proxy-" + name);
@@ -52,7 +52,7 @@ final class ProxiedConnection {
     void start() {
         start("connect", () -> {
             try {
-                proxy.awaitPassage(Direction.FORTH, System.nanoTime(), this);
+                proxy.awaitDelivery(Direction.FORTH, System.nanoTime(), this);
                 target.connect(to);
                 client.setTcpNoDelay(true);
                 target.setTcpNoDelay(true);
@@ -78,21 +78,22 @@ final class ProxiedConnection {
         start("write", () -> {
             try {
                 Chunk chunk = take(chunks);
-                long free = System.nanoTime();
+                long nextSendNanos = System.nanoTime();
                 while (chunk.bytes().length > 0) {
-                    free = Math.max(free, chunk.dueNanos()) + proxy.passageNanos(chunk.bytes().length);
-                    proxy.awaitPassage(direction, free, this);
+                    nextSendNanos =
+                            Math.max(nextSendNanos, chunk.dueNanos()) + proxy.transmitNanos(chunk.bytes().length);
+                    proxy.awaitDelivery(direction, nextSendNanos, this);
                     into.getOutputStream().write(chunk.bytes());
                     chunk = take(chunks);
                 }
-                proxy.awaitPassage(direction, chunk.dueNanos(), this); // the end of the stream travels like bytes
+                proxy.awaitDelivery(direction, chunk.dueNanos(), this); // end of stream is delayed like data
             } finally {
                 close();
             }
         });
     }
 
-    /** Waits for room, but not beyond the connection's end. */
+    /** Blocks until the queue has space or the connection is closed. */
     private void put(BlockingQueue<Chunk> chunks, Chunk chunk) throws InterruptedException, IOException {
         while (!chunks.offer(chunk, POLL_MILLIS, TimeUnit.MILLISECONDS)) {
             if (isClosed()) {
@@ -136,7 +137,7 @@ final class ProxiedConnection {
         try {
             socket.close();
         } catch (IOException e) {
-            // Closed is closed.
+            // Nothing more can be done with this socket.
         }
     }
 }

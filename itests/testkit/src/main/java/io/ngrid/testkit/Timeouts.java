@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /** Timeouts that do not expire on a slow or busy machine. */
 public final class Timeouts {
-    /** Bounds a wait for something that has to happen, so that a test that hangs fails. */
+    /** Upper bound for waiting on something that must happen, so that a hung test fails. */
     public static final Duration HANG = Duration.ofMinutes(2);
 
     /** Longer than a scheduling delay, and short enough that an election that needs it ends within {@link #HANG}. */
@@ -16,7 +16,7 @@ public final class Timeouts {
 
     private Timeouts() {}
 
-    /** Settings for a node whose calls do not time out, and whose leader does not change, because a thread runs late. */
+    /** Settings under which a delayed thread causes neither a call timeout nor a leader change. */
     public static NGridConfig.Builder config() {
         return NGridConfig.builder().electionTimeout(ELECTION).operationTimeout(HANG);
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** A bundle with two {@link DrainProbe}s: one is a worker service, the other opens its own consumer on an injected queue. */
 public final class WorkerBundle {
-    /** Its symbolic name. */
+    /** The symbolic name of the bundle. */
     public static final String NAME = "drain-probe";
 
     /** The queues of the two workers. */
@@ -45,10 +45,10 @@ public final class WorkerBundle {
     private WorkerBundle() {}
 
     /**
-     * Makes the jar.
+     * Builds the bundle.
      *
      * @param journal the file to which the workers append
-     * @return its bytes
+     * @return the bytes of the jar
      */
     public static byte[] jar(Path journal) throws IOException {
         return ComponentJar.of(

@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Threads that do the same work, as of a command that may run for hours. */
+/** Runs a task on several threads and reports progress, for commands that may run for hours. */
 public final class Workers {
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private Workers() {}
 
     /**
-     * Returns when all have ended. Until then it prints every ten seconds how far they are.
+     * Starts the threads and waits for all of them, printing the progress every ten seconds.
      *
-     * @param name name of the threads, and of what is printed
-     * @param count how many
-     * @param work what each of them does
-     * @param figures how far they are
+     * @param name prefix of the thread names and of the progress lines
+     * @param count number of threads
+     * @param work the task that each thread runs
+     * @param progress supplies the progress text
      * @throws InterruptedException if the calling thread is interrupted
      */
-    public static void run(String name, int count, Runnable work, Supplier<String> figures)
+    public static void run(String name, int count, Runnable work, Supplier<String> progress)
             throws InterruptedException {
         List<Thread> workers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -28,13 +28,13 @@ public final class Workers {
             worker.start();
             workers.add(worker);
         }
-        long shown = System.nanoTime();
+        long lastReport = System.nanoTime();
         for (Thread worker : workers) {
             while (worker.isAlive()) {
                 worker.join(1_000);
-                if (System.nanoTime() - shown > PROGRESS_NANOS) {
-                    shown = System.nanoTime();
-                    System.out.println(name + ": " + figures.get());
+                if (System.nanoTime() - lastReport > PROGRESS_NANOS) {
+                    lastReport = System.nanoTime();
+                    System.out.println(name + ": " + progress.get());
                 }
             }
         }

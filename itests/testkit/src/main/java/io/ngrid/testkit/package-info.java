@@ -1,4 +1,4 @@
-/** In-memory twins of the seams, and what else several tests share. */
+/** Shared test support: an in-memory disk, a fault-injecting proxy, golden traces and mutation testing. */
 @NullMarked
 package io.ngrid.testkit;
 

@@ -36,7 +36,7 @@ class FaultProxyTest {
     }
 
     @Test
-    void forwardsBothWaysAndPassesTheEndOn() throws Exception {
+    void forwardsDataAndEndOfStream() throws Exception {
         try (Socket client = connect();
                 Socket target = server.accept()) {
             client.getOutputStream().write(7);
@@ -49,7 +49,7 @@ class FaultProxyTest {
     }
 
     @Test
-    void aBlackHoleInOneDirectionDeliversWhenHealed() throws Exception {
+    void oneWayBlackHoleDeliversAfterHealing() throws Exception {
         try (Socket client = connect();
                 Socket target = server.accept()) {
             proxy.blackHole(FaultProxy.Direction.FORTH);
@@ -65,7 +65,7 @@ class FaultProxyTest {
     }
 
     @Test
-    void aCutEndsConnectionsAndHealingAllowsNewOnes() throws Exception {
+    void cutClosesConnectionsUntilHealed() throws Exception {
         try (Socket client = connect();
                 Socket target = server.accept()) {
             proxy.cut();
@@ -85,7 +85,7 @@ class FaultProxyTest {
     }
 
     @Test
-    void aDelayDelays() throws Exception {
+    void delayAddsLatency() throws Exception {
         proxy.delay(Duration.ofMillis(200));
         try (Socket client = connect();
                 Socket target = server.accept()) {

@@ -39,7 +39,7 @@ class MemoryDiskTest {
     }
 
     @Test
-    void aForcedFileWithoutItsDirectoryEntryIsLost() throws IOException {
+    void losesForcedFileWithoutDurableDirectoryEntry() throws IOException {
         DiskFile file = disk.open("a", true);
         write(file, 0, "hello");
         file.force();
@@ -64,7 +64,7 @@ class MemoryDiskTest {
     }
 
     @Test
-    void aKilledProcessLosesNothingButAPowerCutAfterItDoes() throws IOException {
+    void killLosesNothingUntilLaterPowerCut() throws IOException {
         DiskFile a = durable("a", "hello");
         write(a, 0, "HE");
         disk.open("b", true);
@@ -86,18 +86,18 @@ class MemoryDiskTest {
         disk.forceDirectory("x/y");
         disk.forceDirectory("");
         assertThat(disk.copy().files()).containsExactly("x/y/a");
-        assertThat(disk.crash(Loss.ALL).files()).isEmpty(); // the entry of y in x had no fsync
+        assertThat(disk.crash(Loss.ALL).files()).isEmpty(); // the entry for y in x was not fsynced
     }
 
     @Test
-    void aRandomCrashTearsAWriteAtEveryByteAndIsTheSameForTheSameSeed() throws IOException {
-        Set<String> seen = new HashSet<>();
+    void randomCrashTearsWritesAtAnyByteDeterministically() throws IOException {
+        Set<String> outcomes = new HashSet<>();
         for (int seed = 0; seed < 300; seed++) {
             String one = crashed(seed);
             assertThat(crashed(seed)).isEqualTo(one);
-            seen.add(one);
+            outcomes.add(one);
         }
-        assertThat(seen).contains("....", "a...", "ab..", "abc.", "abcd");
+        assertThat(outcomes).contains("....", "a...", "ab..", "abc.", "abcd");
     }
 
     private static String crashed(int seed) throws IOException {
@@ -111,7 +111,7 @@ class MemoryDiskTest {
     }
 
     @Test
-    void aDeadDiskRefusesEverything() throws IOException {
+    void crashedDiskRejectsAllOperations() throws IOException {
         DiskFile file = durable("a", "x");
         disk.crash();
         assertThatThrownBy(() -> file.force()).isInstanceOf(IOException.class);
@@ -119,8 +119,8 @@ class MemoryDiskTest {
     }
 
     @Test
-    void aFailedForceIsNotMadeGoodByALaterOne() throws IOException {
-        Set<String> seen = new HashSet<>();
+    void laterForceDoesNotRepairFailedForce() throws IOException {
+        Set<String> outcomes = new HashSet<>();
         for (int seed = 0; seed < 100; seed++) {
             MemoryDisk one = new MemoryDisk(seed);
             DiskFile file = one.open("a", true);
@@ -130,9 +130,9 @@ class MemoryDiskTest {
             assertThatThrownBy(file::force).isInstanceOf(IOException.class);
             file.force();
             assertThat(text(one, "a")).isEqualTo("x");
-            seen.add(text(one.crash(Loss.ALL), "a"));
+            outcomes.add(text(one.crash(Loss.ALL), "a"));
         }
-        assertThat(seen).contains("", "x");
+        assertThat(outcomes).contains("", "x");
     }
 
     @Test
@@ -145,7 +145,7 @@ class MemoryDiskTest {
     }
 
     @Test
-    void aFullDiskRefusesGrowthOnly() throws IOException {
+    void fullDiskRejectsOnlyGrowth() throws IOException {
         DiskFile file = durable("a", "12345678");
         disk.capacity(10);
         assertThat(disk.usableBytes()).isEqualTo(2);
@@ -154,7 +154,7 @@ class MemoryDiskTest {
     }
 
     @Test
-    void aWriteToAFullDiskLeavesThePartThatFits() throws IOException {
+    void writeToFullDiskKeepsThePartThatFits() throws IOException {
         DiskFile file = durable("a", "1234");
         disk.capacity(6);
         assertThatThrownBy(() -> write(file, 2, "abcdef")).hasMessageContaining("No space left");
@@ -162,7 +162,7 @@ class MemoryDiskTest {
     }
 
     @Test
-    void aDeletedFileTakesSpaceUntilItIsClosed() throws IOException {
+    void deletedFileOccupiesSpaceUntilClosed() throws IOException {
         DiskFile file = durable("a", "1234");
         disk.delete("a");
         assertThat(disk.usedBytes()).isEqualTo(4);
@@ -171,8 +171,8 @@ class MemoryDiskTest {
     }
 
     @Test
-    void aMovedDirectoryHasExactlyOneOfItsNamesAfterACrash() throws IOException {
-        Set<String> seen = new HashSet<>();
+    void movedDirectoryHasExactlyOneNameAfterCrash() throws IOException {
+        Set<String> outcomes = new HashSet<>();
         for (int seed = 0; seed < 20; seed++) {
             MemoryDisk one = new MemoryDisk(seed * 1_000_003L);
             one.createDirectory("x");
@@ -182,11 +182,11 @@ class MemoryDiskTest {
             one.forceDirectory("");
             one.rename("x", "y/z");
             MemoryDisk killed = one.copy();
-            seen.add(one.crash().files().toString());
+            outcomes.add(one.crash().files().toString());
             killed.forceDirectory("y");
             assertThat(killed.crash().files()).containsExactly("y/z/a");
         }
-        assertThat(seen).containsExactlyInAnyOrder("[x/a]", "[y/z/a]");
+        assertThat(outcomes).containsExactlyInAnyOrder("[x/a]", "[y/z/a]");
     }
 
     @Test
@@ -210,7 +210,7 @@ class MemoryDiskTest {
     }
 
     @Test
-    void aFlippedBitIsSeenAndDurable() throws IOException {
+    void flippedBitIsVisibleAndDurable() throws IOException {
         durable("a", "a");
         disk.flipBit("a", 0, 1);
         assertThat(text(disk, "a")).isEqualTo("c");
@@ -218,7 +218,7 @@ class MemoryDiskTest {
     }
 
     @Test
-    void theLockIsExclusiveUntilClosed() throws IOException {
+    void lockIsExclusiveUntilClosed() throws IOException {
         assertThat(disk.lock("lock")).isTrue();
         assertThat(disk.lock("lock")).isFalse();
         disk.close();
@@ -226,7 +226,7 @@ class MemoryDiskTest {
     }
 
     @Test
-    void missingFilesAndBadPathsAreRefused() {
+    void rejectsMissingFilesAndInvalidPaths() {
         assertThatThrownBy(() -> disk.open("a", false)).isInstanceOf(NoSuchFileException.class);
         assertThatThrownBy(() -> disk.open("../a", true)).hasMessageContaining("not allowed");
         assertThatThrownBy(() -> disk.open("x/a", true)).isInstanceOf(NoSuchFileException.class);

@@ -3,43 +3,43 @@ package io.ngrid.simulation.check;
 import java.util.List;
 
 /**
- * One call of a client: what it asked, what it was told, and when. Values are numbers from 1, each given to one write only;
- * 0 is no value.
+ * One client call, with its operation, outcome and timing. Values are positive numbers, each used by only one write; 0
+ * means no value.
  *
- * @param number order of the calls' invocations over all clients, from 1
- * @param session one start of one node; its writes take effect in the order of their invocations [S1], those that
- *     wait excepted ({@link Poll#waits}, {@link Offer#waits}): they do in the order of their proposals
- * @param operation what was asked
- * @param invokedNanos when it was invoked, in virtual time
- * @param returnedNanos when it returned; {@link Long#MAX_VALUE} if it never did
- * @param outcome what it was told
+ * @param number position in the invocation order of all clients, from 1
+ * @param session one incarnation of one node. Its writes take effect in invocation order [S1], except blocking ones
+ *     ({@link Poll#waits}, {@link Offer#waits}), which take effect in proposal order.
+ * @param operation the request
+ * @param invokedNanos virtual time of the invocation
+ * @param returnedNanos virtual time of the return, or {@link #NEVER}
+ * @param outcome the result
  */
 public record Call(
         long number, String session, Operation operation, long invokedNanos, long returnedNanos, Outcome outcome) {
-    /** Never returned, because the node died. */
+    /** The return time of a call whose node crashed first. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** What was asked. */
+    /** A request. */
     public sealed interface Operation {
         /**
-         * Name of the queue or map.
+         * The target of the operation.
          *
-         * @return the name
+         * @return the name of the queue or map
          */
         String name();
 
         /**
-         * Whether it changes anything; otherwise it only looks.
+         * Distinguishes writes from reads.
          *
-         * @return whether it does
+         * @return whether the operation may change state
          */
         default boolean writes() {
             return true;
         }
     }
 
-    /** It only looks. */
-    public sealed interface Look extends Operation {
+    /** A read-only operation. */
+    public sealed interface ReadOperation extends Operation {
         @Override
         default boolean writes() {
             return false;
@@ -47,188 +47,188 @@ public record Call(
     }
 
     /**
-     * All values or none: {@link Flag}.
+     * Adds all values or none. Returns a {@link Flag}.
      *
      * @param name name of the queue
-     * @param values what is offered
-     * @param waits whether it waits for room
+     * @param values the values to add
+     * @param waits whether it blocks until there is capacity
      */
     public record Offer(String name, List<Long> values, boolean waits) implements Operation {}
 
     /**
-     * {@link Values}, empty if the queue was.
+     * Removes elements from the head. Returns {@link Values}, which are empty if the queue was.
      *
      * @param name name of the queue
-     * @param max how many at most
-     * @param waits whether it waits for an element
+     * @param max maximum number of elements
+     * @param waits whether it blocks until there is an element
      */
     public record Poll(String name, int max, boolean waits) implements Operation {}
 
     /**
-     * {@link Values}: the head, or none.
+     * Returns {@link Values} with the head, or with nothing.
      *
      * @param name name of the queue
      */
-    public record Peek(String name) implements Look {}
+    public record Peek(String name) implements ReadOperation {}
 
     /**
-     * {@link Count}.
+     * Returns the {@link Count} of elements.
      *
      * @param name name of the queue
      */
-    public record Size(String name) implements Look {}
+    public record Size(String name) implements ReadOperation {}
 
     /**
-     * {@link Values}: elements in their order.
+     * Returns {@link Values} in queue order.
      *
      * @param name name of the queue
-     * @param after the first one follows this one; it is the head if this is 0 or not in the queue any more
-     * @param max how many at most
+     * @param after the value to start after; starts at the head if this is 0 or no longer in the queue
+     * @param max maximum number of elements
      */
-    public record Browse(String name, long after, int max) implements Look {}
+    public record Browse(String name, long after, int max) implements ReadOperation {}
 
     /**
-     * All elements go: {@link Done}.
+     * Removes all elements. Returns {@link Done}.
      *
      * @param name name of the queue
      */
     public record Clear(String name) implements Operation {}
 
     /**
-     * {@link Previous}.
+     * Sets a key. Returns {@link Previous}.
      *
      * @param name name of the map
      * @param key the key
      * @param value the new value
-     * @param condition when it takes effect
-     * @param version for {@link Condition#VERSION}: the version that the present value must have
+     * @param condition the precondition
+     * @param version the expected version, for {@link Condition#VERSION}
      */
     public record Put(String name, String key, long value, Condition condition, long version) implements Operation {}
 
     /**
-     * {@link Previous}.
+     * Removes a key. Returns {@link Previous}.
      *
      * @param name name of the map
      * @param key the key
-     * @param version version that the present value must have, or -1 for any
+     * @param version the expected version, or -1 for any
      */
     public record Remove(String name, String key, long version) implements Operation {}
 
     /**
-     * {@link Value}.
+     * Returns the {@link Value} of a key.
      *
      * @param name name of the map
      * @param key the key
      */
-    public record Get(String name, String key) implements Look {}
+    public record Get(String name, String key) implements ReadOperation {}
 
     /**
-     * All at once: {@link Done}.
+     * Sets several keys atomically. Returns {@link Done}.
      *
      * @param name name of the map
-     * @param keys the keys, each once
+     * @param keys distinct keys
      * @param values their new values
      */
     public record PutAll(String name, List<String> keys, List<Long> values) implements Operation {}
 
     /**
-     * All keys go: {@link Done}.
+     * Removes all keys. Returns {@link Done}.
      *
      * @param name name of the map
      */
     public record ClearMap(String name) implements Operation {}
 
     /**
-     * Keys in their order: {@link Entries}.
+     * Returns {@link Entries} in key order.
      *
      * @param name name of the map
-     * @param after the first one follows this one; may be empty
-     * @param max how many at most
+     * @param after the key to start after; may be empty
+     * @param max maximum number of entries
      */
-    public record Page(String name, String after, int max) implements Look {}
+    public record Page(String name, String after, int max) implements ReadOperation {}
 
     /**
-     * {@link Count} of the keys.
+     * Returns the {@link Count} of keys.
      *
      * @param name name of the map
      */
-    public record MapSize(String name) implements Look {}
+    public record MapSize(String name) implements ReadOperation {}
 
-    /** When a put takes effect. */
+    /** The precondition of a put. */
     public enum Condition {
-        /** Always. */
+        /** No precondition. */
         ALWAYS,
-        /** If the key is absent. */
+        /** The key is absent. */
         ABSENT,
-        /** If the key is present. */
+        /** The key is present. */
         PRESENT,
-        /** If the present value has the version. */
+        /** The current value has the expected version. */
         VERSION
     }
 
-    /** What the client was told. */
+    /** The result that the client observed. */
     public sealed interface Outcome {}
 
     /**
-     * Done or not (full).
+     * The result of an offer.
      *
-     * @param done whether it was
+     * @param done false if the queue was full
      */
     public record Flag(boolean done) implements Outcome {}
 
-    /** Done. */
+    /** Success without a value. */
     public record Done() implements Outcome {}
 
     /**
-     * Elements.
+     * Queue elements.
      *
-     * @param values their values in order
+     * @param values their values, in order
      */
     public record Values(List<Long> values) implements Outcome {}
 
     /**
-     * A number.
+     * A size.
      *
-     * @param count the number
+     * @param count the number of elements or keys
      */
     public record Count(long count) implements Outcome {}
 
     /**
-     * A put or removal, and what was there before.
+     * The result of a put or remove.
      *
-     * @param done whether the condition held; for a removal, whether a value was removed
-     * @param value the value before, 0 if absent
-     * @param version its version, 0 if absent
+     * @param done whether the condition held; for a remove, whether a value was removed
+     * @param value the previous value, or 0 if absent
+     * @param version its version, or 0 if absent
      */
     public record Previous(boolean done, long value, long version) implements Outcome {}
 
     /**
-     * A value.
+     * The result of a get.
      *
-     * @param value the value, 0 if absent
-     * @param version its version, 0 if absent
+     * @param value the value, or 0 if absent
+     * @param version its version, or 0 if absent
      */
     public record Value(long value, long version) implements Outcome {}
 
     /**
-     * Keys with their values.
+     * A page of a map.
      *
-     * @param entries them, in their order
+     * @param entries the entries, in key order
      */
     public record Entries(List<Entry> entries) implements Outcome {}
 
     /**
-     * A key and its value.
+     * A map entry.
      *
      * @param key the key
      * @param value its value
-     * @param version the value's version
+     * @param version the version of the value
      */
     public record Entry(String key, long value, long version) {}
 
-    /** Definitely without effect: refused, withdrawn in time, or no such queue or map. */
+    /** The call certainly had no effect: it was rejected or withdrawn in time, or its queue or map did not exist. */
     public record NotExecuted() implements Outcome {}
 
-    /** It may have taken effect, once, at any time after its invocation, or not at all. */
+    /** The call may have taken effect once, at any time after its invocation, or not at all. */
     public record Unknown() implements Outcome {}
 }

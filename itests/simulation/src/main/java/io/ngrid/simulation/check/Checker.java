@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether queues and maps may behave as a history shows: queues first in, first out ({@link QueueRules}), each key of a map
- * linearizable and calls of several keys at once ({@link MapRules}), each session's writes in their order over all of them ({@link Spans}).
+ * Checks a history for consistency. Queues must be FIFO ({@link QueueChecker}), each map key must be linearizable and
+ * multi-key calls atomic ({@link MapChecker}), and each session's writes must take effect in order across all queues and
+ * maps ({@link IntervalAnalysis}).
  */
 public final class Checker {
     private final History history;
@@ -19,8 +20,8 @@ public final class Checker {
      * Checks a history.
      *
      * @param history the history
-     * @return what is wrong with it
-     * @throws IllegalArgumentException if a value was to be written twice: then nothing can be told
+     * @return the anomalies found
+     * @throws IllegalArgumentException if two writes use the same value, which makes the history impossible to check
      */
     public static List<Finding> check(History history) {
         Checker checker = new Checker(history);
@@ -29,16 +30,16 @@ public final class Checker {
     }
 
     private void run() {
-        Spans spans = new Spans(history);
-        findings.addAll(spans.narrow());
+        IntervalAnalysis intervals = new IntervalAnalysis(history);
+        findings.addAll(intervals.narrow());
         if (!findings.isEmpty()) {
             return;
         }
         for (History.Queue queue : history.queues()) {
-            findings.addAll(new QueueRules(queue, spans.of(queue.name())).check());
+            findings.addAll(new QueueChecker(queue, intervals.of(queue.name())).check());
         }
         for (String map : history.maps()) {
-            findings.addAll(new MapRules(map, spans.of(map)).check());
+            findings.addAll(new MapChecker(map, intervals.of(map)).check());
         }
     }
 }

@@ -1,40 +1,40 @@
 package io.ngrid.simulation.check;
 
 /**
- * Something that no queue or map may show.
+ * An anomaly that no correct queue or map can produce.
  *
- * @param kind what it is
- * @param object name of the queue or map, with the key
- * @param text the calls that show it
+ * @param kind the kind of anomaly
+ * @param object name of the queue, or of the map and key
+ * @param text the calls that demonstrate it
  */
 public record Finding(Kind kind, String object, String text) {
-    /** Kinds of findings. */
+    /** The kinds of anomaly. */
     public enum Kind {
-        /** Acknowledged, and never seen again. */
+        /** An acknowledged write was never observed again. */
         LOST,
-        /** Delivered twice. */
+        /** An element was delivered twice. */
         DOUBLED,
-        /** Seen without being written, before it was, or although the writer was told that it was not. */
+        /** A value was observed although it was never written, not yet written, or its write was reported as failed. */
         INVENTED,
-        /** First in, but not first out. */
+        /** FIFO order was violated. */
         OUT_OF_ORDER,
-        /** Answered as empty while something was in it all the time. */
+        /** A queue was reported empty although it held an element throughout the call. */
         WRONGLY_EMPTY,
-        /** A size, or an offer that fitted or did not, though the queue never was that long. */
+        /** A size, or the success or failure of an offer, implies a length that the queue never had. */
         WRONG_SIZE,
-        /** A value that had been replaced or taken. */
+        /** A value was observed after it had been replaced or taken. */
         STALE_READ,
         /** Two updates replaced the same value. */
         LOST_UPDATE,
-        /** A part of what was written together, without the rest. */
+        /** Only part of an atomic write was observed. */
         TORN,
-        /** A value with two versions, or two values with one. */
+        /** One value has two versions, or two values have the same version. */
         VERSION,
-        /** Writes of a session in another order, or a read of one without its writes. */
+        /** A session's writes were reordered, or its read missed its own earlier writes. */
         SESSION_ORDER,
-        /** None of the kinds above, but no order of the calls explains what they were told. */
+        /** No ordering of the calls explains their results, and no more specific kind applies. */
         NOT_LINEARIZABLE,
-        /** The search for an order gave up. */
+        /** The search for an ordering reached its limit. */
         UNDECIDED
     }
 

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** All calls of one run, in the order of their invocations, and how its queues were set up. */
+/** All calls of one run in invocation order, and the settings of its queues. */
 public final class History {
     /**
-     * A queue of the run.
+     * The settings of a queue.
      *
      * @param name its name
      * @param capacity its capacity
-     * @param dropsOldest whether an offer to a full queue drops the oldest elements; otherwise it is refused
+     * @param dropsOldest whether an offer to the full queue drops the oldest elements instead of being rejected
      */
     public record Queue(String name, long capacity, boolean dropsOldest) {}
 
@@ -29,16 +29,16 @@ public final class History {
         maps.add(name);
     }
 
-    /** Adds a call; calls are numbered from 1 without gaps. */
+    /** Adds a call. Calls must be numbered from 1 without gaps. */
     public void add(Call call) {
         if (call.number() != calls.size() + 1) {
-            throw new IllegalArgumentException("call " + call.number() + " behind " + calls.size());
+            throw new IllegalArgumentException("call " + call.number() + " does not follow " + calls.size());
         }
         calls.add(call);
     }
 
-    /** A call came to an end; replaces what {@link #add(Call)} said of it. */
-    public void ended(long number, long returnedNanos, Call.Outcome outcome) {
+    /** Records the outcome of a call that was passed to {@link #add(Call)}. */
+    public void complete(long number, long returnedNanos, Call.Outcome outcome) {
         Call call = calls.get((int) number - 1);
         calls.set(
                 (int) number - 1,
@@ -55,7 +55,7 @@ public final class History {
         return Collections.unmodifiableList(maps);
     }
 
-    /** The calls, in the order of their invocations. */
+    /** The calls in invocation order. */
     public List<Call> calls() {
         return Collections.unmodifiableList(calls);
     }

@@ -1,4 +1,4 @@
-/** What clients saw of a cluster, and whether queues and maps may behave like that. */
+/** Client histories, and the checkers that decide whether correct queues and maps could have produced them. */
 @NullMarked
 package io.ngrid.simulation.check;
 

@@ -9,7 +9,6 @@ import io.ngrid.simulation.check.Call.Entries;
 import io.ngrid.simulation.check.Call.Entry;
 import io.ngrid.simulation.check.Call.Flag;
 import io.ngrid.simulation.check.Call.Get;
-import io.ngrid.simulation.check.Call.Look;
 import io.ngrid.simulation.check.Call.MapSize;
 import io.ngrid.simulation.check.Call.NotExecuted;
 import io.ngrid.simulation.check.Call.Offer;
@@ -20,6 +19,7 @@ import io.ngrid.simulation.check.Call.Poll;
 import io.ngrid.simulation.check.Call.Previous;
 import io.ngrid.simulation.check.Call.Put;
 import io.ngrid.simulation.check.Call.PutAll;
+import io.ngrid.simulation.check.Call.ReadOperation;
 import io.ngrid.simulation.check.Call.Remove;
 import io.ngrid.simulation.check.Call.Unknown;
 import io.ngrid.simulation.check.Call.Value;
@@ -33,12 +33,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Tries every order of a few calls, over all queues and maps at once, by the definition and nothing else. */
+/**
+ * A reference checker that applies the definition directly: it tries every ordering of a few calls, across all queues
+ * and maps.
+ */
 final class BruteForce {
-    /** What all queues and maps hold. */
+    /** The contents of all queues and maps. */
     private record State(Map<String, List<Long>> queues, Map<String, Long> values, Map<String, Long> lastVersions) {}
 
-    /** What a call does and is told. */
+    /** The state after a call, and the call's result. */
     private record Step(State after, Outcome outcome) {}
 
     private final List<Call> calls;
@@ -53,7 +56,7 @@ final class BruteForce {
 
     static boolean accepts(History history) {
         BruteForce search = new BruteForce(history);
-        return search.versionsAgree() && search.from(new State(Map.of(), Map.of(), Map.of()), 0);
+        return search.versionsAgree() && search.searchFrom(new State(Map.of(), Map.of(), Map.of()), 0);
     }
 
     private boolean versionsAgree() {
@@ -88,7 +91,7 @@ final class BruteForce {
         return other == null || other == version;
     }
 
-    private boolean from(State state, long done) {
+    private boolean searchFrom(State state, long done) {
         boolean complete = true;
         for (int i = 0; i < calls.size(); i++) {
             complete &= (done & 1L << i) != 0 || !isCertain(calls.get(i));
@@ -105,7 +108,7 @@ final class BruteForce {
                 Step step = call.outcome() instanceof NotExecuted ? null : step(state, call);
                 boolean fits = step != null
                         && (call.outcome() instanceof Unknown || call.outcome().equals(step.outcome));
-                if (step != null && fits && from(step.after, done | 1L << i)) {
+                if (step != null && fits && searchFrom(step.after, done | 1L << i)) {
                     return true;
                 }
             }
@@ -123,7 +126,7 @@ final class BruteForce {
             Call other = calls.get(k);
             boolean isDone = (done & 1L << k) != 0;
             if (isDone && (returned(call) < other.invokedNanos() || isBeforeInSession(call, other))) {
-                return false; // it would have had to come earlier
+                return false; // it would have had to be placed earlier
             }
             if (!isDone
                     && isCertain(other)
@@ -138,18 +141,21 @@ final class BruteForce {
         return isCertain(call) ? call.returnedNanos() : Long.MAX_VALUE;
     }
 
-    /** A write takes effect before whatever was invoked after it in its session; one that was given up, before writes. */
+    /**
+     * A write takes effect before every later call of its session. An abandoned write is ordered only before later
+     * writes.
+     */
     private static boolean isBeforeInSession(Call a, Call b) {
         return a.session().equals(b.session())
                 && a.number() < b.number()
-                && !looks(a)
-                && (isCertain(a) || !looks(b))
+                && !isRead(a)
+                && (isCertain(a) || !isRead(b))
                 && !waits(a)
                 && !waits(b);
     }
 
-    private static boolean looks(Call call) {
-        return call.operation() instanceof Look;
+    private static boolean isRead(Call call) {
+        return call.operation() instanceof ReadOperation;
     }
 
     private static boolean waits(Call call) {
@@ -163,9 +169,9 @@ final class BruteForce {
         }
         if (call.operation() instanceof Remove remove) {
             long value = value(state, remove.name(), remove.key());
-            boolean holds = value != 0 && (remove.version() < 0 || isVersion(value, remove.version()));
-            State after = holds ? with(state, remove.name() + "/" + remove.key(), 0, 0) : state;
-            return new Step(after, new Previous(holds, value, version(value)));
+            boolean conditionHolds = value != 0 && (remove.version() < 0 || isVersion(value, remove.version()));
+            State after = conditionHolds ? with(state, remove.name() + "/" + remove.key(), 0, 0) : state;
+            return new Step(after, new Previous(conditionHolds, value, version(value)));
         }
         if (call.operation() instanceof Get get) {
             long value = value(state, get.name(), get.key());
@@ -175,7 +181,7 @@ final class BruteForce {
             return putAll(state, all);
         }
         if (call.operation() instanceof ClearMap) {
-            return new Step(new State(state.queues, Map.of(), state.lastVersions), new Done()); // there is one map
+            return new Step(new State(state.queues, Map.of(), state.lastVersions), new Done()); // there is only one map
         }
         if (call.operation() instanceof Page page) {
             return new Step(state, new Entries(entries(state, page)));
@@ -216,14 +222,14 @@ final class BruteForce {
 
     private @Nullable Step put(State state, Put put) {
         long value = value(state, put.name(), put.key());
-        boolean holds = switch (put.condition()) {
+        boolean conditionHolds = switch (put.condition()) {
             case ALWAYS -> true;
             case ABSENT -> value == 0;
             case PRESENT -> value != 0;
             case VERSION -> value != 0 && isVersion(value, put.version());
         };
-        Outcome outcome = new Previous(holds, value, version(value));
-        if (!holds) {
+        Outcome outcome = new Previous(conditionHolds, value, version(value));
+        if (!conditionHolds) {
             return new Step(state, outcome);
         }
         String place = put.name() + "/" + put.key();

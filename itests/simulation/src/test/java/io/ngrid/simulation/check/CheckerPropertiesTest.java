@@ -8,35 +8,38 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.statistics.Statistics;
 
-/** The checkers against a search that tries every order, on small histories of all kinds. */
+/** Compares the checkers with an exhaustive search on small random histories. */
 class CheckerPropertiesTest {
     @Property(tries = 10_000, edgeCases = net.jqwik.api.EdgeCasesMode.NONE)
-    void aPlainQueueIsAcceptedExactlyIfSomeOrderExplainsIt(@ForAll long seed) {
-        agree(RandomHistory.ofPlainQueue(new SplittableRandom(seed)));
+    void plainQueueCheckIsSoundAndComplete(@ForAll long seed) {
+        assertSameVerdict(RandomHistory.ofPlainQueue(new SplittableRandom(seed)));
     }
 
     @Property(tries = 10_000, edgeCases = net.jqwik.api.EdgeCasesMode.NONE)
-    void whatIsFoundInAnyQueueIsWrong(@ForAll long seed) {
-        wrongIfFound(RandomHistory.ofQueue(new SplittableRandom(seed)));
+    void queueCheckIsSound(@ForAll long seed) {
+        assertNoFalsePositive(RandomHistory.ofQueue(new SplittableRandom(seed)));
     }
 
     @Property(tries = 10_000, edgeCases = net.jqwik.api.EdgeCasesMode.NONE)
-    void aMapIsAcceptedExactlyIfSomeOrderExplainsIt(@ForAll long seed) {
-        agree(RandomHistory.ofMap(new SplittableRandom(seed)));
+    void singleKeyCheckIsSoundAndComplete(@ForAll long seed) {
+        assertSameVerdict(RandomHistory.ofMap(new SplittableRandom(seed)));
     }
 
     @Property(tries = 10_000, edgeCases = net.jqwik.api.EdgeCasesMode.NONE)
-    void whatIsFoundInSeveralKeysIsWrong(@ForAll long seed) {
-        wrongIfFound(RandomHistory.ofKeys(new SplittableRandom(seed)));
+    void multiKeyCheckIsSound(@ForAll long seed) {
+        assertNoFalsePositive(RandomHistory.ofKeys(new SplittableRandom(seed)));
     }
 
-    /** Over several objects sessions bind more than the checkers use; what they find is wrong nevertheless. */
+    /**
+     * Across several objects, session order implies more than the checkers use. They may miss anomalies, but must not
+     * report false ones.
+     */
     @Property(tries = 3_000, edgeCases = net.jqwik.api.EdgeCasesMode.NONE)
-    void whatIsFoundInSeveralQueuesAndMapsIsWrong(@ForAll long seed) {
-        wrongIfFound(RandomHistory.ofBoth(new SplittableRandom(seed)));
+    void combinedCheckIsSound(@ForAll long seed) {
+        assertNoFalsePositive(RandomHistory.ofBoth(new SplittableRandom(seed)));
     }
 
-    private static void wrongIfFound(History history) {
+    private static void assertNoFalsePositive(History history) {
         boolean accepted = BruteForce.accepts(history);
         List<Finding> findings = Checker.check(history);
         Statistics.collect(accepted, findings.isEmpty());
@@ -45,7 +48,7 @@ class CheckerPropertiesTest {
         }
     }
 
-    private static void agree(History history) {
+    private static void assertSameVerdict(History history) {
         boolean accepted = BruteForce.accepts(history);
         Statistics.collect(accepted);
         List<Finding> findings = Checker.check(history);
@@ -54,7 +57,7 @@ class CheckerPropertiesTest {
 
     private static String text(History history) {
         StringBuilder text = new StringBuilder();
-        history.calls().forEach(call -> text.append(new Timed(call)).append('\n'));
+        history.calls().forEach(call -> text.append(new TimedCall(call)).append('\n'));
         return text.toString();
     }
 }

@@ -16,44 +16,63 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class QueueCheckTest {
-    private static void good(Told told) {
-        assertThat(told.check()).isEmpty();
-        assertThat(BruteForce.accepts(told.history())).isTrue();
+    private static void assertValid(HistoryBuilder builder) {
+        assertThat(builder.check()).isEmpty();
+        assertThat(BruteForce.accepts(builder.history())).isTrue();
     }
 
-    private static void bad(Kind kind, Told told) {
-        assertThat(told.check()).extracting(Finding::kind).contains(kind);
-        assertThat(BruteForce.accepts(told.history())).isFalse();
+    private static void assertAnomaly(Kind kind, HistoryBuilder builder) {
+        assertThat(builder.check()).extracting(Finding::kind).contains(kind);
+        assertThat(BruteForce.accepts(builder.history())).isFalse();
     }
 
     @Test
-    void whatConcurrentCallsMaySee() {
-        good(new Told()
+    void acceptsAnyOrderOfConcurrentCalls() {
+        assertValid(new HistoryBuilder()
                 .offer("a", 1, 9, 1)
                 .offer("b", 1, 9, 2)
                 .poll("c", 2, 8, 2)
                 .poll("d", 2, 8, 1));
-        good(new Told().offer("a", 1, 9, 1).poll("b", 2, 3).poll("b", 4, 5, 1).poll("b", 6, 7));
+        assertValid(new HistoryBuilder()
+                .offer("a", 1, 9, 1)
+                .poll("b", 2, 3)
+                .poll("b", 4, 5, 1)
+                .poll("b", 6, 7));
     }
 
     @Test
-    void lost() {
-        bad(Kind.LOST, new Told().offer("a", 1, 2, 1).poll("b", 3, 4));
-        bad(Kind.LOST, new Told().offer("a", 1, 2, 1).offer("a", 3, 4, 2).poll("b", 5, 6, 2));
-        bad(Kind.LOST, new Told().offer("a", 1, 2, 1, 2).poll("b", 5, 6, 1).poll("b", 7, 8));
+    void detectsLostElement() {
+        assertAnomaly(Kind.LOST, new HistoryBuilder().offer("a", 1, 2, 1).poll("b", 3, 4));
+        assertAnomaly(
+                Kind.LOST,
+                new HistoryBuilder().offer("a", 1, 2, 1).offer("a", 3, 4, 2).poll("b", 5, 6, 2));
+        assertAnomaly(
+                Kind.LOST,
+                new HistoryBuilder().offer("a", 1, 2, 1, 2).poll("b", 5, 6, 1).poll("b", 7, 8));
     }
 
     @Test
-    void anUnknownPollMayHaveTakenWhatIsMissingButNoMore() {
-        good(new Told().offer("a", 1, 2, 1).unknownPoll("b", 2, 9, 1).poll("c", 4, 5));
-        good(new Told().offer("a", 1, 2, 1, 2, 3).unknownPoll("b", 2, 9, 2).poll("c", 4, 5, 3));
-        bad(
+    void unknownPollExplainsAtMostItsMaximum() {
+        assertValid(new HistoryBuilder()
+                .offer("a", 1, 2, 1)
+                .unknownPoll("b", 2, 9, 1)
+                .poll("c", 4, 5));
+        assertValid(new HistoryBuilder()
+                .offer("a", 1, 2, 1, 2, 3)
+                .unknownPoll("b", 2, 9, 2)
+                .poll("c", 4, 5, 3));
+        assertAnomaly(
                 Kind.LOST,
-                new Told().offer("a", 1, 2, 1, 2).unknownPoll("b", 2, 9, 1).poll("c", 4, 5));
-        bad(Kind.LOST, new Told().offer("a", 1, 2, 1).poll("c", 4, 5).unknownPoll("b", 6, 9, 1));
-        bad(
+                new HistoryBuilder()
+                        .offer("a", 1, 2, 1, 2)
+                        .unknownPoll("b", 2, 9, 1)
+                        .poll("c", 4, 5));
+        assertAnomaly(
                 Kind.LOST,
-                new Told()
+                new HistoryBuilder().offer("a", 1, 2, 1).poll("c", 4, 5).unknownPoll("b", 6, 9, 1));
+        assertAnomaly(
+                Kind.LOST,
+                new HistoryBuilder()
                         .offer("a", 1, 2, 1)
                         .unknownPoll("b", 2, 5, 1)
                         .poll("b", 6, 7, 1)
@@ -62,91 +81,103 @@ class QueueCheckTest {
     }
 
     @Test
-    void doubled() {
-        bad(Kind.DOUBLED, new Told().offer("a", 1, 2, 1).poll("b", 3, 4, 1).poll("c", 3, 4, 1));
-        bad(Kind.DOUBLED, new Told().offer("a", 1, 2, 1).pollBatch("b", 3, 4, 2, 1, 1));
+    void detectsDuplicateDelivery() {
+        assertAnomaly(
+                Kind.DOUBLED,
+                new HistoryBuilder().offer("a", 1, 2, 1).poll("b", 3, 4, 1).poll("c", 3, 4, 1));
+        assertAnomaly(Kind.DOUBLED, new HistoryBuilder().offer("a", 1, 2, 1).pollBatch("b", 3, 4, 2, 1, 1));
     }
 
     @Test
-    void invented() {
-        bad(Kind.INVENTED, new Told().poll("b", 3, 4, 7));
-        bad(Kind.INVENTED, new Told().poll("b", 3, 4, 7).offer("a", 5, 6, 7));
-        bad(Kind.INVENTED, new Told().refusedOffer("a", 1, 2, 7).poll("b", 3, 4, 7));
-        bad(
+    void detectsInventedElement() {
+        assertAnomaly(Kind.INVENTED, new HistoryBuilder().poll("b", 3, 4, 7));
+        assertAnomaly(Kind.INVENTED, new HistoryBuilder().poll("b", 3, 4, 7).offer("a", 5, 6, 7));
+        assertAnomaly(
                 Kind.INVENTED,
-                new Told()
+                new HistoryBuilder().notExecutedOffer("a", 1, 2, 7).poll("b", 3, 4, 7));
+        assertAnomaly(
+                Kind.INVENTED,
+                new HistoryBuilder()
                         .capacity(1)
                         .offer("a", 1, 2, 1)
-                        .full("a", 3, 4, 7)
+                        .offerToFullQueue("a", 3, 4, 7)
                         .poll("b", 5, 6, 1)
                         .peek("b", 7, 8, 7));
     }
 
     @Test
-    void outOfOrder() {
-        bad(
+    void detectsReordering() {
+        assertAnomaly(
                 Kind.OUT_OF_ORDER,
-                new Told()
+                new HistoryBuilder()
                         .offer("a", 1, 2, 1)
                         .offer("b", 3, 4, 2)
                         .poll("c", 5, 6, 2)
                         .poll("c", 7, 8, 1));
-        bad(
+        assertAnomaly(
                 Kind.OUT_OF_ORDER,
-                new Told().offer("a", 1, 9, 1, 2).poll("c", 5, 6, 2).poll("c", 7, 8, 1));
-        bad(Kind.OUT_OF_ORDER, new Told().offer("a", 1, 2, 1, 2).pollBatch("c", 5, 6, 2, 2, 1));
+                new HistoryBuilder().offer("a", 1, 9, 1, 2).poll("c", 5, 6, 2).poll("c", 7, 8, 1));
+        assertAnomaly(
+                Kind.OUT_OF_ORDER, new HistoryBuilder().offer("a", 1, 2, 1, 2).pollBatch("c", 5, 6, 2, 2, 1));
     }
 
     @Test
-    void aSessionsOffersAreInOrderEvenIfTheyOverlap() {
-        good(new Told()
+    void overlappingOffersKeepSessionOrder() {
+        assertValid(new HistoryBuilder()
                 .offer("a", 1, 9, 1)
                 .offer("a", 1, 9, 2)
                 .poll("c", 5, 6, 1)
                 .poll("c", 7, 8, 2));
-        bad(
+        assertAnomaly(
                 Kind.OUT_OF_ORDER,
-                new Told()
+                new HistoryBuilder()
                         .offer("a", 1, 9, 1)
                         .offer("a", 1, 9, 2)
                         .poll("c", 5, 6, 2)
                         .poll("c", 7, 8, 1));
-        good(new Told()
+        assertValid(new HistoryBuilder()
                 .call("a", 1, 9, new Offer("q", List.of(1L), true), new Flag(true))
                 .offer("a", 1, 9, 2)
                 .poll("c", 5, 6, 2)
-                .poll("c", 7, 8, 1)); // it waited
+                .poll("c", 7, 8, 1)); // a blocking offer is exempt from session order
     }
 
     @Test
-    void aSessionsReadSeesItsWrites() {
-        good(new Told().offer("a", 1, 9, 1).size("a", 2, 3, 1));
-        bad(Kind.WRONG_SIZE, new Told().offer("a", 1, 9, 1).size("a", 2, 3, 0));
-        good(new Told().offer("a", 1, 9, 1).size("b", 2, 3, 0));
-        good(new Told().unknownOffer("a", 1, 2, 1).size("a", 3, 4, 0).poll("b", 5, 6, 1)); // it was given up
+    void sessionReadsItsOwnWrites() {
+        assertValid(new HistoryBuilder().offer("a", 1, 9, 1).size("a", 2, 3, 1));
+        assertAnomaly(Kind.WRONG_SIZE, new HistoryBuilder().offer("a", 1, 9, 1).size("a", 2, 3, 0));
+        assertValid(new HistoryBuilder().offer("a", 1, 9, 1).size("b", 2, 3, 0));
+        assertValid(new HistoryBuilder()
+                .unknownOffer("a", 1, 2, 1)
+                .size("a", 3, 4, 0)
+                .poll("b", 5, 6, 1)); // the offer was abandoned
     }
 
     @Test
-    void offersOfSeveralAreAtomic() {
-        good(new Told().offer("a", 1, 9, 1, 2).offer("b", 1, 9, 3).pollBatch("c", 5, 6, 3, 3, 1, 2));
-        bad(
+    void batchOffersAreAtomic() {
+        assertValid(
+                new HistoryBuilder().offer("a", 1, 9, 1, 2).offer("b", 1, 9, 3).pollBatch("c", 5, 6, 3, 3, 1, 2));
+        assertAnomaly(
                 Kind.OUT_OF_ORDER,
-                new Told().offer("a", 1, 9, 1, 2).offer("b", 1, 9, 3).pollBatch("c", 5, 6, 3, 1, 3, 2));
-        bad(Kind.WRONGLY_EMPTY, new Told().offer("a", 1, 9, 1, 2).pollBatch("c", 5, 6, 2, 1));
+                new HistoryBuilder().offer("a", 1, 9, 1, 2).offer("b", 1, 9, 3).pollBatch("c", 5, 6, 3, 1, 3, 2));
+        assertAnomaly(
+                Kind.WRONGLY_EMPTY, new HistoryBuilder().offer("a", 1, 9, 1, 2).pollBatch("c", 5, 6, 2, 1));
     }
 
     @Test
-    void wronglyEmpty() {
-        bad(Kind.WRONGLY_EMPTY, new Told().offer("a", 1, 2, 1).poll("b", 3, 4).poll("b", 5, 6, 1));
-        bad(
+    void detectsFalseEmptyResult() {
+        assertAnomaly(
                 Kind.WRONGLY_EMPTY,
-                new Told()
+                new HistoryBuilder().offer("a", 1, 2, 1).poll("b", 3, 4).poll("b", 5, 6, 1));
+        assertAnomaly(
+                Kind.WRONGLY_EMPTY,
+                new HistoryBuilder()
                         .offer("a", 1, 2, 1)
                         .offer("a", 3, 4, 2)
                         .poll("b", 3, 6)
                         .poll("b", 5, 7, 1)
                         .poll("b", 8, 9, 2));
-        good(new Told()
+        assertValid(new HistoryBuilder()
                 .offer("a", 1, 2, 1)
                 .offer("a", 5, 6, 2)
                 .poll("b", 3, 6)
@@ -156,22 +187,26 @@ class QueueCheckTest {
 
     @Test
     void unknownOffersTakeEffectLateOrNever() {
-        good(new Told().unknownOffer("a", 1, 2, 1).poll("b", 3, 4).poll("b", 5, 6, 1));
-        good(new Told()
+        assertValid(
+                new HistoryBuilder().unknownOffer("a", 1, 2, 1).poll("b", 3, 4).poll("b", 5, 6, 1));
+        assertValid(new HistoryBuilder()
                 .unknownOffer("a", 1, 2, 1)
                 .offer("b", 3, 4, 2)
                 .poll("b", 5, 6, 2)
                 .poll("b", 7, 8));
-        bad(
+        assertAnomaly(
                 Kind.DOUBLED,
-                new Told().unknownOffer("a", 1, 2, 1).poll("b", 3, 4, 1).poll("b", 5, 6, 1));
+                new HistoryBuilder()
+                        .unknownOffer("a", 1, 2, 1)
+                        .poll("b", 3, 4, 1)
+                        .poll("b", 5, 6, 1));
     }
 
     @Test
-    void aSessionsUnknownOfferComesBeforeWhatFollowsOrNever() {
-        bad(
+    void unknownOfferKeepsSessionOrder() {
+        assertAnomaly(
                 Kind.OUT_OF_ORDER,
-                new Told()
+                new HistoryBuilder()
                         .unknownOffer("a", 1, 2, 1)
                         .offer("a", 3, 4, 2)
                         .poll("b", 5, 6, 2)
@@ -179,83 +214,107 @@ class QueueCheckTest {
     }
 
     @Test
-    void fullOnlyIfItIs() {
-        good(new Told()
+    void checksCapacity() {
+        assertValid(new HistoryBuilder()
                 .capacity(2)
                 .offer("a", 1, 2, 1, 2)
-                .full("a", 3, 4, 3)
+                .offerToFullQueue("a", 3, 4, 3)
                 .poll("a", 5, 6, 1)
                 .offer("a", 7, 8, 4));
-        bad(Kind.WRONG_SIZE, new Told().capacity(2).offer("a", 1, 2, 1).full("a", 3, 4, 2));
-        bad(
+        assertAnomaly(
                 Kind.WRONG_SIZE,
-                new Told().capacity(2).offer("a", 1, 2, 1).offer("a", 3, 4, 2).offer("a", 5, 6, 3));
-        good(new Told()
+                new HistoryBuilder().capacity(2).offer("a", 1, 2, 1).offerToFullQueue("a", 3, 4, 2));
+        assertAnomaly(
+                Kind.WRONG_SIZE,
+                new HistoryBuilder()
+                        .capacity(2)
+                        .offer("a", 1, 2, 1)
+                        .offer("a", 3, 4, 2)
+                        .offer("a", 5, 6, 3));
+        assertValid(new HistoryBuilder()
                 .capacity(2)
                 .offer("a", 1, 2, 1)
                 .unknownOffer("b", 1, 2, 9)
-                .full("a", 3, 4, 2)); // 9 is in it
+                .offerToFullQueue("a", 3, 4, 2)); // 9 is in the queue
     }
 
     @Test
-    void peekAndSize() {
-        good(new Told()
+    void checksPeekAndSize() {
+        assertValid(new HistoryBuilder()
                 .offer("a", 1, 2, 1, 2)
                 .peek("b", 3, 4, 1)
                 .size("b", 5, 6, 2)
                 .poll("b", 7, 8, 1)
                 .peek("b", 9, 10, 2));
-        bad(Kind.LOST, new Told().offer("a", 1, 2, 1, 2).peek("b", 3, 4, 2));
-        bad(Kind.LOST, new Told().offer("a", 1, 2, 1).peek("b", 3, 4));
-        bad(Kind.WRONG_SIZE, new Told().offer("a", 1, 2, 1, 2).size("b", 3, 4, 1));
+        assertAnomaly(Kind.LOST, new HistoryBuilder().offer("a", 1, 2, 1, 2).peek("b", 3, 4, 2));
+        assertAnomaly(Kind.LOST, new HistoryBuilder().offer("a", 1, 2, 1).peek("b", 3, 4));
+        assertAnomaly(
+                Kind.WRONG_SIZE, new HistoryBuilder().offer("a", 1, 2, 1, 2).size("b", 3, 4, 1));
     }
 
     @Test
-    void browsing() {
-        good(new Told()
+    void checksBrowse() {
+        assertValid(new HistoryBuilder()
                 .offer("a", 1, 2, 1, 2, 3)
                 .browse("b", 3, 4, 2, 1, 2)
                 .browse("b", 5, 6, 9, 1, 2, 3)
                 .browseAfter("b", 7, 8, 2, 3)
                 .poll("a", 9, 10, 1)
                 .browseAfter("b", 11, 12, 1, 2, 3));
-        good(new Told()
+        assertValid(new HistoryBuilder()
                 .offer("a", 1, 9, 1)
                 .offer("b", 1, 9, 2)
                 .browse("c", 3, 4, 9, 2)
                 .browse("c", 5, 6, 9, 2, 1));
-        bad(Kind.LOST, new Told().offer("a", 1, 2, 1).offer("a", 3, 4, 2).browse("b", 5, 6, 9, 2));
-        bad(Kind.LOST, new Told().offer("a", 1, 2, 1).browse("b", 3, 4, 9));
-        bad(
-                Kind.WRONGLY_EMPTY,
-                new Told().offer("a", 1, 2, 1).browse("b", 3, 4, 9).poll("b", 5, 6, 1));
-        bad(
-                Kind.WRONG_SIZE,
-                new Told().offer("a", 1, 2, 1, 2).browse("b", 3, 4, 9, 1).size("b", 5, 6, 2));
-        bad(Kind.STALE_READ, new Told().offer("a", 1, 2, 1).poll("a", 3, 4, 1).browse("b", 5, 6, 9, 1));
-        bad(Kind.STALE_READ, new Told().offer("a", 1, 2, 1).poll("a", 3, 4, 1).browseAfter("b", 5, 6, 7, 1));
-        bad(Kind.INVENTED, new Told().browse("b", 5, 6, 9, 1));
-        bad(
+        assertAnomaly(
                 Kind.LOST,
-                new Told()
+                new HistoryBuilder().offer("a", 1, 2, 1).offer("a", 3, 4, 2).browse("b", 5, 6, 9, 2));
+        assertAnomaly(Kind.LOST, new HistoryBuilder().offer("a", 1, 2, 1).browse("b", 3, 4, 9));
+        assertAnomaly(
+                Kind.WRONGLY_EMPTY,
+                new HistoryBuilder().offer("a", 1, 2, 1).browse("b", 3, 4, 9).poll("b", 5, 6, 1));
+        assertAnomaly(
+                Kind.WRONG_SIZE,
+                new HistoryBuilder()
+                        .offer("a", 1, 2, 1, 2)
+                        .browse("b", 3, 4, 9, 1)
+                        .size("b", 5, 6, 2));
+        assertAnomaly(
+                Kind.STALE_READ,
+                new HistoryBuilder().offer("a", 1, 2, 1).poll("a", 3, 4, 1).browse("b", 5, 6, 9, 1));
+        assertAnomaly(
+                Kind.STALE_READ,
+                new HistoryBuilder().offer("a", 1, 2, 1).poll("a", 3, 4, 1).browseAfter("b", 5, 6, 7, 1));
+        assertAnomaly(Kind.INVENTED, new HistoryBuilder().browse("b", 5, 6, 9, 1));
+        assertAnomaly(
+                Kind.LOST,
+                new HistoryBuilder()
                         .offer("a", 1, 2, 1, 2, 3)
                         .browseAfter("b", 3, 4, 1, 3)
                         .poll("a", 9, 10, 1, 2, 3));
-        bad(
+        assertAnomaly(
                 Kind.LOST,
-                new Told().offer("a", 1, 2, 1, 2).browseAfter("b", 3, 4, 1).poll("a", 9, 10, 1, 2));
-        good(new Told().offer("a", 1, 2, 1, 2, 3).poll("a", 3, 4, 1, 2).browseAfter("b", 3, 4, 1, 3));
+                new HistoryBuilder()
+                        .offer("a", 1, 2, 1, 2)
+                        .browseAfter("b", 3, 4, 1)
+                        .poll("a", 9, 10, 1, 2));
+        assertValid(new HistoryBuilder()
+                .offer("a", 1, 2, 1, 2, 3)
+                .poll("a", 3, 4, 1, 2)
+                .browseAfter("b", 3, 4, 1, 3));
     }
 
     @Test
-    void whatIsBrowsedIsInOrder() {
-        bad(
+    void checksBrowseOrder() {
+        assertAnomaly(
                 Kind.OUT_OF_ORDER,
-                new Told().offer("a", 1, 2, 1).offer("a", 3, 4, 2).browse("b", 5, 6, 9, 2, 1));
-        bad(Kind.OUT_OF_ORDER, new Told().offer("a", 1, 2, 1, 2, 3).browseAfter("b", 5, 6, 9, 1, 3));
-        bad(
+                new HistoryBuilder().offer("a", 1, 2, 1).offer("a", 3, 4, 2).browse("b", 5, 6, 9, 2, 1));
+        assertAnomaly(
                 Kind.OUT_OF_ORDER,
-                new Told()
+                new HistoryBuilder().offer("a", 1, 2, 1, 2, 3).browseAfter("b", 5, 6, 9, 1, 3));
+        assertAnomaly(
+                Kind.OUT_OF_ORDER,
+                new HistoryBuilder()
                         .offer("a", 1, 9, 1)
                         .offer("b", 1, 9, 2)
                         .browse("c", 2, 3, 9, 1, 2)
@@ -264,46 +323,56 @@ class QueueCheckTest {
     }
 
     @Test
-    void cleared() {
-        good(new Told()
+    void checksClear() {
+        assertValid(new HistoryBuilder()
                 .offer("a", 1, 2, 1, 2)
                 .clear("a", 3, 4)
                 .poll("b", 5, 6)
                 .size("b", 5, 6, 0)
                 .offer("a", 7, 8, 3)
                 .poll("b", 9, 10, 3));
-        good(new Told().offer("a", 1, 9, 1).clear("b", 3, 4).poll("b", 5, 6, 1));
-        good(new Told().offer("a", 1, 2, 1).clear("b", 3, 8).poll("c", 4, 5, 1));
-        good(new Told()
+        assertValid(new HistoryBuilder().offer("a", 1, 9, 1).clear("b", 3, 4).poll("b", 5, 6, 1));
+        assertValid(new HistoryBuilder().offer("a", 1, 2, 1).clear("b", 3, 8).poll("c", 4, 5, 1));
+        assertValid(new HistoryBuilder()
                 .offer("a", 1, 2, 1)
                 .call("b", 3, 4, new Clear("q"), new Unknown())
                 .poll("c", 5, 6));
-        good(new Told()
+        assertValid(new HistoryBuilder()
                 .offer("a", 1, 2, 1)
                 .call("b", 3, 4, new Clear("q"), new Unknown())
                 .poll("c", 5, 6, 1));
-        bad(Kind.STALE_READ, new Told().offer("a", 1, 2, 1).clear("b", 3, 4).poll("c", 5, 6, 1));
-        bad(Kind.STALE_READ, new Told().offer("a", 1, 2, 1).clear("b", 3, 4).browse("c", 5, 6, 9, 1));
-        bad(
+        assertAnomaly(
                 Kind.STALE_READ,
-                new Told()
+                new HistoryBuilder().offer("a", 1, 2, 1).clear("b", 3, 4).poll("c", 5, 6, 1));
+        assertAnomaly(
+                Kind.STALE_READ,
+                new HistoryBuilder().offer("a", 1, 2, 1).clear("b", 3, 4).browse("c", 5, 6, 9, 1));
+        assertAnomaly(
+                Kind.STALE_READ,
+                new HistoryBuilder()
                         .offer("a", 1, 9, 1)
                         .clear("a", 2, 9)
                         .call("a", 3, 9, new Peek("q"), new Values(List.of(1L))));
-        bad(Kind.WRONG_SIZE, new Told().offer("a", 1, 2, 1, 2).clear("b", 3, 4).size("c", 5, 6, 2));
-        bad(Kind.LOST, new Told().offer("a", 1, 2, 1).poll("b", 3, 4).clear("b", 5, 6));
-        bad(Kind.LOST, new Told().clear("b", 1, 2).offer("a", 3, 4, 1).poll("b", 5, 6));
-        bad(
+        assertAnomaly(
+                Kind.WRONG_SIZE,
+                new HistoryBuilder().offer("a", 1, 2, 1, 2).clear("b", 3, 4).size("c", 5, 6, 2));
+        assertAnomaly(
                 Kind.LOST,
-                new Told()
+                new HistoryBuilder().offer("a", 1, 2, 1).poll("b", 3, 4).clear("b", 5, 6));
+        assertAnomaly(
+                Kind.LOST,
+                new HistoryBuilder().clear("b", 1, 2).offer("a", 3, 4, 1).poll("b", 5, 6));
+        assertAnomaly(
+                Kind.LOST,
+                new HistoryBuilder()
                         .offer("a", 1, 2, 1)
                         .call("b", 3, 4, new Clear("q"), new NotExecuted())
                         .poll("c", 5, 6));
     }
 
     @Test
-    void theOldestAreDroppedFromAFullQueueThatDropsThem() {
-        good(new Told()
+    void checksDropOldestPolicy() {
+        assertValid(new HistoryBuilder()
                 .dropsOldest(2)
                 .offer("a", 1, 2, 1, 2)
                 .offer("a", 3, 4, 3)
@@ -311,39 +380,44 @@ class QueueCheckTest {
                 .poll("b", 7, 8, 2)
                 .poll("b", 9, 10, 3)
                 .poll("b", 11, 12));
-        good(new Told().dropsOldest(2).full("a", 1, 2, 1, 2, 3).poll("b", 3, 4));
-        good(new Told()
+        assertValid(new HistoryBuilder()
+                .dropsOldest(2)
+                .offerToFullQueue("a", 1, 2, 1, 2, 3)
+                .poll("b", 3, 4));
+        assertValid(new HistoryBuilder()
                 .dropsOldest(1)
                 .offer("a", 1, 2, 1)
                 .unknownOffer("b", 3, 4, 2)
                 .poll("c", 5, 6, 2)
                 .poll("c", 7, 8));
-        bad(Kind.WRONG_SIZE, new Told().dropsOldest(2).offer("a", 1, 2, 1, 2).full("a", 3, 4, 3));
-        bad(Kind.WRONG_SIZE, new Told().dropsOldest(2).offer("a", 1, 2, 1, 2, 3));
-        bad(
+        assertAnomaly(
                 Kind.WRONG_SIZE,
-                new Told()
+                new HistoryBuilder().dropsOldest(2).offer("a", 1, 2, 1, 2).offerToFullQueue("a", 3, 4, 3));
+        assertAnomaly(Kind.WRONG_SIZE, new HistoryBuilder().dropsOldest(2).offer("a", 1, 2, 1, 2, 3));
+        assertAnomaly(
+                Kind.WRONG_SIZE,
+                new HistoryBuilder()
                         .dropsOldest(2)
                         .offer("a", 1, 2, 1, 2)
                         .offer("a", 3, 4, 3)
                         .size("b", 5, 6, 3));
-        bad(
-                Kind.LOST, // there was room
-                new Told()
+        assertAnomaly(
+                Kind.LOST, // the queue was not full
+                new HistoryBuilder()
                         .dropsOldest(2)
                         .offer("a", 1, 2, 1)
                         .offer("a", 3, 4, 2)
                         .poll("b", 5, 6, 2));
-        bad(
+        assertAnomaly(
                 Kind.LOST, // one offered, two dropped
-                new Told()
+                new HistoryBuilder()
                         .dropsOldest(2)
                         .offer("a", 1, 2, 1, 2)
                         .offer("a", 3, 4, 3)
                         .poll("b", 5, 6, 3));
-        bad(
-                Kind.LOST, // the oldest one is still there
-                new Told()
+        assertAnomaly(
+                Kind.LOST, // the oldest element was not dropped
+                new HistoryBuilder()
                         .dropsOldest(2)
                         .offer("a", 1, 2, 1)
                         .offer("a", 3, 4, 2)
@@ -353,8 +427,8 @@ class QueueCheckTest {
     }
 
     @Test
-    void waitingPollsHaveNoPlaceInTheirSession() {
-        good(new Told()
+    void blockingPollsAreExemptFromSessionOrder() {
+        assertValid(new HistoryBuilder()
                 .call("a", 1, 9, new Poll("q", 1, true), new Values(List.of(2L)))
                 .poll("a", 3, 8, 1)
                 .offer("b", 1, 2, 1)
@@ -362,7 +436,7 @@ class QueueCheckTest {
     }
 
     @Test
-    void longHistoriesOfManyClientsAreDecided() {
+    void decidesLongHistoriesOfManyClients() {
         for (int capacity : new int[] {3, 20, 1_000_000}) {
             for (long seed = 0; seed < 5; seed++) {
                 SplittableRandom random = new SplittableRandom(seed);

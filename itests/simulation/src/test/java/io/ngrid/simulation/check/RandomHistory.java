@@ -37,25 +37,25 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * Random small histories: calls that were really carried out in some order, what they were told hidden here and there, and
- * falsified in half of the histories.
+ * Generates small random histories. Calls are executed in some order, some of their results are hidden, and half of the
+ * histories are then falsified.
  */
 final class RandomHistory {
-    private static final class Line {
+    private static final class Draft {
         String session = "";
         long from;
         long to;
-        long moment;
+        long instant;
         Operation operation = new Peek("q");
         Outcome outcome = new Unknown();
     }
 
     private final SplittableRandom random;
-    private final List<Line> lines = new ArrayList<>();
+    private final List<Draft> drafts = new ArrayList<>();
     private final int capacity;
     private final boolean dropsOldest;
     private List<String> keys = List.of("k");
-    private final ArrayDeque<Long> left = new ArrayDeque<>();
+    private final ArrayDeque<Long> queueContents = new ArrayDeque<>();
     private boolean plain;
     private long lastValue;
 
@@ -69,52 +69,52 @@ final class RandomHistory {
         return new RandomHistory(random, random.nextInt(1, 5), random.nextInt(3) == 0).small(true, false);
     }
 
-    /** One element at a time, no bound, no polls without an answer, no looks, no order within sessions. */
+    /** Single elements only, with no capacity, no polls with unknown outcomes, no reads and no session order. */
     static History ofPlainQueue(SplittableRandom random) {
-        RandomHistory made = new RandomHistory(random, Integer.MAX_VALUE, false);
-        made.plain = true;
-        return made.small(true, false);
+        RandomHistory generator = new RandomHistory(random, Integer.MAX_VALUE, false);
+        generator.plain = true;
+        return generator.small(true, false);
     }
 
     static History ofMap(SplittableRandom random) {
         return new RandomHistory(random, 1, false).small(false, true);
     }
 
-    /** Several keys, and calls of all of them. */
+    /** Several keys, including multi-key calls. */
     static History ofKeys(SplittableRandom random) {
-        RandomHistory made = new RandomHistory(random, 1, false);
-        made.keys = List.of("k", "l");
-        return made.small(false, true);
+        RandomHistory generator = new RandomHistory(random, 1, false);
+        generator.keys = List.of("k", "l");
+        return generator.small(false, true);
     }
 
     static History ofBoth(SplittableRandom random) {
-        RandomHistory made = new RandomHistory(random, random.nextInt(1, 5), random.nextInt(3) == 0);
-        made.keys = List.of("k", "l");
-        return made.small(true, true);
+        RandomHistory generator = new RandomHistory(random, random.nextInt(1, 5), random.nextInt(3) == 0);
+        generator.keys = List.of("k", "l");
+        return generator.small(true, true);
     }
 
-    /** Nothing falsified; about {@code overlap} calls at any time. */
+    /** A valid history with about {@code overlap} concurrent calls. */
     static History ofMany(SplittableRandom random, int count, int capacity, boolean dropsOldest, int overlap) {
-        RandomHistory made = new RandomHistory(random, capacity, dropsOldest);
-        made.keys = List.of("k", "l", "m");
-        made.call(count, 6, 10L * count, 20 * overlap, true, true);
-        made.drain(count);
-        return made.history();
+        RandomHistory generator = new RandomHistory(random, capacity, dropsOldest);
+        generator.keys = List.of("k", "l", "m");
+        generator.call(count, 6, 10L * count, 20 * overlap, true, true);
+        generator.drain(count);
+        return generator.history();
     }
 
-    /** Takes all that is left, one after the other. */
+    /** Polls the remaining elements one by one. */
     private void drain(int count) {
         long now = 20L * count;
-        Line line;
+        Draft draft;
         do {
-            line = new Line();
-            line.session = "end";
-            line.from = now++;
-            line.to = now++;
-            line.operation = new Poll("q", 1, false);
-            line.outcome = onQueue(left, line.operation);
-            lines.add(line);
-        } while (!line.outcome.equals(new Values(List.of())));
+            draft = new Draft();
+            draft.session = "end";
+            draft.from = now++;
+            draft.to = now++;
+            draft.operation = new Poll("q", 1, false);
+            draft.outcome = onQueue(queueContents, draft.operation);
+            drafts.add(draft);
+        } while (!draft.outcome.equals(new Values(List.of())));
     }
 
     private History small(boolean queue, boolean map) {
@@ -127,14 +127,14 @@ final class RandomHistory {
 
     private void call(int count, int sessions, long end, int length, boolean queue, boolean map) {
         for (int i = 0; i < count; i++) {
-            Line line = new Line();
-            line.session = "s" + random.nextInt(sessions);
-            line.from = random.nextLong(end);
-            line.to = line.from + random.nextInt(length);
-            line.operation = queue && (!map || random.nextBoolean()) ? queueOperation() : mapOperation();
-            lines.add(line);
+            Draft draft = new Draft();
+            draft.session = "s" + random.nextInt(sessions);
+            draft.from = random.nextLong(end);
+            draft.to = draft.from + random.nextInt(length);
+            draft.operation = queue && (!map || random.nextBoolean()) ? queueOperation() : mapOperation();
+            drafts.add(draft);
         }
-        lines.sort(Comparator.comparingLong(line -> line.from));
+        drafts.sort(Comparator.comparingLong(draft -> draft.from));
         order();
         execute();
     }
@@ -167,7 +167,7 @@ final class RandomHistory {
         return switch (random.nextInt(8)) {
             case 0, 1 -> new Get("m", key);
             case 2 -> new Remove("m", key, random.nextInt(3) == 0 ? random.nextInt(1, 9) : -1);
-            case 3 -> mapOperationOfAll();
+            case 3 -> bulkMapOperation();
             default -> {
                 Condition condition = random.nextBoolean() ? Condition.ALWAYS : Condition.values()[random.nextInt(4)];
                 yield new Put(
@@ -176,15 +176,15 @@ final class RandomHistory {
         };
     }
 
-    private Operation mapOperationOfAll() {
+    private Operation bulkMapOperation() {
         return switch (random.nextInt(6)) {
             case 0, 1 -> {
-                List<String> some = keys.subList(0, random.nextInt(1, keys.size() + 1));
-                lastValue += some.size();
+                List<String> subset = keys.subList(0, random.nextInt(1, keys.size() + 1));
+                lastValue += subset.size();
                 yield new PutAll(
                         "m",
-                        some,
-                        LongStream.rangeClosed(lastValue - some.size() + 1, lastValue)
+                        subset,
+                        LongStream.rangeClosed(lastValue - subset.size() + 1, lastValue)
                                 .boxed()
                                 .toList());
             }
@@ -194,34 +194,34 @@ final class RandomHistory {
         };
     }
 
-    /** Moments at which the calls take effect, in their times; a session's in order. */
+    /** Picks the instant at which each call takes effect: within its interval, and in session order. */
     private void order() {
         Map<String, Long> last = new HashMap<>();
-        for (Line line : lines) {
-            long earliest = Math.max(line.from, last.getOrDefault(line.session, 0L));
-            line.to = Math.max(line.to, earliest);
-            line.moment = random.nextLong(earliest, line.to + 1);
-            last.put(line.session, line.moment);
+        for (Draft draft : drafts) {
+            long earliest = Math.max(draft.from, last.getOrDefault(draft.session, 0L));
+            draft.to = Math.max(draft.to, earliest);
+            draft.instant = random.nextLong(earliest, draft.to + 1);
+            last.put(draft.session, draft.instant);
         }
     }
 
     private void execute() {
         TreeMap<String, Entry> map = new TreeMap<>();
         long index = 0;
-        List<Line> sorted = new ArrayList<>(lines);
-        sorted.sort(Comparator.comparingLong(line -> line.moment));
-        for (Line line : sorted) {
+        List<Draft> sorted = new ArrayList<>(drafts);
+        sorted.sort(Comparator.comparingLong(draft -> draft.instant));
+        for (Draft draft : sorted) {
             index++;
             int fate = random.nextInt(10);
             if (fate == 0) {
-                line.outcome = random.nextBoolean() ? new NotExecuted() : new Unknown(); // without effect
+                draft.outcome = random.nextBoolean() ? new NotExecuted() : new Unknown(); // not executed
                 continue;
             }
-            line.outcome = line.operation.name().equals("q")
-                    ? onQueue(left, line.operation)
-                    : onMap(map, line.operation, index);
+            draft.outcome = draft.operation.name().equals("q")
+                    ? onQueue(queueContents, draft.operation)
+                    : onMap(map, draft.operation, index);
             if (fate == 1) {
-                line.outcome = new Unknown();
+                draft.outcome = new Unknown();
             }
         }
     }
@@ -304,8 +304,8 @@ final class RandomHistory {
                 map.put(key, new Entry(key, put.value(), index));
             }
         } else {
-            long asked = ((Remove) operation).version();
-            holds = present && (asked < 0 || asked == before.version());
+            long expectedVersion = ((Remove) operation).version();
+            holds = present && (expectedVersion < 0 || expectedVersion == before.version());
             if (holds) {
                 map.remove(key);
             }
@@ -313,38 +313,38 @@ final class RandomHistory {
         return new Previous(holds, before.value(), before.version());
     }
 
-    /** One or two lies. */
+    /** Applies one or two random changes. */
     private void falsify() {
-        for (int lies = random.nextInt(1, 3); lies > 0; lies--) {
-            Line line = lines.get(random.nextInt(lines.size()));
-            Line other = lines.get(random.nextInt(lines.size()));
+        for (int changes = random.nextInt(1, 3); changes > 0; changes--) {
+            Draft draft = drafts.get(random.nextInt(drafts.size()));
+            Draft other = drafts.get(random.nextInt(drafts.size()));
             switch (random.nextInt(5)) {
-                case 0 -> { // at another time
-                    line.from = random.nextInt(12);
-                    line.to = line.from + random.nextInt(4);
+                case 0 -> { // move the call in time
+                    draft.from = random.nextInt(12);
+                    draft.to = draft.from + random.nextInt(4);
                 }
-                case 1 -> line.to = line.from;
-                case 2 -> { // told what another was told
-                    if (line.operation.getClass() == other.operation.getClass()) {
-                        Outcome outcome = line.outcome;
-                        line.outcome = other.outcome;
+                case 1 -> draft.to = draft.from;
+                case 2 -> { // swap the results of two calls
+                    if (draft.operation.getClass() == other.operation.getClass()) {
+                        Outcome outcome = draft.outcome;
+                        draft.outcome = other.outcome;
                         other.outcome = outcome;
                     }
                 }
-                case 3 -> line.session = other.session;
-                default -> line.outcome = falsified(line);
+                case 3 -> draft.session = other.session;
+                default -> draft.outcome = falsified(draft);
             }
         }
     }
 
-    private Outcome falsified(Line line) {
-        if (line.outcome instanceof Flag flag && line.operation instanceof Offer) {
+    private Outcome falsified(Draft draft) {
+        if (draft.outcome instanceof Flag flag && draft.operation instanceof Offer) {
             return new Flag(!flag.done());
         }
-        if (line.outcome instanceof Count count) {
+        if (draft.outcome instanceof Count count) {
             return new Count(Math.max(0, count.count() + (random.nextBoolean() ? 1 : -1)));
         }
-        if (line.outcome instanceof Values values && line.operation instanceof Browse && random.nextBoolean()) {
+        if (draft.outcome instanceof Values values && draft.operation instanceof Browse && random.nextBoolean()) {
             List<Long> changed = new ArrayList<>(values.values());
             if (changed.isEmpty() || random.nextInt(4) == 0) {
                 changed.add(random.nextLong(1, lastValue + 2));
@@ -353,38 +353,38 @@ final class RandomHistory {
             }
             return new Values(changed);
         }
-        if (line.outcome instanceof Entries page) {
+        if (draft.outcome instanceof Entries page) {
             List<Entry> changed = new ArrayList<>(page.entries());
             if (!changed.isEmpty()) {
                 changed.remove(random.nextInt(changed.size()));
             }
             return new Entries(changed);
         }
-        if (line.outcome instanceof Values && line.operation instanceof Peek && random.nextBoolean()) {
+        if (draft.outcome instanceof Values && draft.operation instanceof Peek && random.nextBoolean()) {
             return new Values(List.of(random.nextLong(1, lastValue + 2)));
         }
-        if (line.outcome instanceof Values) {
+        if (draft.outcome instanceof Values) {
             return new Values(List.of());
         }
-        if (line.outcome instanceof Previous previous) {
+        if (draft.outcome instanceof Previous previous) {
             return random.nextBoolean()
                     ? new Previous(!previous.done(), previous.value(), previous.version())
                     : new Previous(previous.done(), 0, 0);
         }
-        return line.outcome instanceof Value ? new Value(0, 0) : line.outcome;
+        return draft.outcome instanceof Value ? new Value(0, 0) : draft.outcome;
     }
 
     private History history() {
         History history = new History();
         history.add(new History.Queue("q", capacity, dropsOldest));
         history.addMap("m");
-        lines.sort(Comparator.comparingLong(line -> line.from));
+        drafts.sort(Comparator.comparingLong(draft -> draft.from));
         long number = 0;
-        for (Line line : lines) {
-            if (plain && line.operation instanceof Poll && line.outcome instanceof Unknown) {
-                line.outcome = new NotExecuted();
+        for (Draft draft : drafts) {
+            if (plain && draft.operation instanceof Poll && draft.outcome instanceof Unknown) {
+                draft.outcome = new NotExecuted();
             }
-            history.add(new Call(++number, line.session, line.operation, line.from, line.to, line.outcome));
+            history.add(new Call(++number, draft.session, draft.operation, draft.from, draft.to, draft.outcome));
         }
         return history;
     }

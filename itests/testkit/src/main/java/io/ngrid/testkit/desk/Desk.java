@@ -8,15 +8,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A component of a consumer bundle, with a queue injected; a service, so that the test, which shares no class with it, can
- * tell it what to do.
+ * A component with an injected queue. It is registered as a service so that the test, which shares no classes with its
+ * bundle, can send it commands.
  */
 public final class Desk implements Function<String, String> {
     private static final AtomicInteger ACTIVATIONS = new AtomicInteger();
 
     private @Nullable DistributedQueue<Order> queue;
 
-    /** A component. */
+    /** Instantiated by Declarative Services. */
     public Desk() {}
 
     /** Called by Declarative Services. */
@@ -47,7 +47,8 @@ public final class Desk implements Function<String, String> {
     private String poll(Duration wait) {
         try {
             @Nullable
-            Order order = queue().poll(wait); // a ClassCastException if it came from another class loader [H45]
+            // throws ClassCastException if the element came from another class loader [H45]
+            Order order = queue().poll(wait);
             return order + "";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

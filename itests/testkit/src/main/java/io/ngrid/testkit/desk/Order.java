@@ -1,13 +1,13 @@
 package io.ngrid.testkit.desk;
 
-/** What a consumer bundle puts into a queue: a class that only it has. */
+/** A queue element whose class is private to the consumer bundle. */
 public final class Order {
     private String customer = "";
     private int amount;
 
     private Order() {}
 
-    /** An order. */
+    /** Creates an order. */
     public Order(String customer, int amount) {
         this.customer = customer;
         this.amount = amount;

@@ -1,4 +1,4 @@
-/** What is in the consumer bundle of the container tests. */
+/** The classes of {@link io.ngrid.testkit.DeskBundle}, the consumer bundle of the container tests. */
 @NullMarked
 package io.ngrid.testkit.desk;
 

@@ -16,8 +16,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker that writes what it does to a journal. The element {@code slow} keeps it busy until the workers of all its queues drain, which
- * it detects by their prefetched elements becoming available again. So it finishes only if they drain together, on an open node.
+ * A worker that logs its actions to a journal. The element {@code slow} keeps it busy until the workers of all its
+ * queues are draining, which it detects when their prefetched elements become available again. It therefore finishes
+ * only if the workers drain concurrently while the node is still open.
  */
 public final class DrainProbe implements DeliveryListener<String> {
     private static final long POLL_MILLIS = 20;
@@ -27,7 +28,7 @@ public final class DrainProbe implements DeliveryListener<String> {
     private Path journal = Path.of("");
     private @Nullable QueueConsumer consumer;
 
-    /** A component. */
+    /** Instantiated by Declarative Services. */
     public DrainProbe() {}
 
     /** Called by Declarative Services. */

@@ -1,0 +1,67 @@
+package io.ngrid.simulation;
+
+import io.ngrid.node.client.MapWatch;
+import io.ngrid.node.state.map.MapChange;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A listener that mirrors a map on one node. After each restart it resumes from its last index, and the mirror must
+ * equal the map at that index [L3].
+ */
+final class MirroringListener implements MapWatch.Sink {
+    private final InvariantMonitor watch;
+    private final SimulatedNode node;
+    private final Map<ByteBuffer, ByteBuffer> mirror = new HashMap<>();
+    private MapWatch.@Nullable Subscription subscription;
+    private int starts;
+
+    MirroringListener(InvariantMonitor watch, SimulatedNode node) {
+        this.watch = watch;
+        this.node = node;
+    }
+
+    /** Consumes the pending changes and checks the mirror. */
+    void listen() {
+        MapWatch.Subscription current = subscription;
+        if (current == null || starts != node.starts()) {
+            current = node.maps().follow(TtlMapMonitor.MAP, current == null ? 0 : current.index(), this);
+            subscription = current;
+            starts = node.starts();
+        }
+        try {
+            current.tellNews();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("unexpected interrupt", e);
+        }
+        long index = current.index();
+        Map<ByteBuffer, ByteBuffer> expected = new HashMap<>();
+        List<MapChange> all = watch.states.at(index).changesBehind(TtlMapMonitor.MAP, 0);
+        all.forEach(change -> change(expected, change));
+        watch.require(
+                mirror.equals(expected),
+                "[L3]",
+                () -> "a listener on " + node + " has " + mirror.keySet() + " at index " + index + ", expected "
+                        + expected.keySet());
+    }
+
+    @Override
+    public void tell(MapChange change) {
+        change(mirror, change);
+    }
+
+    private static void change(Map<ByteBuffer, ByteBuffer> map, MapChange change) {
+        byte[] key = change.key();
+        byte[] value = change.value();
+        if (key == null) {
+            map.clear();
+        } else if (value == null) {
+            map.remove(ByteBuffer.wrap(key));
+        } else {
+            map.put(ByteBuffer.wrap(key), ByteBuffer.wrap(value));
+        }
+    }
+}

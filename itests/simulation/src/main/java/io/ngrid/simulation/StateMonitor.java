@@ -1,0 +1,222 @@
+package io.ngrid.simulation;
+
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.ApplyResult;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.checkpoint.StateCodec;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.LogEntry;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Computes the reference state by applying the committed log. Every node must have the same state at the same index
+ * [R6]. Also records the index at which each value was written and taken.
+ */
+final class StateMonitor implements LogMonitor.CommitListener {
+    private record Element(long queue, long sequence) {}
+
+    private final InvariantMonitor watch;
+    private final List<GridState> states = new ArrayList<>(List.of(GridState.EMPTY));
+    private final Map<Element, Long> values = new HashMap<>();
+    private final Map<Long, Long> writtenAt = new HashMap<>();
+    private final Map<Long, Long> takenAt = new HashMap<>();
+
+    /** States produced by entries that were later lost to power cuts, by index. A node may still be in one of them. */
+    private final Map<Long, List<GridState>> lostStates = new HashMap<>();
+
+    private final Set<Long> lostValues = new HashSet<>();
+    private final Set<String> operations = new HashSet<>();
+
+    StateMonitor(InvariantMonitor watch) {
+        this.watch = watch;
+    }
+
+    @Override
+    public void committed(LogEntry entry) {
+        watch.committed();
+        watch.levels.committed(entry);
+        watch.members.committed(entry);
+        try {
+            watch.deliveries.beforeApply(entry);
+            watch.boundedQueue.beforeApply(entry.time());
+            watch.ttlMap.beforeApply(entry.index(), entry.time());
+            ApplyResult applied = states.get(states.size() - 1).apply(entry);
+            states.add(applied.state());
+            applied.bodies()
+                    .forEach(change -> change.forEachNew((queue, sequence, body) -> {
+                        long value = Values.decode(body);
+                        values.put(new Element(queue, sequence), value);
+                        writtenAt.putIfAbsent(value, entry.index());
+                    }));
+            Command command = entry.kind() == EntryKind.COMMAND ? CommandCodec.decode(entry.payload()) : null;
+            if (command instanceof Command.Execute execute && applied.outcome() instanceof Outcome.Executed executed) {
+                executed(entry.index(), execute.action(), executed.result());
+                answered(execute.session() + "/" + execute.sequence(), execute.action(), executed.result());
+            } else if (command instanceof Command.Batch batch
+                    && applied.outcome() instanceof Outcome.Batch batchOutcome) {
+                executed(entry.index(), batch, batchOutcome);
+            }
+            watch.deliveries.afterApply(applied.state());
+        } catch (RuntimeException e) {
+            watch.fail("[R6]", "entry " + entry + " cannot be applied: " + e);
+        }
+    }
+
+    /** Passes a result to the other monitors. It may be the cached result of a retry. */
+    private void answered(String operation, Action action, Result result) {
+        watch.deliveries.executed(operation, action, result);
+        if (operations.add(operation) && lostStates.isEmpty()) {
+            watch.boundedQueue.executed(action, result);
+            watch.ttlMap.executed(action, result);
+        }
+    }
+
+    @Override
+    public void lost(long fromIndex) {
+        watch.lost(fromIndex);
+        watch.deliveries.disable();
+        List<GridState> discarded = states.subList((int) fromIndex, states.size());
+        for (GridState state : discarded) {
+            lostStates
+                    .computeIfAbsent(state.appliedIndex(), index -> new ArrayList<>())
+                    .add(state);
+        }
+        discarded.clear();
+        watch.levels.lost(latest());
+        watch.members.lost(latest().configuration());
+        for (Map<Long, Long> at : List.of(writtenAt, takenAt)) {
+            at.forEach((value, index) -> {
+                if (index >= fromIndex) {
+                    lostValues.add(value);
+                }
+            });
+            at.values().removeIf(index -> index >= fromIndex);
+        }
+    }
+
+    /** Whether the entry that wrote or took a value was lost to a power cut. */
+    boolean isLost(long value) {
+        return lostValues.contains(value);
+    }
+
+    private void executed(long index, Command.Batch batch, Outcome.Batch batchOutcome) {
+        Iterator<Outcome> outcomes = batchOutcome.parts().stream()
+                .flatMap(part -> Collections.nCopies(part.count(), part.outcome()).stream())
+                .iterator();
+        long sequence = batch.first();
+        for (Command.Step step : batch.steps()) {
+            for (int i = 0; i < step.count(); i++, sequence++) {
+                if (outcomes.next() instanceof Outcome.Executed executed) {
+                    executed(index, step.action(i), executed.result());
+                    answered(batch.session() + "/" + sequence, step.action(i), executed.result());
+                }
+            }
+        }
+    }
+
+    private void executed(long index, Action action, Result result) {
+        if (result instanceof Result.Polled polled) {
+            for (long sequence : polled.sequences()) {
+                Long value = values.get(new Element(polled.queue(), sequence));
+                if (value != null) {
+                    takenAt.putIfAbsent(value, index);
+                }
+            }
+        } else if (result instanceof Result.Previous previous
+                && previous.done()
+                && action instanceof MapAction.Put put) {
+            writtenAt.putIfAbsent(Values.decode(put.value()), index);
+        } else if (result instanceof Result.Done && action instanceof MapAction.PutAll all) {
+            all.values().forEach(value -> writtenAt.putIfAbsent(Values.decode(value), index));
+        }
+    }
+
+    /** The value stored in a queue under a sequence number, or -1. */
+    long value(long queue, long sequence) {
+        return values.getOrDefault(new Element(queue, sequence), -1L);
+    }
+
+    /** Index of the entry that wrote a value, or -1. */
+    long writtenAt(long value) {
+        return writtenAt.getOrDefault(value, -1L);
+    }
+
+    /** Index of the entry that took a value, or -1. */
+    long takenAt(long value) {
+        return takenAt.getOrDefault(value, -1L);
+    }
+
+    /** Compares a node's state with the reference state at the same index. */
+    void applied(String node, GridState state, boolean deep) {
+        long index = state.appliedIndex();
+        if (lostStates.getOrDefault(index, List.of()).stream()
+                .anyMatch(lost -> fingerprint(lost) == fingerprint(state))) {
+            return;
+        }
+        watch.require(
+                index < states.size(),
+                "[R6]",
+                () -> node + " has applied " + index + ", but the commit index is " + (states.size() - 1));
+        if (index < states.size()) {
+            GridState expected = states.get((int) index);
+            watch.require(
+                    fingerprint(state) == fingerprint(expected)
+                            && (!deep
+                                    || state.equals(expected)
+                                            && state.hashCode() == expected.hashCode()
+                                            && Arrays.equals(bytes(state), bytes(expected))),
+                    "[R6]",
+                    () -> node + " has a different state at index " + index + ": " + state + ", expected " + expected);
+        }
+    }
+
+    /** A cheap summary that can be compared after every event. */
+    private static long fingerprint(GridState state) {
+        long fingerprint = state.appliedEpoch() * 31 + state.time();
+        for (QueueState queue : state.queues().values()) {
+            fingerprint = fingerprint * 31 + queue.hashCode();
+        }
+        for (MapState map : state.maps().values()) {
+            fingerprint = ((fingerprint * 31 + map.bytes()) * 31 + map.puts()) * 31 + map.removes();
+        }
+        return fingerprint * 31 + state.sessions().size();
+    }
+
+    private static byte[] bytes(GridState state) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            StateCodec.write(state, new DataOutputStream(bytes));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    GridState latest() {
+        return states.get(states.size() - 1);
+    }
+
+    /** The state after a committed entry. */
+    GridState at(long index) {
+        return states.get((int) index);
+    }
+}

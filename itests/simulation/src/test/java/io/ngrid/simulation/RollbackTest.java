@@ -1,0 +1,143 @@
+package io.ngrid.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.NodeState;
+import io.ngrid.spi.FeatureLevel;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.view.NodeStatus;
+import io.ngrid.testkit.Loss;
+import io.ngrid.testkit.MemoryDisk;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Disks are rolled back to older copies [M8]. */
+class RollbackTest extends ThreeNodeFixture {
+    private static String reason(SimulatedNode node) {
+        NodeStatus status = node.status();
+        return status == null ? "" : status.reason();
+    }
+
+    private static long lastIndex(SimulatedNode node) {
+        return Objects.requireNonNull(node.status()).log().lastIndex();
+    }
+
+    private MemoryDisk copy(SimulatedNode node) {
+        node.crash(Loss.NONE);
+        MemoryDisk copy = node.backup();
+        node.start();
+        offer(node, 20);
+        return copy;
+    }
+
+    private void rollBack(SimulatedNode node, MemoryDisk copy) {
+        node.crash(Loss.NONE);
+        node.restore(copy);
+        node.start();
+    }
+
+    private void awaitNewStorage(int number, Member before) {
+        cluster.time().runUntil(() -> !voter(number).equals(before), 30 * SECOND);
+    }
+
+    @Test
+    void detectsRollbackAndRebuildsNode() {
+        SimulatedNode leader = start();
+        SimulatedNode old = cluster.node(1);
+        Member before = voter(1);
+        rollBack(old, copy(old));
+        cluster.time().runUntil(() -> old.is(NodeState.DEGRADED), 10 * SECOND);
+        assertThat(reason(old)).contains("older copy", "had promised epoch 2");
+        awaitNewStorage(1, before);
+        leader.crash(Loss.NONE);
+        offer(old, 3);
+    }
+
+    @Test
+    void detectsRollbackAfterUpgradeWithoutNewElection() {
+        cluster.nodes().forEach(node -> node.version(FeatureLevel.FIRST));
+        start();
+        for (SimulatedNode node : cluster.nodes()) {
+            node.crash(Loss.NONE);
+            node.version(FeatureLevel.LATEST);
+            node.start();
+            cluster.time().runFor(3 * SECOND);
+        }
+        cluster.time().runUntil(cluster::supportsLearners, 60 * SECOND);
+        // the highest ID leads, so there are no more leadership transfers
+        cluster.time().runUntil(cluster.node(3)::isLeader, 30 * SECOND);
+        cluster.time().runFor(2 * SECOND);
+        long epoch = Objects.requireNonNull(cluster.awaitLeader().status()).epoch();
+        SimulatedNode old = cluster.node(1);
+        Member before = voter(1);
+        MemoryDisk copy = copy(old);
+        cluster.time().runFor(2 * SECOND);
+        rollBack(old, copy);
+        cluster.time().runUntil(() -> old.is(NodeState.DEGRADED), 10 * SECOND);
+        assertThat(Objects.requireNonNull(cluster.awaitLeader().status()).epoch())
+                .isEqualTo(epoch);
+        awaitNewStorage(1, before);
+    }
+
+    /** Node-1 and node-3 acknowledge entries. Node-1 is then rolled back while no running node knows about them. */
+    @Test
+    void doesNotTruncateLastLogWithAcknowledgedEntries() {
+        start();
+        SimulatedNode old = cluster.node(1);
+        SimulatedNode last = cluster.node(3);
+        old.crash(Loss.NONE);
+        MemoryDisk copy = old.backup();
+        old.start();
+        cluster.time().runUntil(() -> old.is(NodeState.FOLLOWER), 10 * SECOND);
+        cluster.node(2).crash(Loss.NONE);
+        offer(last, 20);
+        cluster.time().runFor(12 * SECOND); // peer histories are saved every 10 s
+        long end = lastIndex(last);
+        last.crash(Loss.NONE);
+        cluster.monitor().disable();
+        rollBack(old, copy);
+        cluster.node(2).start();
+        offer(cluster.awaitLeader(), 5);
+
+        last.start();
+        cluster.time().runUntil(() -> last.is(NodeState.DEGRADED), 20 * SECOND);
+        assertThat(reason(last)).contains("node-1", "had acknowledged", "may be the last log");
+        assertThat(lastIndex(last)).isGreaterThanOrEqualTo(end);
+    }
+
+    @Test
+    void rolledBackNodeStaysDegradedAfterPowerCut() {
+        detectRollbackAndCutPower();
+        cluster.node(1).start();
+        cluster.time().runFor(2 * SECOND);
+        assertThat(reason(cluster.node(1))).contains("older copy");
+    }
+
+    @Test
+    void peerRemembersRollbackAfterPowerCut() {
+        cluster.node(1).restore(detectRollbackAndCutPower());
+        cluster.node(1).start();
+        cluster.node(2).start();
+        cluster.time().runFor(2 * SECOND);
+        assertThat(reason(cluster.node(1))).contains("older copy");
+    }
+
+    /**
+     * Node-2 detects the rollback of node-1 while there is no leader, and both lose power before its next periodic
+     * save. Returns another copy of the old disk.
+     */
+    private MemoryDisk detectRollbackAndCutPower() {
+        start();
+        SimulatedNode old = cluster.node(1);
+        MemoryDisk secondCopy = old.backup();
+        MemoryDisk copy = copy(old);
+        cluster.time().runFor(2 * SECOND);
+        cluster.node(3).crash(Loss.NONE);
+        rollBack(old, copy);
+        cluster.time().runUntil(() -> old.is(NodeState.DEGRADED), 10 * SECOND);
+        cluster.time().runFor(SECOND / 2);
+        old.crash(Loss.ALL);
+        cluster.node(2).crash(Loss.ALL);
+        return secondCopy;
+    }
+}
