@@ -6,19 +6,19 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import javax.management.DescriptorKey;
 
-/** What an MXBean, an attribute or an operation is, as JMX clients show it. */
+/** The description that JMX clients display for an MXBean, attribute or operation. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 public @interface Description {
     /**
-     * One sentence.
+     * The description.
      *
-     * @return the sentence
+     * @return the text
      */
     String value();
 
     /**
-     * The unit of an attribute; JMX clients find it in the descriptor's field {@code units}.
+     * The unit of an attribute, exposed in the descriptor field {@code units}.
      *
      * @return the unit, or an empty string
      */
@@ -26,9 +26,9 @@ public @interface Description {
     String unit() default "";
 
     /**
-     * Whether an operation changes nothing.
+     * Whether an operation is read-only.
      *
-     * @return true if it only reads
+     * @return true if it changes nothing
      */
     boolean reads() default false;
 }

@@ -3,111 +3,46 @@ package io.ngrid.management;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A map of the cluster, as applied at this node. */
-@Description("A map of the cluster, as applied at this node.")
+/** The JMX interface of a map. Each member is documented by its {@link Description}. */
+@Description("A map of the cluster, as applied on this node.")
 public interface MapMXBean {
-    /**
-     * Name of the map.
-     *
-     * @return its value
-     */
     @Description("Name of the map.")
     String getName();
 
-    /**
-     * How keys become bytes.
-     *
-     * @return its value
-     */
-    @Description("How keys become bytes.")
+    @Description("Codec of the keys.")
     String getKeyCodec();
 
-    /**
-     * How values become bytes.
-     *
-     * @return its value
-     */
-    @Description("How values become bytes.")
+    @Description("Codec of the values.")
     String getValueCodec();
 
-    /**
-     * Entries in the map.
-     *
-     * @return its value
-     */
     @Description(value = "Entries in the map.", unit = "entries")
     long getSize();
 
-    /**
-     * Size of its keys and values.
-     *
-     * @return its value
-     */
-    @Description(value = "Size of its keys and values.", unit = "bytes")
+    @Description(value = "Total size of the keys and values.", unit = "bytes")
     long getBytes();
 
-    /**
-     * Puts since the map was created.
-     *
-     * @return its value
-     */
     @Description("Puts since the map was created.")
     long getPuts();
 
-    /**
-     * Removals since the map was created.
-     *
-     * @return its value
-     */
     @Description("Removals since the map was created.")
     long getRemoves();
 
-    /**
-     * Shows a value; null if there is none.
-     *
-     * @param key the key
-     * @return what the operation answered
-     */
-    @Description(value = "Shows a value; null if there is none.", reads = true)
+    @Description(value = "Returns the value of a key, or null if there is none.", reads = true)
     @Nullable
     String getText(String key);
 
-    /**
-     * Puts a value and shows the previous one, or null. Codecs string and bytes only.
-     *
-     * @param key the key
-     * @param value the value
-     * @return what the operation answered
-     */
-    @Description("Puts a value and shows the previous one, or null. Codecs string and bytes only.")
+    @Description("Puts a value and returns the previous one, or null. Requires the string or bytes codec.")
     @Nullable
     String putText(String key, String value);
 
-    /**
-     * Removes a value and shows it, or null. Key codecs string and bytes only.
-     *
-     * @param key the key
-     * @return what the operation answered
-     */
-    @Description("Removes a value and shows it, or null. Key codecs string and bytes only.")
+    @Description("Removes a key and returns its value, or null. Requires the string or bytes key codec.")
     @Nullable
     String removeText(String key);
 
-    /**
-     * Shows keys of the map.
-     *
-     * @param max how many to return at most
-     * @return what the operation answered
-     */
-    @Description(value = "Shows keys of the map.", reads = true)
+    @Description(value = "Returns up to max keys of the map.", reads = true)
     List<String> keys(int max);
 
-    /**
-     * Deletes this map on all nodes.
-     *
-     * @param force whether its entries are lost with it; without, one that holds any stays
-     */
     @Description(
-            "Deletes this map on all nodes. With force its entries are lost with it; without, one that holds any stays.")
+            "Deletes this map on all nodes. A non-empty map is deleted only with force, and its entries are" + " lost.")
     void delete(boolean force);
 }

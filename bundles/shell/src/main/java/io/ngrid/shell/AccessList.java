@@ -13,8 +13,8 @@ import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 
 /**
- * Asks for a role where the container's access list does not name a command. Karaf lets anybody run those, and the list
- * that an older version has installed stays as it is.
+ * Enforces a role for commands that the container's ACL does not list. Karaf lets any user run those, and an upgrade
+ * does not update the ACL file of an older version.
  */
 final class AccessList {
     static final String PID = "org.apache.karaf.command.acl.ngrid";
@@ -22,13 +22,13 @@ final class AccessList {
     private AccessList() {}
 
     /**
-     * Checks the role of whoever runs a command.
+     * Checks the current user's role.
      *
      * @param command name of the command, without its scope
-     * @param role the role that the shipped list asks for
-     * @throws SecurityException if the container's list does not name the command, and the user lacks the role
+     * @param role the role that the bundled ACL requires
+     * @throws SecurityException if the container's ACL does not list the command and the user lacks the role
      */
-    @SuppressWarnings("removal") // Karaf 4.4 knows its users in this way only
+    @SuppressWarnings("removal") // the only way to get the user in Karaf 4.4
     static void check(BundleContext context, String command, String role) {
         Subject user = Subject.getSubject(AccessController.getContext());
         if (user != null && !hasRole(user, role) && !names(list(context), command)) {
@@ -43,7 +43,7 @@ final class AccessList {
                 .anyMatch(principal -> principal.getName().equals(role));
     }
 
-    /** Whether a list has an entry for a command: by its name, by a pattern, or by its arguments. */
+    /** Whether an ACL has an entry for a command: by name, by pattern, or with arguments. */
     static boolean names(@Nullable Dictionary<String, Object> list, String command) {
         return list != null
                 && Collections.list(list.keys()).stream()
@@ -61,7 +61,7 @@ final class AccessList {
             Configuration[] found = admin.listConfigurations("(service.pid=" + PID + ")");
             return found == null ? null : found[0].getProperties();
         } catch (IOException | InvalidSyntaxException e) {
-            return null; // as if it named nothing
+            return null; // treated as an empty ACL
         } finally {
             context.ungetService(reference);
         }

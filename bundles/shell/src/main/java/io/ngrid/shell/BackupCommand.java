@@ -7,18 +7,17 @@ import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:backup. */
 @Service
 @Command(
         scope = "ngrid",
         name = "backup",
-        description = "Writes all queues and maps, as of one instant, into a new directory, while the cluster works")
+        description = "Writes a point-in-time backup of all queues and maps while the cluster is running")
 public final class BackupCommand extends NodeCommand {
     @Argument(
             index = 0,
             name = "directory",
             required = true,
-            description = "A directory of this machine that does not exist yet")
+            description = "Target directory on this machine; must not exist")
     private String directory;
 
     @Override

@@ -9,13 +9,12 @@ import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:check. */
 @Service
 @Command(
         scope = "ngrid",
         name = "check",
         description =
-                "Checks this node, for scripts: a line for each check, which begins with OK or FAIL; fails if one does")
+                "Runs health checks and prints an OK or FAIL line for each; fails if any check fails")
 public final class CheckCommand extends NodeCommand {
     @Override
     void run(NodeView node, PrintStream out) {
@@ -27,7 +26,9 @@ public final class CheckCommand extends NodeCommand {
         }
     }
 
-    /** @param refused why files in etc do not count: a node that runs does without them, but may not start with them */
+    /**
+     * @param refused errors in configuration files, which a running node ignores but which may prevent a restart
+     */
     static List<HealthCheck> checks(NodeStatus status, List<String> refused) {
         HealthCheck files = new HealthCheck(
                 refused.isEmpty(), "files", refused.isEmpty() ? "accepted" : String.join("; ", refused));

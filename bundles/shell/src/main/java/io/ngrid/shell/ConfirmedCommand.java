@@ -3,21 +3,20 @@ package io.ngrid.shell;
 import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Option;
 
-/** A command that cannot be undone, and asks first. */
+/** An irreversible command that asks for confirmation. */
 abstract class ConfirmedCommand extends NodeCommand {
     private static final String FORCE = "--force";
 
-    @Option(name = FORCE, description = "Do it without a question")
+    @Option(name = FORCE, description = "Do not ask for confirmation")
     private boolean force;
 
     /**
-     * Does something if it is wanted.
+     * Runs an action if the user confirms it.
      *
-     * @param question what would be done, without a question mark
-     * @param action does it
+     * @param question the prompt, without a question mark
      */
     final void confirm(String question, Runnable action, PrintStream out) {
-        if (force || isYes(question + "? (yes/no): ", "give " + FORCE + " to do it without a question")) {
+        if (force || isYes(question + "? (yes/no): ", "use " + FORCE + " to skip the confirmation")) {
             action.run();
             out.println("done");
         } else {

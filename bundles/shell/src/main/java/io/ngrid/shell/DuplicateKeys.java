@@ -17,7 +17,7 @@ import java.util.TreeSet;
 final class DuplicateKeys {
     private DuplicateKeys() {}
 
-    /** One message for each duplicate in NGrid's files of a directory. */
+    /** Returns one message for each duplicate key in NGrid's files in a directory. */
     static List<String> in(Path etc) {
         List<String> found = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(etc, "io.ngrid.*.cfg")) {

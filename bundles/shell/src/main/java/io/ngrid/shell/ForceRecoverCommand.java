@@ -6,21 +6,21 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:force-recover. There is no way around its questions. */
+/** Recovers from a permanent loss of quorum. Its confirmation prompts cannot be skipped. */
 @Service
 @Command(
         scope = "ngrid",
         name = "force-recover",
         description =
-                "When a quorum is lost for good: says what is left, and makes this node a new cluster if that is wanted")
+                "After a permanent loss of quorum, reports the surviving logs and can turn this node into a new cluster")
 public final class ForceRecoverCommand extends NodeCommand {
-    private static final String REALLY = "--yes-lose-what-only-missing-nodes-have";
-    private static final String TERMINAL = "run it in the shell of bin/client, without -b";
+    private static final String CONFIRM_OPTION = "--yes-lose-what-only-missing-nodes-have";
+    private static final String TERMINAL_HINT = "run it in the shell of bin/client, without -b";
 
     @Option(
-            name = REALLY,
-            description = "Make this node a new cluster, after two questions. Without it nothing is changed")
-    private boolean really;
+            name = CONFIRM_OPTION,
+            description = "Turn this node into a new cluster after two confirmations; otherwise only report")
+    private boolean confirmed;
 
     @Override
     String role() {
@@ -30,10 +30,10 @@ public final class ForceRecoverCommand extends NodeCommand {
     @Override
     void run(NodeView node, PrintStream out) {
         node.forceRecover(false).lines().forEach(line -> print(line, out));
-        if (!really) {
-            out.println("Nothing was changed. To make this node a new cluster: ngrid:force-recover " + REALLY);
-        } else if (isYes("Are the nodes that cannot be reached gone for good? (yes/no): ", TERMINAL)
-                && isYes("Make this node a new cluster, and lose what only they have? (yes/no): ", TERMINAL)) {
+        if (!confirmed) {
+            out.println("Nothing was changed. To make this node a new cluster: ngrid:force-recover " + CONFIRM_OPTION);
+        } else if (isYes("Are the nodes that cannot be reached gone for good? (yes/no): ", TERMINAL_HINT)
+                && isYes("Make this node a new cluster, and lose what only they have? (yes/no): ", TERMINAL_HINT)) {
             node.forceRecover(true).lines().forEach(line -> print(line, out));
         } else {
             out.println("nothing was changed");

@@ -8,14 +8,13 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:import. */
 @Service
 @Command(
         scope = "ngrid",
         name = "import",
-        description = "Puts the queues and maps of a file into the running cluster, as bin/ngrid-export writes them")
+        description = "Imports queues and maps into the running cluster from a file written by bin/ngrid-export")
 public final class ImportCommand extends NodeCommand {
-    @Argument(index = 0, name = "file", required = true, description = "The file, JSON Lines in UTF-8")
+    @Argument(index = 0, name = "file", required = true, description = "A JSON Lines file in UTF-8")
     private String file;
 
     @Option(name = "--append", description = "Add to queues and maps that are not empty")

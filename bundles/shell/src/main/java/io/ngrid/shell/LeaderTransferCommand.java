@@ -9,17 +9,16 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.jspecify.annotations.Nullable;
 
-/** The command ngrid:leader-transfer. */
 @Service
 @Command(
         scope = "ngrid",
         name = "leader-transfer",
-        description = "Hands the leadership over from this node, as before maintenance; no call fails")
+        description = "Transfers leadership from this node, for example before maintenance; no call fails")
 public final class LeaderTransferCommand extends NodeCommand {
     @Argument(
             index = 0,
             name = "node",
-            description = "ID of the node that is to lead; without it, the highest that is ready")
+            description = "ID of the new leader; defaults to the ready voter with the highest ID")
     @Completion(OtherVoters.class)
     private @Nullable String successor;
 

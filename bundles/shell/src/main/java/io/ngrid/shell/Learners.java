@@ -4,7 +4,7 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** Completes IDs of the nodes that are connected: learners, and those that have lost their disks. */
+/** Completes the IDs of connected peers, which include learners and nodes that have lost their disks. */
 @Service
 public final class Learners extends StatusCompleter {
     @Override

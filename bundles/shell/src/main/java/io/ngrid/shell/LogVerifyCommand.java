@@ -7,14 +7,13 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:log-verify. */
 @Service
 @Command(
         scope = "ngrid",
         name = "log-verify",
-        description = "Reads all files of this node, as far as they are written, and changes nothing")
+        description = "Verifies all files of this node without changing them")
 public final class LogVerifyCommand extends NodeCommand {
-    @Option(name = "--no-format", description = "Print without borders and titles, for scripts")
+    @Option(name = "--no-format", description = "Print without borders and headers, for scripts")
     private boolean noFormat;
 
     @Override

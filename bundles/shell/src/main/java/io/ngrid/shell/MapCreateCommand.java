@@ -7,12 +7,11 @@ import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:map-create. */
 @Service
 @Command(
         scope = "ngrid",
         name = "map-create",
-        description = "Creates a map on all nodes, also if one of its name was deleted")
+        description = "Creates a map on all nodes, even if a map of that name was deleted")
 public final class MapCreateCommand extends MapSettingsCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
     private String map;

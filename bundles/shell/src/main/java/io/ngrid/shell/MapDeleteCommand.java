@@ -9,9 +9,8 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:map-delete. */
 @Service
-@Command(scope = "ngrid", name = "map-delete", description = "Deletes a map with its entries on all nodes")
+@Command(scope = "ngrid", name = "map-delete", description = "Deletes a map and its entries on all nodes")
 public final class MapDeleteCommand extends ConfirmedCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
     @Completion(MapNames.class)
@@ -24,12 +23,12 @@ public final class MapDeleteCommand extends ConfirmedCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        NodeStatus.MapView there = node.statusNow().maps().stream()
+        NodeStatus.MapView existing = node.statusNow().maps().stream()
                 .filter(view -> view.name().equals(map))
                 .findAny()
                 .orElseThrow(() -> new NotExecutedException("there is no map " + map));
         confirm(
-                "Delete map " + map + " with " + there.size() + " entries on all nodes",
+                "Delete map " + map + " with " + existing.size() + " entries on all nodes",
                 () -> node.node().deleteMap(map, true),
                 out);
     }

@@ -7,9 +7,8 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:map-get. */
 @Service
-@Command(scope = "ngrid", name = "map-get", description = "Shows a value of a map")
+@Command(scope = "ngrid", name = "map-get", description = "Shows the value of a key in a map")
 public final class MapGetCommand extends NodeCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
     @Completion(MapNames.class)

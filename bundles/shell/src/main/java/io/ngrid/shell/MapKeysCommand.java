@@ -8,15 +8,14 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:map-keys. */
 @Service
-@Command(scope = "ngrid", name = "map-keys", description = "Shows keys of a map, one a line")
+@Command(scope = "ngrid", name = "map-keys", description = "Lists the keys of a map, one per line")
 public final class MapKeysCommand extends NodeCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
     @Completion(MapNames.class)
     private String map;
 
-    @Option(name = "--max", description = "How many keys to show at most")
+    @Option(name = "--max", description = "Maximum number of keys to show")
     private int max = 100;
 
     @Override

@@ -4,7 +4,6 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** Completes names of maps. */
 @Service
 public final class MapNames extends StatusCompleter {
     @Override

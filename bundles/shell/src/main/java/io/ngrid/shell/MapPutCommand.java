@@ -7,7 +7,6 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:map-put. */
 @Service
 @Command(scope = "ngrid", name = "map-put", description = "Puts a value into a map and shows the previous one")
 public final class MapPutCommand extends NodeCommand {

@@ -7,9 +7,8 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:map-remove. */
 @Service
-@Command(scope = "ngrid", name = "map-remove", description = "Removes an entry of a map and shows its value")
+@Command(scope = "ngrid", name = "map-remove", description = "Removes an entry from a map and shows its value")
 public final class MapRemoveCommand extends NodeCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
     @Completion(MapNames.class)

@@ -9,13 +9,12 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:map-set. */
 @Service
 @Command(
         scope = "ngrid",
         name = "map-set",
         description =
-                "Changes the settings of a map on all nodes: its time to live at any time, codecs and classes while"
+                "Changes the settings of a map on all nodes: the TTL at any time, codecs and classes only while"
                         + " it is empty")
 public final class MapSetCommand extends MapSettingsCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
@@ -29,13 +28,13 @@ public final class MapSetCommand extends MapSettingsCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        node.statusNow(); // what was changed elsewhere a moment ago must stay
-        MapSettings present = node.node().maps().stream()
+        node.statusNow(); // catch up first, so that a recent change on another node is not overwritten
+        MapSettings current = node.node().maps().stream()
                 .filter(settings -> settings.name().equals(map))
                 .findAny()
                 .orElseThrow(() -> new NotExecutedException("there is no map " + map));
-        MapSettings next = changed(present);
+        MapSettings next = changed(current);
         node.node().changeMap(next);
-        out.println(next.equals(present) ? "nothing to change" : "changed");
+        out.println(next.equals(current) ? "nothing to change" : "changed");
     }
 }

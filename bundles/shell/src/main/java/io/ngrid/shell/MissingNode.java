@@ -5,13 +5,13 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 
-/** Why no node is running here. */
+/** Explains why no node is running in this container. */
 final class MissingNode {
     private static final String NODE = "io.ngrid.node";
 
     private MissingNode() {}
 
-    /** The reason, or null if the node is on its way. */
+    /** Returns the reason, or null if the node is still starting. */
     static @Nullable String reason(BundleContext context) {
         for (Bundle bundle : context.getBundles()) {
             if (NODE.equals(bundle.getSymbolicName()) && bundle.getState() == Bundle.ACTIVE) {

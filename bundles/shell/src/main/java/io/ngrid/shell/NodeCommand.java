@@ -21,7 +21,10 @@ import org.apache.karaf.shell.support.CommandException;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 
-/** A command on the container's node. What is refused is said in one line; Karaf logs any other exception than its own. */
+/**
+ * A command that operates on the container's node. Expected failures become a one-line CommandException, because Karaf
+ * logs every other exception.
+ */
 abstract class NodeCommand implements Action {
     @Reference
     private Session session;
@@ -52,37 +55,37 @@ abstract class NodeCommand implements Action {
         return null;
     }
 
-    /** The role that the shipped access list asks for. */
+    /** The role that the bundled ACL requires. */
     String role() {
         return "viewer";
     }
 
     abstract void run(NodeView node, PrintStream out);
 
-    /** There is no node yet, and nothing is wrong. */
+    /** Called instead of {@link #run} while the node is starting. */
     void starting(PrintStream out) throws CommandException {
         throw new CommandException("the NGrid node is starting; try again in a moment");
     }
 
     /**
-     * Asks something.
+     * Asks a yes/no question.
      *
-     * @param question the question, as it is shown
-     * @param otherwise what to do where nobody can be asked, as with {@code bin/client -b}
+     * @param question the prompt
+     * @param fallback the advice to give if there is no terminal, as with {@code bin/client -b}
      */
-    final boolean isYes(String question, String otherwise) {
+    final boolean isYes(String question, String fallback) {
         try {
             String answer = session.readLine(Printable.of(question), null);
             return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
         } catch (UnsupportedOperationException e) {
             throw new IllegalStateException(
-                    "nothing was changed: this command asks first, and there is no terminal; " + otherwise, e);
+                    "nothing was changed: this command needs confirmation, but there is no terminal; " + fallback, e);
         } catch (IOException e) {
-            throw new UncheckedIOException("no answer could be read", e);
+            throw new UncheckedIOException("cannot read the answer", e);
         }
     }
 
-    /** The files in etc that do not count as they are, and why. */
+    /** Describes each rejected configuration file. */
     final List<String> refusedFiles(NodeView node) {
         List<String> reasons = new ArrayList<>(RefusedFiles.reasons(context));
         reasons.addAll(node.refusedFiles());
@@ -93,18 +96,20 @@ abstract class NodeCommand implements Action {
         return reasons;
     }
 
-    /** Elements and entries as text, also of a queue or map that was made elsewhere a moment ago. */
+    /**
+     * Returns the text operations after catching up, so that a queue or map just created on another node is visible.
+     */
     static TextOperations text(NodeView node) {
         node.statusNow();
         return new TextOperations(node.node());
     }
 
-    /** Shows a line that may have text of users: that never reaches the terminal as it is. */
+    /** Prints a line with its control characters escaped, because it may contain user data. */
     static void print(@Nullable Object line, PrintStream out) {
         out.println(Printable.of(line));
     }
 
-    static void printAnswer(@Nullable String answer, String otherwise, PrintStream out) {
-        print(answer == null ? otherwise : answer, out);
+    static void printAnswer(@Nullable String answer, String fallback, PrintStream out) {
+        print(answer == null ? fallback : answer, out);
     }
 }

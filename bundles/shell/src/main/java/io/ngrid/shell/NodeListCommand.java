@@ -6,11 +6,10 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:node-list. */
 @Service
-@Command(scope = "ngrid", name = "node-list", description = "Lists the nodes of the cluster, as this one sees them")
+@Command(scope = "ngrid", name = "node-list", description = "Lists the nodes of the cluster, as seen from this node")
 public final class NodeListCommand extends NodeCommand {
-    @Option(name = "--no-format", description = "Print without borders and titles, for scripts")
+    @Option(name = "--no-format", description = "Print without borders and headers, for scripts")
     private boolean noFormat;
 
     @Override

@@ -8,13 +8,12 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:node-promote. */
 @Service
 @Command(
         scope = "ngrid",
         name = "node-promote",
         description =
-                "At the leader: makes a node that has joined a voter, also in the place of the disk that it has lost")
+                "Promotes a learner to a voter, replacing the node's lost storage if it had one (leader only)")
 public final class NodePromoteCommand extends NodeCommand {
     @Argument(index = 0, name = "node", required = true, description = "ID of the node")
     @Completion(Learners.class)

@@ -8,12 +8,11 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:node-remove. */
 @Service
 @Command(
         scope = "ngrid",
         name = "node-remove",
-        description = "At the leader: takes a node out of the cluster; its callers get errors from then on")
+        description = "Removes a node from the cluster; calls on that node fail afterwards (leader only)")
 public final class NodeRemoveCommand extends ConfirmedCommand {
     @Argument(index = 0, name = "node", required = true, description = "ID of the node")
     @Completion(OtherNodes.class)
@@ -26,6 +25,6 @@ public final class NodeRemoveCommand extends ConfirmedCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        confirm("Take " + member + " out of the cluster", () -> print(node.remove(new NodeId(member)), out), out);
+        confirm("Remove " + member + " from the cluster", () -> print(node.remove(new NodeId(member)), out), out);
     }
 }

@@ -4,7 +4,7 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** Completes IDs of all other nodes that this one knows. */
+/** Completes the IDs of all known peers. */
 @Service
 public final class OtherNodes extends StatusCompleter {
     @Override

@@ -5,7 +5,7 @@ import io.ngrid.spi.view.NodeStatus;
 import java.util.List;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** Completes IDs of the nodes that could lead in this one's place. */
+/** Completes the IDs of the other voters, which are the possible targets of a leadership transfer. */
 @Service
 public final class OtherVoters extends StatusCompleter {
     @Override

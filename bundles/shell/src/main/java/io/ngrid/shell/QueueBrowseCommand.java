@@ -8,21 +8,20 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:queue-browse. */
 @Service
-@Command(scope = "ngrid", name = "queue-browse", description = "Shows elements of a queue without taking them")
+@Command(scope = "ngrid", name = "queue-browse", description = "Shows elements of a queue without removing them")
 public final class QueueBrowseCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNames.class)
     private String queue;
 
-    @Option(name = "--offset", description = "How many elements to pass over")
+    @Option(name = "--offset", description = "Number of elements to skip")
     private long offset;
 
-    @Option(name = "--max", description = "How many elements to show at most, 1 to 10,000")
+    @Option(name = "--max", description = "Maximum number of elements to show, 1 to 10,000")
     private int max = 100;
 
-    @Option(name = "--no-format", description = "Print without borders and titles, for scripts")
+    @Option(name = "--no-format", description = "Print without borders and headers, for scripts")
     private boolean noFormat;
 
     @Override

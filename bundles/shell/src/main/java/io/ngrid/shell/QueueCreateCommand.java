@@ -7,12 +7,11 @@ import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:queue-create. */
 @Service
 @Command(
         scope = "ngrid",
         name = "queue-create",
-        description = "Creates a queue on all nodes, also if one of its name was deleted")
+        description = "Creates a queue on all nodes, even if a queue of that name was deleted")
 public final class QueueCreateCommand extends QueueSettingsCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     private String queue;

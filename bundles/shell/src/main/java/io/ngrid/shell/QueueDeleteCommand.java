@@ -9,7 +9,6 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:queue-delete. */
 @Service
 @Command(
         scope = "ngrid",
@@ -27,12 +26,12 @@ public final class QueueDeleteCommand extends ConfirmedCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        NodeStatus.QueueView there = node.statusNow().queues().stream()
+        NodeStatus.QueueView existing = node.statusNow().queues().stream()
                 .filter(view -> view.name().equals(queue))
                 .findAny()
                 .orElseThrow(() -> new NotExecutedException("there is no queue " + queue));
         confirm(
-                "Delete queue " + queue + " with " + there.size() + " elements on all nodes",
+                "Delete queue " + queue + " with " + existing.size() + " elements on all nodes",
                 () -> node.node().deleteQueue(queue, true),
                 out);
     }

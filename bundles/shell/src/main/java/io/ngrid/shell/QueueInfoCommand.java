@@ -13,21 +13,20 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:queue-info. */
 @Service
 @Command(
         scope = "ngrid",
         name = "queue-info",
-        description = "Shows the settings of a queue, where its elements are, who has them, and its dead letters")
+        description = "Shows the settings, statistics, in-flight elements and dead letters of a queue")
 public final class QueueInfoCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNames.class)
     private String queue;
 
-    @Option(name = "--max", description = "How many dead letters to show at most, 1 to 10,000")
+    @Option(name = "--max", description = "Maximum number of dead letters to show, 1 to 10,000")
     private int max = 20;
 
-    @Option(name = "--no-format", description = "Print without borders and titles, for scripts")
+    @Option(name = "--no-format", description = "Print without borders and headers, for scripts")
     private boolean noFormat;
 
     @Override

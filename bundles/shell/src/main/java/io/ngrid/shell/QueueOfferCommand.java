@@ -7,9 +7,8 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:queue-offer. */
 @Service
-@Command(scope = "ngrid", name = "queue-offer", description = "Appends a text to a queue")
+@Command(scope = "ngrid", name = "queue-offer", description = "Appends a text element to a queue")
 public final class QueueOfferCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
     @Completion(QueueNames.class)

@@ -9,7 +9,6 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:queue-purge. */
 @Service
 @Command(scope = "ngrid", name = "queue-purge", description = "Drops all elements of a queue")
 public final class QueuePurgeCommand extends ConfirmedCommand {
@@ -24,12 +23,12 @@ public final class QueuePurgeCommand extends ConfirmedCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        NodeStatus.QueueView there = node.statusNow().queues().stream()
+        NodeStatus.QueueView existing = node.statusNow().queues().stream()
                 .filter(view -> view.name().equals(queue))
                 .findAny()
                 .orElseThrow(() -> new NotExecutedException("there is no queue " + queue));
         confirm(
-                "Drop the " + there.size() + " elements of queue " + queue + " on all nodes",
+                "Drop the " + existing.size() + " elements of queue " + queue + " on all nodes",
                 () -> text(node).purge(queue),
                 out);
     }

@@ -9,18 +9,17 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:queue-redrive. */
 @Service
 @Command(
         scope = "ngrid",
         name = "queue-redrive",
-        description = "Puts dead letters of a queue back into their places: elements that no consumer could handle")
+        description = "Moves dead letters back to their original positions in a queue")
 public final class QueueRedriveCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue, without .dlq")
     @Completion(QueueNames.class)
     private String queue;
 
-    @Option(name = "--max", description = "How many at most")
+    @Option(name = "--max", description = "Maximum number of dead letters to move")
     private long max = Long.MAX_VALUE;
 
     @Override
@@ -31,29 +30,29 @@ public final class QueueRedriveCommand extends NodeCommand {
     @Override
     void run(NodeView node, PrintStream out) {
         long count = text(node).redrive(queue, max);
-        String rest = node.statusNow().queues().stream()
+        String remainder = node.statusNow().queues().stream()
                 .filter(view -> view.name().equals(queue))
                 .findAny()
-                .map(view -> rest(view, count))
+                .map(view -> remainder(view, count))
                 .orElse("");
-        print("put back " + count + rest, out);
+        print("put back " + count + remainder, out);
     }
 
-    /** How many there were, and why the others stay. */
-    private String rest(NodeStatus.QueueView view, long count) {
-        NodeStatus.DeliveryView places = view.deliveries();
-        if (places.dead() == 0) {
+    /** Describes the total, and why the remaining dead letters were not moved. */
+    private String remainder(NodeStatus.QueueView view, long count) {
+        NodeStatus.DeliveryView deliveries = view.deliveries();
+        if (deliveries.dead() == 0) {
             return "";
         }
-        String all = " of " + (count + places.dead());
+        String total = " of " + (count + deliveries.dead());
         if (count >= max) {
-            return all;
+            return total;
         }
         Long bytes = view.settings().capacityBytes();
-        if (view.size() + places.inFlight() + places.delayed() >= view.capacity()) {
-            return all + ": queue " + queue + " is full, its capacity is " + view.capacity() + " elements";
+        if (view.size() + deliveries.inFlight() + deliveries.delayed() >= view.capacity()) {
+            return total + ": queue " + queue + " is full, its capacity is " + view.capacity() + " elements";
         }
-        return all + ": "
+        return total + ": "
                 + (bytes == null
                         ? "the others are in flight, or there was no room for them; try again"
                         : "queue " + queue + " has no room for the next one, its capacity is " + bytes + " bytes");

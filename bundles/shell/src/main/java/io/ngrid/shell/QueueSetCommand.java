@@ -9,13 +9,12 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:queue-set. */
 @Service
 @Command(
         scope = "ngrid",
         name = "queue-set",
         description =
-                "Changes the settings of a queue on all nodes: its bounds at any time, codec and classes while it is"
+                "Changes the settings of a queue on all nodes: limits at any time, codec and classes only while it is"
                         + " empty")
 public final class QueueSetCommand extends QueueSettingsCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
@@ -29,13 +28,13 @@ public final class QueueSetCommand extends QueueSettingsCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        node.statusNow(); // what was changed elsewhere a moment ago must stay
-        QueueSettings present = node.node().queues().stream()
+        node.statusNow(); // catch up first, so that a recent change on another node is not overwritten
+        QueueSettings current = node.node().queues().stream()
                 .filter(settings -> settings.name().equals(queue))
                 .findAny()
                 .orElseThrow(() -> new NotExecutedException("there is no queue " + queue));
-        QueueSettings next = changed(present);
+        QueueSettings next = changed(current);
         node.node().changeQueue(next);
-        out.println(next.equals(present) ? "nothing to change" : "changed");
+        out.println(next.equals(current) ? "nothing to change" : "changed");
     }
 }

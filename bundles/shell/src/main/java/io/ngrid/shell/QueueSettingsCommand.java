@@ -10,48 +10,48 @@ import java.util.Locale;
 import org.apache.karaf.shell.api.action.Option;
 import org.jspecify.annotations.Nullable;
 
-/** A command with the settings of a queue as options. */
+/** A command that takes queue settings as options. */
 abstract class QueueSettingsCommand extends NodeCommand {
-    /** Takes a bound away. */
+    /** The option value that removes a limit. */
     private static final String NONE = "none";
 
-    @Option(name = "--codec", description = "How elements become bytes: string, bytes or kryo")
+    @Option(name = "--codec", description = "Element codec: string, bytes or kryo")
     private @Nullable String codec;
 
     @Option(name = "--classes", description = "For codec kryo: class names, separated by commas")
     private @Nullable String classes;
 
-    @Option(name = "--capacity", description = "Greatest number of elements")
+    @Option(name = "--capacity", description = "Maximum number of elements")
     private @Nullable Long capacity;
 
-    @Option(name = "--full-policy", description = "What an offer to a full queue does: reject or drop-oldest")
+    @Option(name = "--full-policy", description = "Behavior when the queue is full: reject or drop-oldest")
     private @Nullable String fullPolicy;
 
     @Option(
             name = "--capacity-bytes",
-            description = "Greatest size of all elements together, such as 512MB; none for no bound")
+            description = "Maximum total size of the elements, such as 512MB; none for no limit")
     private @Nullable String capacityBytes;
 
     @Option(
             name = "--element-ttl",
-            description = "An element that nobody has taken for so long is dropped, such as 1h; none for never")
+            description = "Time after which an unconsumed element expires, such as 1h; none for no expiry")
     private @Nullable String elementTtl;
 
     @Option(
             name = "--max-deliveries",
             description =
-                    "After so many deliveries an element that is given back becomes a dead letter; 0 for no limit")
+                    "Number of deliveries after which a released element becomes a dead letter; 0 for no limit")
     private @Nullable Integer maxDeliveries;
 
-    @Option(name = "--dead-letters", description = "Name of the queue that gets the dead letters")
+    @Option(name = "--dead-letters", description = "Name of the dead letter queue")
     private @Nullable String deadLetters;
 
-    @Option(name = "--order", description = "What is handed out while an element is being handled: normal or strict")
+    @Option(name = "--order", description = "Delivery order while an element is in flight: normal or strict")
     private @Nullable String order;
 
-    /** Settings as asked for; what is not named stays as it is. */
-    final QueueSettings changed(QueueSettings present) {
-        DeliverySettings deliveries = deliveries().orElse(present.deliveries());
+    /** Applies the given options. Other settings are unchanged. */
+    final QueueSettings changed(QueueSettings current) {
+        DeliverySettings deliveries = deliveries().orElse(current.deliveries());
         if (NONE.equals(elementTtl)) {
             deliveries = deliveries.withElementTtl(null);
         }
@@ -59,11 +59,11 @@ abstract class QueueSettingsCommand extends NodeCommand {
             deliveries = deliveries.withCapacityBytes(null);
         }
         return new QueueSettings(
-                present.name(),
-                codec == null ? present.codec() : codec,
-                classes(classes, present.classes(), codec, present.codec()),
-                capacity == null ? present.capacity() : capacity,
-                fullPolicy == null ? present.fullPolicy() : policy(fullPolicy),
+                current.name(),
+                codec == null ? current.codec() : codec,
+                classes(classes, current.classes(), codec, current.codec()),
+                capacity == null ? current.capacity() : capacity,
+                fullPolicy == null ? current.fullPolicy() : policy(fullPolicy),
                 deliveries);
     }
 
@@ -76,7 +76,7 @@ abstract class QueueSettingsCommand extends NodeCommand {
                 deadLetters);
     }
 
-    /** Reads a bound that can be taken away. */
+    /** Parses a limit that {@code none} removes. */
     static <T> @Nullable T bound(String option, Value<T> kind, @Nullable String text) {
         return NONE.equals(text) ? null : read(option, new Value<>(kind.allowed() + ", or none", kind.reader()), text);
     }
@@ -94,15 +94,15 @@ abstract class QueueSettingsCommand extends NodeCommand {
 
     /** Reads a class list. The node treats an empty list as "unchanged", so a request to remove one is refused here. */
     static List<String> classes(
-            @Nullable String names, List<String> present, @Nullable String codec, String presentCodec) {
+            @Nullable String names, List<String> current, @Nullable String codec, String currentCodec) {
         if (names == null) {
-            return present;
+            return current;
         }
-        boolean kept = (codec == null || codec.equals(presentCodec))
-                && !List.of("string", "bytes").contains(presentCodec);
-        if (names.isBlank() && kept && !present.isEmpty()) {
+        boolean kept = (codec == null || codec.equals(currentCodec))
+                && !List.of("string", "bytes").contains(currentCodec);
+        if (names.isBlank() && kept && !current.isEmpty()) {
             throw new ConfigurationException(
-                    "the class list of codec " + presentCodec + " cannot be removed; give the new list instead");
+                    "the class list of codec " + currentCodec + " cannot be removed; give the new list instead");
         }
         return names.isBlank() ? List.of() : List.of(names.strip().split("\\s*,\\s*"));
     }

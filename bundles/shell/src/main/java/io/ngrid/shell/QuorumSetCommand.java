@@ -7,12 +7,11 @@ import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:quorum-set. */
 @Service
 @Command(
         scope = "ngrid",
         name = "quorum-set",
-        description = "At the leader: sets on how many disks a write is before it is acknowledged")
+        description = "Sets the number of disks that must hold a write before it is acknowledged (leader only)")
 public final class QuorumSetCommand extends NodeCommand {
     @Argument(index = 0, name = "quorum", required = true, description = "majority, or 1 to the number of voters")
     private String quorum;

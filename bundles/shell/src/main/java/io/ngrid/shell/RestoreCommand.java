@@ -10,12 +10,11 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.jspecify.annotations.Nullable;
 
-/** The command ngrid:restore. */
 @Service
 @Command(
         scope = "ngrid",
         name = "restore",
-        description = "Puts the queues and maps of a backup into the running cluster, all or one")
+        description = "Restores one or all queues and maps of a backup into the running cluster")
 public final class RestoreCommand extends NodeCommand {
     @Argument(
             index = 0,
@@ -24,13 +23,13 @@ public final class RestoreCommand extends NodeCommand {
             description = "The backup, or the data directory of a node that is not running")
     private String directory;
 
-    @Option(name = "--queue", description = "Only this queue")
+    @Option(name = "--queue", description = "Restore only this queue")
     private @Nullable String queue;
 
-    @Option(name = "--map", description = "Only this map")
+    @Option(name = "--map", description = "Restore only this map")
     private @Nullable String map;
 
-    @Option(name = "--as", description = "The name that the only queue or map gets here")
+    @Option(name = "--as", description = "New name for the selected queue or map")
     private @Nullable String as;
 
     @Option(name = "--append", description = "Add to queues and maps that are not empty")

@@ -6,11 +6,10 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:status. */
 @Service
 @Command(scope = "ngrid", name = "status", description = "Shows the state of this node")
 public final class StatusCommand extends NodeCommand {
-    @Option(name = "--no-format", description = "Print without borders and titles, for scripts")
+    @Option(name = "--no-format", description = "Print without borders and headers, for scripts")
     private boolean noFormat;
 
     @Override
@@ -20,6 +19,6 @@ public final class StatusCommand extends NodeCommand {
 
     @Override
     void starting(PrintStream out) {
-        out.println("The NGrid node is starting. If that lasts, see the log and scr:list.");
+        out.println("The NGrid node is starting. If this persists, see the log and scr:list.");
     }
 }

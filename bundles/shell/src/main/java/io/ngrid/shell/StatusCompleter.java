@@ -10,7 +10,7 @@ import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.support.completers.StringsCompleter;
 import org.jspecify.annotations.Nullable;
 
-/** Completes names that the container's node shows; without a node there are none. */
+/** Completes names from the node's status. Offers nothing if no node is running. */
 abstract class StatusCompleter implements Completer {
     @Reference(optional = true)
     private @Nullable NodeView view;

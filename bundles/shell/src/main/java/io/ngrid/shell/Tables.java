@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.apache.karaf.shell.support.table.ShellTable;
 import org.jspecify.annotations.Nullable;
 
-/** A node's status as tables. */
+/** Formats a node's status as tables. */
 final class Tables {
     private Tables() {}
 
@@ -65,7 +65,7 @@ final class Tables {
                 "Downtime",
                 status.downtimeMax().isZero()
                         ? "not counted (downtime.max = 0)"
-                        : "counted up to " + time(status.downtimeMax().toMillis()));
+                        : "counted up to " + duration(status.downtimeMax().toMillis()));
         String deadLetters = deadLetters(status);
         if (!deadLetters.isEmpty()) {
             row(table, "Dead letters", deadLetters);
@@ -86,7 +86,7 @@ final class Tables {
                         + status.activity().pendingProposals());
         row(table, "Uptime", status.activity().uptimeMillis() / 1000 + " s");
         refusedFiles.forEach(reason -> row(table, "Refused", reason));
-        row(table, "Version", known(status.version()));
+        row(table, "Version", orDash(status.version()));
         if (!status.peers().isEmpty()) {
             row(table, "Peers", peerVersions(status));
         }
@@ -95,11 +95,11 @@ final class Tables {
 
     private static String peerVersions(NodeStatus status) {
         return status.peers().stream()
-                .map(peer -> peer.node() + "=" + known(peer.version()))
+                .map(peer -> peer.node() + "=" + orDash(peer.version()))
                 .collect(Collectors.joining(" "));
     }
 
-    /** What consumers could not handle, and nobody has put back yet. */
+    /** Summarizes the non-empty dead letter queues. */
     private static String deadLetters(NodeStatus status) {
         return status.deadLetterQueues().stream()
                 .filter(queue -> queue.size() > 0)
@@ -108,7 +108,7 @@ final class Tables {
     }
 
     static ShellTable nodes(NodeStatus status) {
-        ShellTable table = table( // scripts count the columns: new ones come last
+        ShellTable table = table( // scripts depend on column positions, so new columns come last
                 "Node",
                 "Address",
                 "Role",
@@ -133,12 +133,12 @@ final class Tables {
                 status.log().flushedIndex(),
                 status.log().lagEntries(),
                 0,
-                known(status.role()),
+                orDash(status.role()),
                 status.log().lagEntries() == 0 ? 0 : "-",
-                brief(status.storageId()),
-                known(status.disk().health()),
+                abbreviate(status.storageId()),
+                orDash(status.disk().health()),
                 "-",
-                known(status.version()));
+                orDash(status.version()));
         for (NodeStatus.PeerView peer : status.peers()) {
             row(
                     table,
@@ -147,15 +147,15 @@ final class Tables {
                     role(status, peer.node()),
                     peer.voter(),
                     peer.connected(),
-                    known(peer.matchIndex()),
-                    known(peer.lagEntries()),
-                    known(peer.silentMillis()),
-                    known(peer.role()),
-                    known(peer.lagBytes()),
-                    brief(peer.storageId()),
-                    known(peer.disk()),
+                    orDash(peer.matchIndex()),
+                    orDash(peer.lagEntries()),
+                    orDash(peer.silentMillis()),
+                    orDash(peer.role()),
+                    orDash(peer.lagBytes()),
+                    abbreviate(peer.storageId()),
+                    orDash(peer.disk()),
                     peer.connected() ? peer.tls() : "-",
-                    known(peer.version()));
+                    orDash(peer.version()));
         }
         return table;
     }
@@ -198,15 +198,15 @@ final class Tables {
                     deliveries.acked(),
                     deliveries.redelivered(),
                     deliveries.expired(),
-                    time(deliveries.oldestMillis()),
-                    known(deliveries.oldestHolder()),
+                    duration(deliveries.oldestMillis()),
+                    orDash(deliveries.oldestHolder()),
                     rate(queue.offeredPerSecond()),
                     rate(queue.takenPerSecond()));
         }
         return table.emptyTableText("no queues");
     }
 
-    /** One queue: its settings, and where its elements are. */
+    /** The settings and statistics of one queue. */
     static ShellTable queue(NodeStatus.QueueView queue) {
         ShellTable table = table("Property", "Value");
         DeliverySettings settings = queue.settings();
@@ -214,12 +214,12 @@ final class Tables {
         row(table, "Codec", queue.codec());
         row(table, "Classes", queue.classes().isEmpty() ? "-" : join(queue.classes()));
         row(table, "Capacity", queue.capacity() == Long.MAX_VALUE ? "-" : queue.capacity());
-        row(table, "Capacity in bytes", given(settings.capacityBytes()));
+        row(table, "Capacity in bytes", dashIfNull(settings.capacityBytes()));
         row(table, "When full", queue.fullPolicy());
-        row(table, "Time to live", given(settings.elementTtl()));
-        row(table, "Most deliveries", most(settings));
+        row(table, "Time to live", dashIfNull(settings.elementTtl()));
+        row(table, "Most deliveries", maxDeliveries(settings));
         row(table, "Order", Boolean.TRUE.equals(settings.strict()) ? "strict" : "normal");
-        row(table, "Dead letters in", known(deliveries.deadLetters()));
+        row(table, "Dead letters in", orDash(deliveries.deadLetters()));
         row(table, "Ready", queue.size());
         row(table, "In flight", deliveries.inFlight());
         row(table, "Delayed", deliveries.delayed());
@@ -230,8 +230,8 @@ final class Tables {
         row(table, "Expired", deliveries.expired());
         row(table, "Dropped", deliveries.dropped());
         row(table, "Redelivered", deliveries.redelivered());
-        row(table, "Oldest", time(deliveries.oldestMillis()));
-        row(table, "Oldest at", known(deliveries.oldestHolder()));
+        row(table, "Oldest", duration(deliveries.oldestMillis()));
+        row(table, "Oldest at", orDash(deliveries.oldestHolder()));
         row(table, "In", rate(queue.offeredPerSecond()) + " elements/s");
         row(table, "Out", rate(queue.takenPerSecond()) + " elements/s");
         row(table, "Waiters here", queue.waiters());
@@ -242,17 +242,17 @@ final class Tables {
         return String.format(Locale.ROOT, perSecond > 0 && perSecond < 10 ? "%.1f" : "%.0f", perSecond);
     }
 
-    private static Object most(DeliverySettings settings) {
-        Integer most = settings.maxDeliveries();
-        return most == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : most == 0 ? "-" : most;
+    private static Object maxDeliveries(DeliverySettings settings) {
+        Integer maxDeliveries = settings.maxDeliveries();
+        return maxDeliveries == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : maxDeliveries == 0 ? "-" : maxDeliveries;
     }
 
-    private static Object given(@Nullable Object setting) {
+    private static Object dashIfNull(@Nullable Object setting) {
         return setting == null ? "-" : setting;
     }
 
-    /** A time as people read it. */
-    private static String time(long millis) {
+    /** Formats a duration for display. */
+    private static String duration(long millis) {
         if (millis == 0) {
             return "-";
         }
@@ -263,16 +263,15 @@ final class Tables {
         return minutes < 120 ? minutes + " min" : minutes < 2_880 ? minutes / 60 + " h" : minutes / 1_440 + " d";
     }
 
-    /** Who has which elements, those first whose lease ends first. */
+    /** The in-flight elements, ordered by lease expiry. */
     static ShellTable held(List<HeldElement> held) {
         ShellTable table = table("Sequence", "Node", "Attempt", "Lease ends in");
         for (HeldElement element : held) {
-            row(table, element.sequence(), known(element.node()), element.attempt(), time(element.leftMillis()));
+            row(table, element.sequence(), orDash(element.node()), element.attempt(), duration(element.leftMillis()));
         }
         return table.emptyTableText("nothing is in flight");
     }
 
-    /** Why elements are dead letters. */
     static ShellTable letters(List<DeadLetter> letters) {
         ShellTable table = table("Sequence", "Attempts", "Node", "Dead for", "Reason");
         for (DeadLetter letter : letters) {
@@ -280,14 +279,13 @@ final class Tables {
                     table,
                     letter.sequence(),
                     letter.attempts(),
-                    known(letter.node()),
-                    time(letter.age().toMillis()),
+                    orDash(letter.node()),
+                    duration(letter.age().toMillis()),
                     letter.reason());
         }
         return table.emptyTableText("no dead letters");
     }
 
-    /** @param settings of all maps */
     static ShellTable maps(NodeStatus status, List<MapSettings> settings) {
         ShellTable table = table("Map", "Keys", "Values", "Size", "Bytes", "Puts", "Removes", "Time to live");
         for (NodeStatus.MapView map : status.maps()) {
@@ -305,12 +303,12 @@ final class Tables {
                     map.bytes(),
                     map.puts(),
                     map.removes(),
-                    given(ttl));
+                    dashIfNull(ttl));
         }
         return table.emptyTableText("no maps");
     }
 
-    /** Borders are as wide as the longest element, so that is cut there. */
+    /** Truncates long elements in a bordered table, because the border is as wide as the longest one. */
     static ShellTable elements(long offset, List<String> elements, boolean hasBorders) {
         ShellTable table = table("Position", "Element");
         for (int i = 0; i < elements.size(); i++) {
@@ -334,16 +332,16 @@ final class Tables {
         return node.equals(status.node()) ? status.state() : "";
     }
 
-    private static Object known(long value) {
+    private static Object orDash(long value) {
         return value < 0 ? "-" : value;
     }
 
-    private static String known(Object value) {
+    private static String orDash(Object value) {
         return value.toString().isEmpty() ? "-" : value.toString();
     }
 
-    /** As the log names a storage. */
-    private static String brief(String storageId) {
+    /** Abbreviates a storage ID as the log does. */
+    private static String abbreviate(String storageId) {
         return storageId.isEmpty() ? "-" : storageId.substring(0, Math.min(8, storageId.length()));
     }
 
@@ -359,7 +357,7 @@ final class Tables {
         return table;
     }
 
-    /** Text of users stays in its cell: a line end or a control character would leave it. */
+    /** Adds a row, escaping line breaks and control characters so that user data stays in its cell. */
     static void row(ShellTable table, Object... cells) {
         table.addRow().addContent(Stream.of(cells).map(Printable::of).toArray());
     }

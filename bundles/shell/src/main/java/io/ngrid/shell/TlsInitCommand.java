@@ -25,12 +25,12 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 
-/** The command ngrid:tls-init. It needs no running node: without certificates there may be none. */
+/** Generates TLS certificates. Needs no running node, because a node may be unable to start without them. */
 @Service
 @Command(
         scope = "ngrid",
         name = "tls-init",
-        description = "Makes an authority, and a key and a certificate for each node of the cluster")
+        description = "Generates a certificate authority, and a key and certificate for each node")
 public final class TlsInitCommand implements Action {
     private static final String NODE = "io.ngrid.node";
 
@@ -38,21 +38,21 @@ public final class TlsInitCommand implements Action {
     private BundleContext context;
 
     @Reference
-    private CertificateMaker maker;
+    private CertificateMaker generator;
 
     @Reference
     private ConfigurationAdmin configurations;
 
     @Argument(
             name = "directory",
-            description = "Where to; an authority that is there already is used again",
+            description = "Output directory; an existing authority in it is reused",
             required = true)
     private String directory;
 
     @Argument(
             index = 1,
             name = "nodes",
-            description = "The nodes, as in node-1@10.0.0.1; without them, host and peers of this node's configuration",
+            description = "The nodes, as in node-1@10.0.0.1; defaults to the host and peers in this node's configuration",
             multiValued = true)
     private @Nullable List<String> nodes;
 
@@ -61,7 +61,7 @@ public final class TlsInitCommand implements Action {
         AccessList.check(context, getClass().getAnnotation(Command.class).name(), "admin");
         try {
             List<String> named = nodes == null ? configured() : nodes;
-            maker.generate(Path.of(directory), named).forEach(line -> NodeCommand.print(line, System.out));
+            generator.generate(Path.of(directory), named).forEach(line -> NodeCommand.print(line, System.out));
         } catch (NGridException | IllegalArgumentException | IllegalStateException | IOException e) {
             throw new CommandException(Printable.message(e.getMessage()), e);
         }
@@ -81,7 +81,7 @@ public final class TlsInitCommand implements Action {
         return nodes(new ConfigFile(settings));
     }
 
-    /** This node and its peers; the list of peers may contain this node, by its ID or its host. */
+    /** Lists this node and its peers. The configured peers may include this node, by ID or by host. */
     static List<String> nodes(ConfigFile file) {
         Value<String> text = Value.text("text");
         String id = Objects.requireNonNullElse(file.read("node.id", text), "node-1");
@@ -91,8 +91,8 @@ public final class TlsInitCommand implements Action {
         nodes.add(id + "@" + host);
         for (String peer : peers) {
             String address = peer.substring(peer.indexOf('@') + 1);
-            boolean isThisOne = peer.startsWith(id + "@") || address.startsWith(host + ":") && peer.equals(address);
-            if (!isThisOne && !nodes.contains(peer)) {
+            boolean isSelf = peer.startsWith(id + "@") || address.startsWith(host + ":") && peer.equals(address);
+            if (!isSelf && !nodes.contains(peer)) {
                 nodes.add(peer);
             }
         }

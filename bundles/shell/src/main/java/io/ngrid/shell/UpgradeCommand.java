@@ -6,18 +6,17 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
-/** The command ngrid:upgrade. */
 @Service
 @Command(
         scope = "ngrid",
         name = "upgrade",
         description =
-                "At the leader: has the cluster use at once what all of its nodes know by now; no way back afterwards")
+                "Raises the feature level to the highest that all nodes support; prevents downgrades (leader only)")
 public final class UpgradeCommand extends NodeCommand {
     @Option(
             name = "--without-absent",
             description =
-                    "Do not wait for nodes that are away, as one that has lost its disk. An older version is refused then")
+                    "Do not wait for disconnected nodes; they are rejected if they return with an older version")
     private boolean withoutAbsent;
 
     @Override

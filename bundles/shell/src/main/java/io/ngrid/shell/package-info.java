@@ -1,4 +1,4 @@
-/** Commands of the Karaf shell, scope ngrid. */
+/** The Karaf shell commands of the {@code ngrid} scope. */
 @NullMarked
 package io.ngrid.shell;
 

@@ -15,15 +15,15 @@ import javax.management.MBeanParameterInfo;
 import javax.management.StandardMBean;
 
 /**
- * An MXBean that describes itself by the {@link Description}s of its interface. It extends StandardMBean because the JMX
- * whiteboard takes it for an MXBean then, whatever its class is called.
+ * An MXBean whose metadata comes from the {@link Description}s on its interface. It extends StandardMBean so that the
+ * JMX whiteboard recognizes it as an MXBean regardless of its class name.
  */
 abstract class DescribedMBean extends StandardMBean {
     protected DescribedMBean(Class<?> type) {
         super(type, true);
     }
 
-    /** Runs an operation; clients know only the JDK's exceptions. */
+    /** Runs an operation and converts NGrid's exceptions, because remote clients can deserialize only the JDK's. */
     static <T> T operation(Supplier<T> body) {
         try {
             return body.get();

@@ -10,7 +10,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Shows the container's node over JMX, for as long as there is one. */
+/** Exposes the container's node over JMX while the node is available. */
 @Component(
         service = {},
         immediate = true)
@@ -30,7 +30,7 @@ public final class ManagementComponent {
         beans.start();
     }
 
-    /** Takes the MXBeans away. */
+    /** Unregisters the MXBeans. */
     @Deactivate
     public void deactivate() throws InterruptedException {
         beans.close();

@@ -7,7 +7,7 @@ import io.ngrid.spi.view.TextOperations;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A map. Attributes never wait; operations wait for the cluster. */
+/** The MXBean of a map. Attributes never block; operations wait for the cluster. */
 final class MapBean extends DescribedMBean implements MapMXBean {
     private final NodeView view;
     private final String name;
@@ -24,7 +24,7 @@ final class MapBean extends DescribedMBean implements MapMXBean {
                 return candidate;
             }
         }
-        throw new IllegalStateException("the map " + name + " is gone");
+        throw new IllegalStateException("the map " + name + " no longer exists");
     }
 
     @Override

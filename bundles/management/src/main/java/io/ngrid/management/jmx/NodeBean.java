@@ -20,7 +20,7 @@ import javax.management.NotificationFilter;
 import javax.management.NotificationListener;
 import org.jspecify.annotations.Nullable;
 
-/** A node; what it says of itself comes from its last published status. */
+/** The MXBean of a node. Attributes come from its latest published status. */
 final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationEmitter {
     private final NodeView view;
     private final Supplier<List<String>> refusedFiles;
@@ -55,10 +55,10 @@ final class NodeBean extends DescribedMBean implements NodeMXBean, NotificationE
 
     @Override
     public MBeanNotificationInfo[] getNotificationInfo() {
-        return NodeNotifications.info(); // also asked for within the constructor
+        return NodeNotifications.info(); // also called from the superclass constructor
     }
 
-    /** StandardMBean leaves notifications out. */
+    /** Adds the notifications, which StandardMBean omits. */
     @Override
     public MBeanInfo getMBeanInfo() {
         MBeanInfo info = super.getMBeanInfo();

@@ -18,20 +18,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The MXBeans of one node: those of peers, queues and maps come and go with its status, looked at each second. */
+/** The MXBeans of one node. Polls its status every second, and registers or unregisters peers, queues and maps. */
 final class NodeBeans implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeBeans.class);
     private static final long PERIOD_MILLIS = 1000;
     private static final long STOP_MILLIS = 5000;
 
-    /** Where beans are registered. */
     @FunctionalInterface
     interface Registry {
-        /**
-         * Registers a bean.
-         *
-         * @return removes it
-         */
+        /** Registers a bean and returns the action that unregisters it. */
         Runnable register(String objectName, Class<?> type, Object bean);
     }
 
@@ -53,10 +48,10 @@ final class NodeBeans implements AutoCloseable {
         this.notifications =
                 new NodeNotifications("io.ngrid:type=Node,node=" + view.status().node(), listeners::send);
         thread = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread made = new Thread(task, "ngrid-" + view.status().node() + "-management");
-            made.setDaemon(true);
-            worker = made;
-            return made;
+            Thread created = new Thread(task, "ngrid-" + view.status().node() + "-management");
+            created.setDaemon(true);
+            worker = created;
+            return created;
         });
     }
 
@@ -67,8 +62,8 @@ final class NodeBeans implements AutoCloseable {
     private void refreshSafely() {
         try {
             refresh();
-        } catch (RuntimeException e) { // one failure must not end the schedule
-            LOG.warn("the MBeans could not be brought up to date", e);
+        } catch (RuntimeException e) { // an exception would cancel the periodic task
+            LOG.warn("failed to refresh the MBeans", e);
         }
     }
 
@@ -78,28 +73,28 @@ final class NodeBeans implements AutoCloseable {
         }
         NodeStatus status = view.status();
         String node = "node=" + status.node();
-        Set<String> present = new HashSet<>();
-        keep(present, "type=Node," + node, NodeMXBean.class, () -> new NodeBean(view, refusedFiles, listeners));
-        notifications.look(status);
+        Set<String> current = new HashSet<>();
+        ensureRegistered(current, "type=Node," + node, NodeMXBean.class, () -> new NodeBean(view, refusedFiles, listeners));
+        notifications.update(status);
         for (NodeStatus.PeerView peer : status.peers()) {
             String name = "type=Peer," + node + ",peer=" + peer.node();
-            keep(present, name, PeerMXBean.class, () -> new PeerBean(view, peer.node()));
+            ensureRegistered(current, name, PeerMXBean.class, () -> new PeerBean(view, peer.node()));
         }
         for (NodeStatus.QueueView queue : status.queues()) {
             String name = "type=Queue," + node + ",name=" + queue.name();
-            keep(present, name, QueueMXBean.class, () -> new QueueBean(view, queue.name()));
+            ensureRegistered(current, name, QueueMXBean.class, () -> new QueueBean(view, queue.name()));
         }
         for (NodeStatus.MapView map : status.maps()) {
             String name = "type=Map," + node + ",name=" + map.name();
-            keep(present, name, MapMXBean.class, () -> new MapBean(view, map.name()));
+            ensureRegistered(current, name, MapMXBean.class, () -> new MapBean(view, map.name()));
         }
-        Set<String> gone = new HashSet<>(registered.keySet());
-        gone.removeAll(present);
-        gone.forEach(this::remove);
+        Set<String> obsolete = new HashSet<>(registered.keySet());
+        obsolete.removeAll(current);
+        obsolete.forEach(this::remove);
     }
 
-    private void keep(Set<String> present, String name, Class<?> type, Supplier<Object> bean) {
-        present.add(name);
+    private void ensureRegistered(Set<String> current, String name, Class<?> type, Supplier<Object> bean) {
+        current.add(name);
         if (!registered.containsKey(name)) {
             registered.put(name, registry.register("io.ngrid:" + name, type, bean.get()));
         }
@@ -118,9 +113,9 @@ final class NodeBeans implements AutoCloseable {
         try {
             Thread running = worker;
             if (running != null) {
-                running.join(STOP_MILLIS); // the executor is terminated a moment before its thread has ended
+                running.join(STOP_MILLIS); // the executor reports termination just before its thread ends
             }
-        } finally { // also for one that is interrupted: nobody else would remove them
+        } finally { // even when interrupted, or the beans would stay registered
             synchronized (this) {
                 closed = true;
                 Set.copyOf(registered.keySet()).forEach(this::remove);

@@ -14,25 +14,25 @@ import javax.management.MBeanNotificationInfo;
 import javax.management.Notification;
 import org.jspecify.annotations.Nullable;
 
-/** Tells JMX clients what has changed on a node, from one status to the next. */
+/** Emits JMX notifications for the differences between successive statuses of a node. */
 final class NodeNotifications {
     private static final String PREFIX = "io.ngrid.";
 
-    /** What clients can hear of; the names are promises. */
+    /** The notification types. Their names are public API. */
     private enum Type {
-        STATE("state", "This node does something else, or has failed"),
-        LEADER("leader", "Another node leads, or none"),
-        QUORUM_LOST("quorum.lost", "Too few voters are heard to take writes"),
-        QUORUM_BACK("quorum.back", "Enough voters are heard again"),
-        PEER_UP("peer.up", "A connection to another node is open"),
-        PEER_DOWN("peer.down", "The connection to another node has ended"),
-        MEMBER_JOINED("member.joined", "A node has joined as a learner, or came back with another storage"),
+        STATE("state", "The state of this node has changed"),
+        LEADER("leader", "The leader has changed or was lost"),
+        QUORUM_LOST("quorum.lost", "Too few voters are reachable to accept writes"),
+        QUORUM_BACK("quorum.back", "Enough voters are reachable again"),
+        PEER_UP("peer.up", "A peer has connected"),
+        PEER_DOWN("peer.down", "A peer has disconnected"),
+        MEMBER_JOINED("member.joined", "A node has joined as a learner, or has returned with a new storage"),
         MEMBER_PROMOTED("member.promoted", "A learner has become a voter"),
-        MEMBER_REPLACED("member.replaced", "A voter has another storage in the place of a lost one"),
-        MEMBER_REMOVED("member.removed", "A node was taken out of the cluster"),
+        MEMBER_REPLACED("member.replaced", "The lost storage of a voter has been replaced"),
+        MEMBER_REMOVED("member.removed", "A node has been removed from the cluster"),
         MEMBER_DEGRADED("member.degraded", "The disk or the data of a node is damaged"),
         STORAGE("storage", "The storage note has changed: a full or slow disk, a snapshot, or catching up"),
-        DEADLETTER("deadletter", "Consumers could not handle elements");
+        DEADLETTER("deadletter", "A queue has new dead letters");
 
         final String type;
         final String description;
@@ -43,12 +43,12 @@ final class NodeNotifications {
         }
     }
 
-    /** What a node was to the cluster at one time. */
-    private record Standing(MemberRole role, String storageId, DiskHealth disk) {}
+    /** A node's membership state at one point in time. */
+    private record MemberState(MemberRole role, String storageId, DiskHealth disk) {}
 
     private final String source;
     private final Consumer<Notification> listeners;
-    private @Nullable NodeStatus before;
+    private @Nullable NodeStatus previous;
     private long sequence;
 
     /** @param source object name of the node's MBean */
@@ -64,37 +64,36 @@ final class NodeNotifications {
                 .toArray(MBeanNotificationInfo[]::new);
     }
 
-    /** Compares a status with the one before. One thread. */
-    void look(NodeStatus now) {
-        NodeStatus old = before;
-        before = now;
+    /** Compares a status with the previous one. Not thread-safe. */
+    void update(NodeStatus now) {
+        NodeStatus old = previous; previous = now;
         if (old == null) {
             return;
         }
         if (now.state() != old.state()) {
-            tell(Type.STATE, now.node() + " is " + now.state() + (now.reason().isEmpty() ? "" : ": " + now.reason()));
+            emit(Type.STATE, now.node() + " is " + now.state() + (now.reason().isEmpty() ? "" : ": " + now.reason()));
         }
         if (!Objects.equals(now.leader(), old.leader())) {
             NodeId leader = now.leader();
-            tell(Type.LEADER, leader == null ? "no node leads" : leader + " leads epoch " + now.epoch());
+            emit(Type.LEADER, leader == null ? "no node leads" : leader + " leads epoch " + now.epoch());
         }
         if (now.quorums().isEnough() != old.quorums().isEnough()) {
-            tell(
+            emit(
                     now.quorums().isEnough() ? Type.QUORUM_BACK : Type.QUORUM_LOST,
-                    now.quorums().heard() + " of " + now.voters().size() + " voters are heard");
+                    now.quorums().heard() + " of " + now.voters().size() + " voters are reachable");
         }
         for (NodeStatus.PeerView peer : now.peers()) {
-            boolean was = old.peers().stream().anyMatch(other -> other.node().equals(peer.node()) && other.connected());
-            if (peer.connected() != was) {
-                tell(peer.connected() ? Type.PEER_UP : Type.PEER_DOWN, peer.node() + " at " + peer.address());
+            boolean wasConnected = old.peers().stream().anyMatch(other -> other.node().equals(peer.node()) && other.connected());
+            if (peer.connected() != wasConnected) {
+                emit(peer.connected() ? Type.PEER_UP : Type.PEER_DOWN, peer.node() + " at " + peer.address());
             }
         }
         compareMembers(old, now);
         if (!now.disk().note().equals(old.disk().note())) {
-            tell(
+            emit(
                     Type.STORAGE,
                     now.disk().note().isEmpty()
-                            ? "nothing to report any more"
+                            ? "storage is back to normal"
                             : now.disk().note());
         }
         Map<String, Long> before = old.deadLetterQueues().stream()
@@ -102,72 +101,74 @@ final class NodeNotifications {
         for (NodeStatus.QueueView queue : now.deadLetterQueues()) {
             long arrivals = arrived(queue) - before.getOrDefault(queue.name(), 0L);
             if (arrivals > 0) {
-                tell(Type.DEADLETTER, arrivals + " new in " + queue.name());
+                emit(Type.DEADLETTER, arrivals + " new in " + queue.name());
             }
         }
     }
 
-    /** From feature level 4 on nothing is offered to such a queue. */
+    /** Counts arrivals in a dead letter queue, which since feature level 4 are not offers. */
     private static long arrived(NodeStatus.QueueView queue) {
-        long present = queue.size()
+        long current = queue.size()
                 + queue.deliveries().inFlight()
                 + queue.deliveries().delayed();
         return Math.max(
-                queue.offered(), present + queue.polled() + queue.deliveries().acked());
+                queue.offered(), current + queue.polled() + queue.deliveries().acked());
     }
 
     private void compareMembers(NodeStatus old, NodeStatus now) {
-        Map<NodeId, Standing> before = standings(old);
-        standings(now).forEach((node, present) -> {
-            Standing past = before.getOrDefault(node, new Standing(MemberRole.UNKNOWN, "", DiskHealth.UNKNOWN));
-            if (present.disk() == DiskHealth.DAMAGED && past.disk() != DiskHealth.DAMAGED) {
-                tell(Type.MEMBER_DEGRADED, node + " is degraded");
+        Map<NodeId, MemberState> before = memberStates(old);
+        memberStates(now).forEach((node, current) -> {
+            MemberState past = before.getOrDefault(node, new MemberState(MemberRole.UNKNOWN, "", DiskHealth.UNKNOWN));
+            if (current.disk() == DiskHealth.DAMAGED && past.disk() != DiskHealth.DAMAGED) {
+                emit(Type.MEMBER_DEGRADED, node + " is degraded");
             }
-            if (old.role() != MemberRole.UNKNOWN) { // else this node has just learned who there is
-                compareRoles(node, past, present, old.voters().contains(node));
+            if (old.role() != MemberRole.UNKNOWN) { // otherwise this node has only just learned the membership
+                compareRoles(node, past, current, old.voters().contains(node));
             }
         });
     }
 
-    /** @param wasVoter whether the node ID was a voter's, with whichever storage */
-    private void compareRoles(NodeId node, Standing past, Standing present, boolean wasVoter) {
-        boolean isSameStorage = present.storageId().equals(past.storageId());
-        if (present.role() == past.role() && isSameStorage) {
+    /**
+     * @param wasVoter whether the node ID belonged to a voter, with any storage
+     */
+    private void compareRoles(NodeId node, MemberState past, MemberState current, boolean wasVoter) {
+        boolean isSameStorage = current.storageId().equals(past.storageId());
+        if (current.role() == past.role() && isSameStorage) {
             return;
         }
-        switch (present.role()) {
+        switch (current.role()) {
             case LEARNER -> {
                 if (past.role() != MemberRole.LEARNER || !past.storageId().isEmpty()) {
-                    tell(Type.MEMBER_JOINED, node + " is a learner" + (wasVoter ? ", its storage is new" : ""));
+                    emit(Type.MEMBER_JOINED, node + " is a learner" + (wasVoter ? ", its storage is new" : ""));
                 }
             }
             case VOTER -> {
-                if (!wasVoter && past.role() != MemberRole.LEAVING) { // else its removal was taken back
-                    tell(Type.MEMBER_PROMOTED, node + " is a voter");
+                if (!wasVoter && past.role() != MemberRole.LEAVING) { // otherwise its removal was reverted
+                    emit(Type.MEMBER_PROMOTED, node + " is a voter");
                 } else if (past.role() == MemberRole.LEARNER) {
-                    tell(Type.MEMBER_REPLACED, node + " is a voter with the storage " + present.storageId());
+                    emit(Type.MEMBER_REPLACED, node + " is a voter with the storage " + current.storageId());
                 }
             }
             case REMOVED -> {
                 if (past.role() != MemberRole.REMOVED && past.role() != MemberRole.UNKNOWN) {
-                    tell(Type.MEMBER_REMOVED, node + " was removed");
+                    emit(Type.MEMBER_REMOVED, node + " was removed");
                 }
             }
             case LEAVING, UNKNOWN -> {}
         }
     }
 
-    private static Map<NodeId, Standing> standings(NodeStatus status) {
-        Map<NodeId, Standing> standings = new TreeMap<>();
-        standings.put(
+    private static Map<NodeId, MemberState> memberStates(NodeStatus status) {
+        Map<NodeId, MemberState> memberStates = new TreeMap<>();
+        memberStates.put(
                 status.node(),
-                new Standing(status.role(), status.storageId(), status.disk().health()));
+                new MemberState(status.role(), status.storageId(), status.disk().health()));
         status.peers()
-                .forEach(peer -> standings.put(peer.node(), new Standing(peer.role(), peer.storageId(), peer.disk())));
-        return standings;
+                .forEach(peer -> memberStates.put(peer.node(), new MemberState(peer.role(), peer.storageId(), peer.disk())));
+        return memberStates;
     }
 
-    private void tell(Type type, String message) {
+    private void emit(Type type, String message) {
         listeners.accept(new Notification(type.type, source, ++sequence, message));
     }
 }

@@ -55,7 +55,7 @@ final class NotificationListeners implements AutoCloseable {
         found.forEach(registration -> registration.thread.close());
     }
 
-    /** One thread at a time. */
+    /** Must not be called concurrently. */
     void send(Notification notification) {
         registrations.forEach(registration -> registration.enqueue(notification));
     }

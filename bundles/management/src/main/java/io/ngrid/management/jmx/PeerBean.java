@@ -5,7 +5,7 @@ import io.ngrid.management.PeerMXBean;
 import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 
-/** A peer. */
+/** The MXBean of a peer. */
 final class PeerBean extends DescribedMBean implements PeerMXBean {
     private final NodeView view;
     private final NodeId peer;
@@ -22,7 +22,7 @@ final class PeerBean extends DescribedMBean implements PeerMXBean {
                 return candidate;
             }
         }
-        throw new IllegalStateException("the peer " + peer + " is gone");
+        throw new IllegalStateException("the peer " + peer + " is no longer known");
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.ngrid.spi.view.TextOperations;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A queue. Attributes never wait; operations wait for the cluster. */
+/** The MXBean of a queue. Attributes never block; operations wait for the cluster. */
 final class QueueBean extends DescribedMBean implements QueueMXBean {
     private final NodeView view;
     private final String name;
@@ -24,7 +24,7 @@ final class QueueBean extends DescribedMBean implements QueueMXBean {
                 return candidate;
             }
         }
-        throw new IllegalStateException("the queue " + name + " is gone");
+        throw new IllegalStateException("the queue " + name + " no longer exists");
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** The MXBeans' implementation, registered by the JMX whiteboard. */
+/** The MXBean implementations, registered through the JMX whiteboard. */
 @NullMarked
 package io.ngrid.management.jmx;
 
