@@ -16,7 +16,7 @@ abstract class ConfirmedCommand extends NodeCommand {
      * @param question the prompt, without a question mark
      */
     final void confirm(String question, Runnable action, PrintStream out) {
-        if (force || isYes(question + "? (yes/no): ", "use " + FORCE + " to skip the confirmation")) {
+        if (force || askYesNo(question + "? (yes/no): ", "use " + FORCE + " to skip the confirmation")) {
             action.run();
             out.println("done");
         } else {

@@ -32,8 +32,8 @@ public final class ForceRecoverCommand extends NodeCommand {
         node.forceRecover(false).lines().forEach(line -> print(line, out));
         if (!confirmed) {
             out.println("Nothing was changed. To make this node a new cluster: ngrid:force-recover " + CONFIRM_OPTION);
-        } else if (isYes("Are the nodes that cannot be reached gone for good? (yes/no): ", TERMINAL_HINT)
-                && isYes("Make this node a new cluster, and lose what only they have? (yes/no): ", TERMINAL_HINT)) {
+        } else if (askYesNo("Are the nodes that cannot be reached gone for good? (yes/no): ", TERMINAL_HINT)
+                && askYesNo("Make this node a new cluster, and lose what only they have? (yes/no): ", TERMINAL_HINT)) {
             node.forceRecover(true).lines().forEach(line -> print(line, out));
         } else {
             out.println("nothing was changed");

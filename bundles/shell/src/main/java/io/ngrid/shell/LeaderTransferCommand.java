@@ -19,7 +19,7 @@ public final class LeaderTransferCommand extends NodeCommand {
             index = 0,
             name = "node",
             description = "ID of the new leader; defaults to the ready voter with the highest ID")
-    @Completion(OtherVoters.class)
+    @Completion(VoterCompleter.class)
     private @Nullable String successor;
 
     @Override

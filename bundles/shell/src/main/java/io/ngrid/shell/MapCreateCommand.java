@@ -23,7 +23,7 @@ public final class MapCreateCommand extends MapSettingsCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        node.node().createMap(changed(MapSettings.of(map, "string", "string")));
+        node.node().createMap(applyOptions(MapSettings.of(map, "string", "string")));
         out.println("created");
     }
 }

@@ -13,7 +13,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(scope = "ngrid", name = "map-delete", description = "Deletes a map and its entries on all nodes")
 public final class MapDeleteCommand extends ConfirmedCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
-    @Completion(MapNames.class)
+    @Completion(MapNameCompleter.class)
     private String map;
 
     @Override

@@ -11,7 +11,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(scope = "ngrid", name = "map-get", description = "Shows the value of a key in a map")
 public final class MapGetCommand extends NodeCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
-    @Completion(MapNames.class)
+    @Completion(MapNameCompleter.class)
     private String map;
 
     @Argument(index = 1, name = "key", required = true, description = "The key")

@@ -12,7 +12,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(scope = "ngrid", name = "map-keys", description = "Lists the keys of a map, one per line")
 public final class MapKeysCommand extends NodeCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
-    @Completion(MapNames.class)
+    @Completion(MapNameCompleter.class)
     private String map;
 
     @Option(name = "--max", description = "Maximum number of keys to show")

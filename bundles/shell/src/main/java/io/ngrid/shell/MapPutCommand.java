@@ -11,7 +11,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(scope = "ngrid", name = "map-put", description = "Puts a value into a map and shows the previous one")
 public final class MapPutCommand extends NodeCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
-    @Completion(MapNames.class)
+    @Completion(MapNameCompleter.class)
     private String map;
 
     @Argument(index = 1, name = "key", required = true, description = "The key")

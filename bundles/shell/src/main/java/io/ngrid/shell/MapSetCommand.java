@@ -18,7 +18,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
                         + " it is empty")
 public final class MapSetCommand extends MapSettingsCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
-    @Completion(MapNames.class)
+    @Completion(MapNameCompleter.class)
     private String map;
 
     @Override
@@ -33,7 +33,7 @@ public final class MapSetCommand extends MapSettingsCommand {
                 .filter(settings -> settings.name().equals(map))
                 .findAny()
                 .orElseThrow(() -> new NotExecutedException("there is no map " + map));
-        MapSettings next = changed(current);
+        MapSettings next = applyOptions(current);
         node.node().changeMap(next);
         out.println(next.equals(current) ? "nothing to change" : "changed");
     }

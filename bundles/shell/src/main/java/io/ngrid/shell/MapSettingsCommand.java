@@ -25,13 +25,13 @@ abstract class MapSettingsCommand extends NodeCommand {
     private @Nullable String ttl;
 
     /** Applies the given options. Other settings are unchanged. */
-    final MapSettings changed(MapSettings current) {
+    final MapSettings applyOptions(MapSettings current) {
         return new MapSettings(
                 current.name(),
                 keyCodec == null ? current.keyCodec() : keyCodec,
                 QueueSettingsCommand.classes(keyClasses, current.keyClasses(), keyCodec, current.keyCodec()),
                 valueCodec == null ? current.valueCodec() : valueCodec,
                 QueueSettingsCommand.classes(valueClasses, current.valueClasses(), valueCodec, current.valueCodec()),
-                ttl == null ? current.ttl() : QueueSettingsCommand.bound("--ttl", Value.DURATION, ttl));
+                ttl == null ? current.ttl() : QueueSettingsCommand.parseLimit("--ttl", Value.DURATION, ttl));
     }
 }

@@ -73,7 +73,7 @@ abstract class NodeCommand implements Action {
      * @param question the prompt
      * @param fallback the advice to give if there is no terminal, as with {@code bin/client -b}
      */
-    final boolean isYes(String question, String fallback) {
+    final boolean askYesNo(String question, String fallback) {
         try {
             String answer = session.readLine(Printable.of(question), null);
             return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");

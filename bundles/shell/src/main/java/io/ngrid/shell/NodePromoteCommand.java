@@ -16,7 +16,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
                 "Promotes a learner to a voter, replacing the node's lost storage if it had one (leader only)")
 public final class NodePromoteCommand extends NodeCommand {
     @Argument(index = 0, name = "node", required = true, description = "ID of the node")
-    @Completion(Learners.class)
+    @Completion(ConnectedPeerCompleter.class)
     private String learner;
 
     @Override

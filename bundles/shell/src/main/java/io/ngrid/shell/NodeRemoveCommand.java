@@ -15,7 +15,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         description = "Removes a node from the cluster; calls on that node fail afterwards (leader only)")
 public final class NodeRemoveCommand extends ConfirmedCommand {
     @Argument(index = 0, name = "node", required = true, description = "ID of the node")
-    @Completion(OtherNodes.class)
+    @Completion(PeerCompleter.class)
     private String member;
 
     @Override

@@ -12,7 +12,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(scope = "ngrid", name = "queue-browse", description = "Shows elements of a queue without removing them")
 public final class QueueBrowseCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNames.class)
+    @Completion(QueueNameCompleter.class)
     private String queue;
 
     @Option(name = "--offset", description = "Number of elements to skip")

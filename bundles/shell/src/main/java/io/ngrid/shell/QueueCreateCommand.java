@@ -23,7 +23,7 @@ public final class QueueCreateCommand extends QueueSettingsCommand {
 
     @Override
     void run(NodeView node, PrintStream out) {
-        node.node().createQueue(changed(QueueSettings.of(queue, "string")));
+        node.node().createQueue(applyOptions(QueueSettings.of(queue, "string")));
         out.println("created");
     }
 }

@@ -16,7 +16,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         description = "Deletes a queue with its elements and dead letters on all nodes")
 public final class QueueDeleteCommand extends ConfirmedCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNames.class)
+    @Completion(QueueNameCompleter.class)
     private String queue;
 
     @Override

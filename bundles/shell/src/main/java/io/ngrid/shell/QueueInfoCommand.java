@@ -20,7 +20,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         description = "Shows the settings, statistics, in-flight elements and dead letters of a queue")
 public final class QueueInfoCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNames.class)
+    @Completion(QueueNameCompleter.class)
     private String queue;
 
     @Option(name = "--max", description = "Maximum number of dead letters to show, 1 to 10,000")
@@ -43,7 +43,7 @@ public final class QueueInfoCommand extends NodeCommand {
                     .filter(candidate -> candidate.name().equals(queue))
                     .findAny()
                     .orElseThrow(() -> new NotExecutedException("there is no queue " + queue));
-            Tables.letters(node.node().queue(settings, Codecs.bytes()).deadLetters(0, max))
+            Tables.deadLetterTable(node.node().queue(settings, Codecs.bytes()).deadLetters(0, max))
                     .print(out, !noFormat);
         }
     }

@@ -11,7 +11,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(scope = "ngrid", name = "queue-offer", description = "Appends a text element to a queue")
 public final class QueueOfferCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNames.class)
+    @Completion(QueueNameCompleter.class)
     private String queue;
 
     @Argument(index = 1, name = "text", required = true, description = "The element")

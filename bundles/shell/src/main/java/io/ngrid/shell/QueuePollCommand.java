@@ -11,7 +11,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(scope = "ngrid", name = "queue-poll", description = "Removes and shows the head of a queue")
 public final class QueuePollCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNames.class)
+    @Completion(QueueNameCompleter.class)
     private String queue;
 
     @Override

@@ -13,7 +13,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(scope = "ngrid", name = "queue-purge", description = "Drops all elements of a queue")
 public final class QueuePurgeCommand extends ConfirmedCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNames.class)
+    @Completion(QueueNameCompleter.class)
     private String queue;
 
     @Override

@@ -16,7 +16,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         description = "Moves dead letters back to their original positions in a queue")
 public final class QueueRedriveCommand extends NodeCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue, without .dlq")
-    @Completion(QueueNames.class)
+    @Completion(QueueNameCompleter.class)
     private String queue;
 
     @Option(name = "--max", description = "Maximum number of dead letters to move")

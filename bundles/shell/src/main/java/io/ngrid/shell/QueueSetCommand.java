@@ -18,7 +18,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
                         + " empty")
 public final class QueueSetCommand extends QueueSettingsCommand {
     @Argument(index = 0, name = "queue", required = true, description = "Name of the queue")
-    @Completion(QueueNames.class)
+    @Completion(QueueNameCompleter.class)
     private String queue;
 
     @Override
@@ -33,7 +33,7 @@ public final class QueueSetCommand extends QueueSettingsCommand {
                 .filter(settings -> settings.name().equals(queue))
                 .findAny()
                 .orElseThrow(() -> new NotExecutedException("there is no queue " + queue));
-        QueueSettings next = changed(current);
+        QueueSettings next = applyOptions(current);
         node.node().changeQueue(next);
         out.println(next.equals(current) ? "nothing to change" : "changed");
     }

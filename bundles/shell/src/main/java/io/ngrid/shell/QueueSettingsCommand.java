@@ -50,7 +50,7 @@ abstract class QueueSettingsCommand extends NodeCommand {
     private @Nullable String order;
 
     /** Applies the given options. Other settings are unchanged. */
-    final QueueSettings changed(QueueSettings current) {
+    final QueueSettings applyOptions(QueueSettings current) {
         DeliverySettings deliveries = deliveries().orElse(current.deliveries());
         if (NONE.equals(elementTtl)) {
             deliveries = deliveries.withElementTtl(null);
@@ -70,14 +70,14 @@ abstract class QueueSettingsCommand extends NodeCommand {
     private DeliverySettings deliveries() {
         return new DeliverySettings(
                 maxDeliveries,
-                bound("--element-ttl", Value.DURATION, elementTtl),
-                bound("--capacity-bytes", Value.size(1, Long.MAX_VALUE), capacityBytes),
+                parseLimit("--element-ttl", Value.DURATION, elementTtl),
+                parseLimit("--capacity-bytes", Value.size(1, Long.MAX_VALUE), capacityBytes),
                 read("--order", Value.oneOf("normal", "strict").map("strict"::equals), order),
                 deadLetters);
     }
 
     /** Parses a limit that {@code none} removes. */
-    static <T> @Nullable T bound(String option, Value<T> kind, @Nullable String text) {
+    static <T> @Nullable T parseLimit(String option, Value<T> kind, @Nullable String text) {
         return NONE.equals(text) ? null : read(option, new Value<>(kind.allowed() + ", or none", kind.reader()), text);
     }
 

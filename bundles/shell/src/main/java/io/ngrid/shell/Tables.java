@@ -272,7 +272,7 @@ final class Tables {
         return table.emptyTableText("nothing is in flight");
     }
 
-    static ShellTable letters(List<DeadLetter> letters) {
+    static ShellTable deadLetterTable(List<DeadLetter> letters) {
         ShellTable table = table("Sequence", "Attempts", "Node", "Dead for", "Reason");
         for (DeadLetter letter : letters) {
             row(

@@ -4,7 +4,7 @@ import io.ngrid.api.NGridException;
 import io.ngrid.api.Printable;
 import io.ngrid.spi.settings.ConfigFile;
 import io.ngrid.spi.settings.Value;
-import io.ngrid.spi.transport.CertificateMaker;
+import io.ngrid.spi.transport.CertificateGenerator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class TlsInitCommand implements Action {
     private BundleContext context;
 
     @Reference
-    private CertificateMaker generator;
+    private CertificateGenerator generator;
 
     @Reference
     private ConfigurationAdmin configurations;

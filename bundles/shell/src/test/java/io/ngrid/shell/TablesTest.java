@@ -173,7 +173,7 @@ class TablesTest {
                 .contains(SHOWN)
                 .startsWith("7");
         DeadLetter letter = new DeadLetter(1, 2, NASTY, "node-1", Duration.ZERO);
-        assertThat(print(Tables.letters(List.of(letter)), false))
+        assertThat(print(Tables.deadLetterTable(List.of(letter)), false))
                 .contains(SHOWN)
                 .hasLineCount(1);
         FileCheck file = new FileCheck(NASTY, "left", 0, 0, FileCheck.Verdict.LEFT_OVER, NASTY);
@@ -331,7 +331,7 @@ class TablesTest {
                         List.of("In", "1234 elements/s"));
         assertThat(cells(Tables.held(List.of(new HeldElement(5, "node-2", 2, 61_000)))))
                 .containsExactly(List.of("5", "node-2", "2", "1 min"));
-        assertThat(cells(Tables.letters(List.of(new DeadLetter(6, 20, "no stock", "", Duration.ofDays(3))))))
+        assertThat(cells(Tables.deadLetterTable(List.of(new DeadLetter(6, 20, "no stock", "", Duration.ofDays(3))))))
                 .containsExactly(List.of("6", "20", "-", "3 d", "no stock"));
     }
 
@@ -355,7 +355,7 @@ class TablesTest {
 
     @Test
     void theLeadershipCanGoToTheOtherVoters() {
-        assertThat(new OtherVoters().names(STATUS)).containsExactly("node-2");
+        assertThat(new VoterCompleter().names(STATUS)).containsExactly("node-2");
     }
 
     @Test

@@ -36,11 +36,11 @@ public record Configuration(
     private static final int WITH_CHANGES = 3;
 
     /** Maximum number of removed nodes to remember. */
-    static final int MOST_REMOVED = 100;
+    static final int MAX_REMOVED = 100;
 
     /** Drops the oldest removed nodes if there are too many. */
     public Configuration {
-        removed = List.copyOf(removed.subList(Math.max(0, removed.size() - MOST_REMOVED), removed.size()));
+        removed = List.copyOf(removed.subList(Math.max(0, removed.size() - MAX_REMOVED), removed.size()));
     }
 
     /**
@@ -206,7 +206,7 @@ public record Configuration(
      * @param selected selects the voters
      * @return true if there are at least W, in both sets while joint
      */
-    public boolean canAnswer(Predicate<Member> selected) {
+    public boolean canAcknowledge(Predicate<Member> selected) {
         return current.count(selected) >= current.quorums().replication()
                 && (former == null || former.count(selected) >= former.quorums().replication());
     }

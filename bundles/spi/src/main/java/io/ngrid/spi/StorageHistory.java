@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged) {
     /** Maximum number of votes kept. */
-    public static final int MOST = 64;
+    public static final int MAX_VOTES = 64;
 
     /** The history of a storage without recorded votes. */
     public static final StorageHistory NONE = new StorageHistory(List.of(), 0, 0);
@@ -42,7 +42,7 @@ public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged
      * @return the new history
      */
     public StorageHistory with(long epoch, long mark, long onDisk) {
-        List<VoteRecord> next = new ArrayList<>(votes.subList(Math.max(0, votes.size() + 1 - MOST), votes.size()));
+        List<VoteRecord> next = new ArrayList<>(votes.subList(Math.max(0, votes.size() + 1 - MAX_VOTES), votes.size()));
         if (!next.isEmpty()) {
             VoteRecord last = next.remove(next.size() - 1);
             next.add(new VoteRecord(last.epoch(), last.nonce(), onDisk));
@@ -93,7 +93,7 @@ public record StorageHistory(List<VoteRecord> votes, long end, long acknowledged
                 return reachedIn(own.epoch()) >= other.acknowledged;
             }
         }
-        return votes.size() == MOST && last.epoch() < votes.get(0).epoch(); // too old to be in this history
+        return votes.size() == MAX_VOTES && last.epoch() < votes.get(0).epoch(); // too old to be in this history
     }
 
     /**

@@ -83,9 +83,9 @@ class ConfigurationTest {
                 .isTrue();
         assertThat(joint.canCommit(List.of(member(2), member(3), member(9), member(10))::contains))
                 .isTrue();
-        assertThat(joint.canAnswer(List.of(member(1), member(2), member(9))::contains))
+        assertThat(joint.canAcknowledge(List.of(member(1), member(2), member(9))::contains))
                 .isFalse();
-        assertThat(joint.canAnswer(List.of(member(1), member(2), member(3), member(9))::contains))
+        assertThat(joint.canAcknowledge(List.of(member(1), member(2), member(3), member(9))::contains))
                 .isTrue();
         assertThat(Configuration.decode(joint.encode())).isEqualTo(joint);
 
@@ -97,11 +97,11 @@ class ConfigurationTest {
     @Test
     void theLatestRemovedNodesAreRemembered() {
         Configuration configuration = THREE.atLevel(2);
-        for (int i = 100; i < 102 + Configuration.MOST_REMOVED; i++) {
+        for (int i = 100; i < 102 + Configuration.MAX_REMOVED; i++) {
             configuration = configuration.changedTo(THREE.current(), member(i));
         }
         assertThat(configuration.isJoint()).isFalse();
-        assertThat(configuration.removed()).hasSize(Configuration.MOST_REMOVED).startsWith(member(102));
+        assertThat(configuration.removed()).hasSize(Configuration.MAX_REMOVED).startsWith(member(102));
     }
 
     @Test

@@ -49,10 +49,10 @@ class StorageHistoryTest {
     @Test
     void whatItHasForgottenCountsNoMore() {
         StorageHistory history = FIRST;
-        for (int epoch = 3; epoch < 3 + StorageHistory.MOST; epoch++) {
+        for (int epoch = 3; epoch < 3 + StorageHistory.MAX_VOTES; epoch++) {
             history = history.with(epoch, epoch, 10);
         }
-        assertThat(history.votes()).hasSize(StorageHistory.MOST);
+        assertThat(history.votes()).hasSize(StorageHistory.MAX_VOTES);
         assertThat(history.includes(FIRST.at(20, 20))).isTrue();
     }
 }

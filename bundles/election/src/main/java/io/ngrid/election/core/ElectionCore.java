@@ -91,7 +91,7 @@ public final class ElectionCore implements Election {
             state.configure(configured.configuration());
             campaign.configured();
         } else if (event instanceof ElectionEvent.FetchEnded ended) {
-            campaign.fetchEnded(ended.number(), ended.taken());
+            campaign.fetchEnded(ended.number(), ended.appended());
         } else if (event instanceof ElectionEvent.CaughtUp has) {
             handOver.hasEverything(has.voter());
         } else if (event instanceof ElectionEvent.TransferRequested asked) {
@@ -142,7 +142,7 @@ public final class ElectionCore implements Election {
             epochSeen(heartbeat.epoch());
         }
         leading.heard(from, heartbeat);
-        if (heartbeat.replyWanted()) {
+        if (heartbeat.replyRequested()) {
             state.tellFollow();
             heartbeats.beat(from, false);
         }

@@ -73,7 +73,7 @@ final class Leading {
             state.resign();
             return;
         }
-        boolean enough = state.configuration().canAnswer(heard::contains);
+        boolean enough = state.configuration().canAcknowledge(heard::contains);
         if (told == null || told.enough() != enough || !told.reachable().equals(names)) {
             told = new ElectionEffect.WritesAllowed(names, enough);
             state.emit(told);

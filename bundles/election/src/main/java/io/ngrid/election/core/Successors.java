@@ -80,7 +80,7 @@ final class Successors {
 
     /** Whether a voter hears W, itself included. */
     boolean hearsEnough(Hearing.Voter voter, List<Hearing.Voter> heard) {
-        return state.configuration().canAnswer(other -> reaches(voter, other, heard));
+        return state.configuration().canAcknowledge(other -> reaches(voter, other, heard));
     }
 
     /**

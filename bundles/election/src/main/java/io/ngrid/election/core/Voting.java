@@ -27,7 +27,7 @@ final class Voting {
 
     /** [E6] The leader wants to be succeeded: it and its followers in the epoch that ends answer by log alone. */
     private boolean isHandOver(ElectionRequest request) {
-        return request.handOver() && request.epoch() == state.ballot.epoch() + 1 && state.hasLeader();
+        return request.transfer() && request.epoch() == state.ballot.epoch() + 1 && state.hasLeader();
     }
 
     private boolean grantsPreVote(Member candidate, ElectionRequest request) {

@@ -259,7 +259,7 @@ class HandOverTest {
 
     private static long asked(Solo node, LeadershipTransfer transfer, int from) {
         return Solo.sent(node.receives(transfer, member(from)), ElectionRequest.class).stream()
-                .filter(request -> request.preVote() && request.handOver() && request.epoch() == 6)
+                .filter(request -> request.preVote() && request.transfer() && request.epoch() == 6)
                 .count();
     }
 

@@ -180,7 +180,7 @@ class LeadingTest {
 
         assertThat(effects).hasSize(1);
         Heartbeat reply = sent(effects, Heartbeat.class).get(0);
-        assertThat(reply.replyWanted()).isFalse();
+        assertThat(reply.replyRequested()).isFalse();
         assertThat(reply.echoRound()).isEqualTo(77);
         assertThat(reply.echoEpoch()).isEqualTo(5);
     }
@@ -192,7 +192,7 @@ class LeadingTest {
         for (int i = 0; i < 3; i++) {
             long round = node.core.nextRound();
             List<ElectionEffect> effects = node.handle(new ElectionEvent.RoundRequested());
-            assertThat(sent(effects, Heartbeat.class)).hasSize(2).allMatch(h -> h.round() == round && h.replyWanted());
+            assertThat(sent(effects, Heartbeat.class)).hasSize(2).allMatch(h -> h.round() == round && h.replyRequested());
         }
     }
 

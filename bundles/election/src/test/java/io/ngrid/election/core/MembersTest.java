@@ -26,7 +26,7 @@ class MembersTest {
 
         assertThat(cluster.leaders()).isEmpty();
         assertThat(cluster.highestEpoch()).isEqualTo(1);
-        assertThat(cluster.node(3).view().hears()).isEmpty();
+        assertThat(cluster.node(3).view().reachable()).isEmpty();
         assertThat(cluster.node(4).view().reason()).contains("no voter");
     }
 

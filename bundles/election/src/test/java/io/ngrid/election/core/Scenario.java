@@ -175,7 +175,7 @@ final class Scenario implements Function<String, List<String>> {
     private static String describe(Message message) {
         if (message instanceof ElectionRequest request) {
             return (request.preVote() ? "pre-vote" : "vote") + "? epoch " + request.epoch() + ", log " + request.last()
-                    + (request.handOver() ? ", handed over" : "");
+                    + (request.transfer() ? ", handed over" : "");
         }
         if (message instanceof ElectionResponse response) {
             return (response.preVote() ? "pre-vote " : "vote ")

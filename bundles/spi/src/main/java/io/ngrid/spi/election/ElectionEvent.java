@@ -79,9 +79,9 @@ public sealed interface ElectionEvent {
      * log or its configuration is reported first.
      *
      * @param number the fetch ID
-     * @param taken whether the log now ends where the sender's did
+     * @param appended whether the log now ends where the sender's did
      */
-    record FetchEnded(long number, boolean taken) implements ElectionEvent {}
+    record FetchEnded(long number, boolean appended) implements ElectionEvent {}
 
     /**
      * On a leader that has stopped admitting: the whole log is durable on a voter [E6].

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param role the node's role
  * @param epoch its epoch
  * @param leader the leader, or null
- * @param hears the other voters heard from within an election timeout
+ * @param reachable the other voters heard from within an election timeout
  * @param elections elections started since startup
  * @param leaderChanges leader changes seen since startup
  * @param reason why the node has no leader, in one sentence; empty if it has one
@@ -19,7 +19,7 @@ public record ElectionView(
         Role role,
         long epoch,
         @Nullable NodeId leader,
-        List<NodeId> hears,
+        List<NodeId> reachable,
         long elections,
         long leaderChanges,
         String reason) {}

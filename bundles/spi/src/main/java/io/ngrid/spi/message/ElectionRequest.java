@@ -9,8 +9,8 @@ import io.ngrid.spi.LogPosition;
  * @param epoch the epoch that the sender wants to lead
  * @param last the last position of the sender's log
  * @param attempt identifies the sender's attempt, so that it can discard stale responses
- * @param handOver whether this is a leadership transfer [E6], in which case the leader and its followers decide by the
+ * @param transfer whether this is a leadership transfer [E6], in which case the leader and its followers decide by the
  *     log alone
  */
-public record ElectionRequest(boolean preVote, long epoch, LogPosition last, long attempt, boolean handOver)
+public record ElectionRequest(boolean preVote, long epoch, LogPosition last, long attempt, boolean transfer)
         implements Message {}

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param round the sender's round number, which increases with each round of heartbeats until it restarts
  * @param echoRound the last round number received from the receiver, 0 if none
  * @param echoEpoch the epoch in which that round number was received
- * @param replyWanted whether the receiver must reply immediately with a heartbeat, which itself requests no reply
+ * @param replyRequested whether the receiver must reply immediately with a heartbeat, which itself requests no reply
  * @param state the running hash of the sender's state at the index currently being compared [R6]
  * @param refusesWrites whether the sender is a leader that rejects writes; used only in its followers' status [M9]
  */
@@ -44,7 +44,7 @@ public record Heartbeat(
         long round,
         long echoRound,
         long echoEpoch,
-        boolean replyWanted,
+        boolean replyRequested,
         StateHash state,
         boolean refusesWrites)
         implements Message {
@@ -63,7 +63,7 @@ public record Heartbeat(
             long round,
             long echoRound,
             long echoEpoch,
-            boolean replyWanted,
+            boolean replyRequested,
             StateHash state) {
         this(
                 epoch,
@@ -79,7 +79,7 @@ public record Heartbeat(
                 round,
                 echoRound,
                 echoEpoch,
-                replyWanted,
+                replyRequested,
                 state,
                 false);
     }
@@ -104,7 +104,7 @@ public record Heartbeat(
                 round,
                 echoRound,
                 echoEpoch,
-                replyWanted,
+                replyRequested,
                 state,
                 true);
     }

@@ -37,7 +37,7 @@ public final class ConfigFile {
     private final Map<String, Object> properties = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> ambiguous = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> known = new LinkedHashSet<>();
-    private final @Nullable WrittenFile rawFile;
+    private final @Nullable RawConfigFile rawFile;
     private final String source;
 
     /**
@@ -60,7 +60,7 @@ public final class ConfigFile {
         Path path = file == null ? null : path(file.toString());
         Object pid = configuration.get("service.pid");
         source = path != null ? path.toString() : pid != null ? pid.toString() : "?";
-        rawFile = path != null && source.endsWith(".cfg") ? WrittenFile.read(path) : null;
+        rawFile = path != null && source.endsWith(".cfg") ? RawConfigFile.read(path) : null;
     }
 
     private static Path path(String file) {
@@ -117,7 +117,7 @@ public final class ConfigFile {
         String text = Value.unquoted(repaired(delivered).trim());
         String loss = rawFile == null ? null : rawFile.loss(key, delivered);
         if (loss == null) {
-            loss = WrittenFile.unreadable(text);
+            loss = RawConfigFile.unreadable(text);
         }
         if (loss != null) {
             throw new ConfigurationException(source + ": " + key + " = " + repaired(loss));

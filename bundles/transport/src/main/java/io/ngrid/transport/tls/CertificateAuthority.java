@@ -3,7 +3,7 @@ package io.ngrid.transport.tls;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.Tls;
 import io.ngrid.api.TlsVerify;
-import io.ngrid.spi.transport.CertificateMaker;
+import io.ngrid.spi.transport.CertificateGenerator;
 import io.ngrid.transport.tls.Keytool.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 
 /** An authority in a directory, and the certificates that it issues, in a directory for each node. */
-@Component(service = CertificateMaker.class)
-public final class CertificateAuthority implements CertificateMaker {
+@Component(service = CertificateGenerator.class)
+public final class CertificateAuthority implements CertificateGenerator {
     static final String CERTIFICATE = "certificate.pem";
     static final String KEY = "key.pem";
     static final String TRUSTED = "trusted.pem";

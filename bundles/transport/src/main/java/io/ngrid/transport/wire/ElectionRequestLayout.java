@@ -10,7 +10,7 @@ final class ElectionRequestLayout implements Layout<ElectionRequest> {
                 .varint(value.epoch())
                 .position(value.last())
                 .varint(value.attempt())
-                .bool(value.handOver());
+                .bool(value.transfer());
     }
 
     @Override

@@ -19,7 +19,7 @@ final class HeartbeatLayout implements Layout<Heartbeat> {
                 .varint(value.round())
                 .varint(value.echoRound())
                 .varint(value.echoEpoch())
-                .bool(value.replyWanted())
+                .bool(value.replyRequested())
                 .stateHash(value.state())
                 .bool(value.refusesWrites());
     }

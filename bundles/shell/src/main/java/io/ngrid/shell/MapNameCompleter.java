@@ -5,9 +5,9 @@ import java.util.List;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 @Service
-public final class QueueNames extends StatusCompleter {
+public final class MapNameCompleter extends StatusCompleter {
     @Override
     List<String> names(NodeStatus status) {
-        return status.queues().stream().map(NodeStatus.QueueView::name).toList();
+        return status.maps().stream().map(NodeStatus.MapView::name).toList();
     }
 }

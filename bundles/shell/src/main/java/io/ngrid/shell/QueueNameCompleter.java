@@ -5,9 +5,9 @@ import java.util.List;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 @Service
-public final class MapNames extends StatusCompleter {
+public final class QueueNameCompleter extends StatusCompleter {
     @Override
     List<String> names(NodeStatus status) {
-        return status.maps().stream().map(NodeStatus.MapView::name).toList();
+        return status.queues().stream().map(NodeStatus.QueueView::name).toList();
     }
 }

@@ -7,7 +7,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 /** Completes the IDs of the other voters, which are the possible targets of a leadership transfer. */
 @Service
-public final class OtherVoters extends StatusCompleter {
+public final class VoterCompleter extends StatusCompleter {
     @Override
     List<String> names(NodeStatus status) {
         return status.voters().stream()

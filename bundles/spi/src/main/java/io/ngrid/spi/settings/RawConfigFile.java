@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The raw text of a {@code .cfg} file, used to detect values that Karaf damaged before delivering them. */
-final class WrittenFile {
+final class RawConfigFile {
     /** A placeholder that Karaf substitutes while or after it reads the file. */
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^{}]*}|\\$\\[[a-z]+:[^\\]]*]");
 
@@ -23,18 +23,18 @@ final class WrittenFile {
 
     private final Map<String, String> texts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    private WrittenFile(Properties lines) {
+    private RawConfigFile(Properties lines) {
         lines.stringPropertyNames().forEach(key -> texts.put(key, lines.getProperty(key)));
     }
 
     /** Reads a file. Returns null if it is unreadable, in which case the delivered values are trusted. */
-    static @Nullable WrittenFile read(Path file) {
+    static @Nullable RawConfigFile read(Path file) {
         try {
             Properties texts = new Properties();
             String content = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
             texts.load(new StringReader(content.replaceFirst("^\u00EF\u00BB\u00BF", "")
                     .replaceAll("\\\\(?!\\R)", "\\\\\\\\"))); // preserves backslashes
-            return new WrittenFile(texts);
+            return new RawConfigFile(texts);
         } catch (IOException e) {
             return null;
         }

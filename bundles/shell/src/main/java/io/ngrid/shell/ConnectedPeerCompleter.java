@@ -6,7 +6,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 /** Completes the IDs of connected peers, which include learners and nodes that have lost their disks. */
 @Service
-public final class Learners extends StatusCompleter {
+public final class ConnectedPeerCompleter extends StatusCompleter {
     @Override
     List<String> names(NodeStatus status) {
         return status.peers().stream()

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Generates certificates for the nodes of a cluster. Registered as an OSGi service. */
-public interface CertificateMaker {
+public interface CertificateGenerator {
     /**
      * Creates a certificate authority unless the directory has one, and issues a new key and certificate for each node.
      * Takes a few seconds.
