@@ -93,7 +93,7 @@ public interface NodeMXBean {
 
     @Description(
             value =
-                    "Entries that the leader had at its last heartbeat, and that are not durable here; 0 without a leader.",
+                    "Entries that the leader had at its last heartbeat and that are not durable on this node; 0 without a leader.",
             unit = "entries")
     long getLagEntries();
 

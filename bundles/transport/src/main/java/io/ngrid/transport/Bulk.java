@@ -7,69 +7,73 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections beside the one to a neighbour, for snapshots alone, so that nothing waits behind their pieces: one that this
- * node has opened to send one, one that the neighbour has. They end with the connection beside which they are. Changed by the
- * I/O thread; any thread looks.
+ * The dedicated snapshot connections to one peer, which keep snapshot chunks from delaying other messages. There is at
+ * most one in each direction, and both close with the primary connection. Modified by the I/O thread and readable by
+ * any thread.
  *
  * <pre>
- *   none    -> opening  there is a piece to send
- *   opening -> open     the neighbour agreed
- *   opening -> none     it could not be opened: pieces take the other connection, for a while; for good if the neighbour knows no such
- *   open    -> none     broken, or idle
+ *   none    -> opening  a chunk is ready to send
+ *   opening -> open     the peer accepted
+ *   opening -> none     failed: chunks use the primary connection for a while, or
+ *                       permanently if the peer does not support snapshot connections
+ *   open    -> none     broken or idle
  * </pre>
  */
 final class Bulk {
-    private static final int MOST_WAITING = 64;
+    private static final int MAX_BUFFERED_CHUNKS = 64;
 
     private volatile @Nullable Connection ours;
     private volatile @Nullable Connection theirs;
     private volatile boolean useless;
-    private volatile boolean pausing;
+    private volatile boolean paused;
     private final AtomicInteger queued = new AtomicInteger();
     private final List<Message> waiting = new ArrayList<>();
     private long pauseEndNanos;
     private boolean opening;
 
-    /** The open one over which this node sends pieces, or null. */
+    /** The open connection on which this node sends chunks, or null. */
     @Nullable
     Connection ours() {
         return ours;
     }
 
-    /** The same, unless a piece is on its way to the I/O thread: those behind it follow it there. */
+    /**
+     * Like {@link #ours}, but null while a chunk is queued for the I/O thread, so that later chunks cannot overtake it.
+     */
     @Nullable
     Connection oursAtOnce() {
         return queued.get() == 0 ? ours : null;
     }
 
-    /** A piece is on its way to the I/O thread. */
+    /** Records that a chunk was queued for the I/O thread. */
     void queued() {
         queued.incrementAndGet();
     }
 
-    /** It was sent on from there. */
+    /** Records that the I/O thread has handled a queued chunk. */
     void arrived() {
         queued.decrementAndGet();
     }
 
-    /** The open one over which pieces come, and answers go back, or null. */
+    /** The open connection on which this node receives and acknowledges chunks, or null. */
     @Nullable
     Connection theirs() {
         return theirs;
     }
 
-    /** Whether pieces are to wait for a connection of their own. */
+    /** Whether chunks should wait for a dedicated connection. */
     boolean isWanted() {
-        return !useless && !pausing;
+        return !useless && !paused;
     }
 
     /**
-     * A piece is to be sent as soon as it is open. Returns whether it has to be opened: one attempt at a time, which ends by
-     * {@link #openedByUs} or {@link #failed}, whatever becomes of the other connection meanwhile.
+     * Buffers a chunk until the connection is open, and returns whether the caller must open it. Only one attempt runs
+     * at a time. It always ends with {@link #openedByUs} or {@link #failed}, even if the primary connection closes
+     * meanwhile.
      */
-    boolean await(Message piece) {
-        if (waiting.size() < MOST_WAITING) { // else it is lost, and sent again
-            waiting.add(piece);
+    boolean await(Message chunk) {
+        if (waiting.size() < MAX_BUFFERED_CHUNKS) { // otherwise it is dropped and later resent
+            waiting.add(chunk);
         }
         boolean first = !opening;
         opening = true;
@@ -80,28 +84,28 @@ final class Bulk {
         opening = false;
         waiting.forEach(connection::send);
         waiting.clear();
-        ours = connection; // from now on pieces come here at once, behind those that waited
+        ours = connection; // set last, so that direct sends follow the buffered chunks
     }
 
     void openedByThem(Connection connection) {
-        Connection before = theirs;
+        Connection previous = theirs;
         theirs = connection;
-        if (before != null) {
-            before.close("the peer has opened another one for snapshots");
+        if (previous != null) {
+            previous.close("replaced by a new snapshot connection");
         }
     }
 
-    /** An attempt to open it came to nothing; returns what waited for it. */
+    /** Records a failed attempt and returns the buffered chunks. */
     List<Message> failed(long pauseUntilNanos) {
         opening = false;
-        pausing = true;
+        paused = true;
         pauseEndNanos = pauseUntilNanos;
-        List<Message> left = List.copyOf(waiting);
+        List<Message> buffered = List.copyOf(waiting);
         waiting.clear();
-        return left;
+        return buffered;
     }
 
-    /** The neighbour has no such connections. */
+    /** Records that the peer does not support snapshot connections. */
     void useless() {
         useless = true;
     }
@@ -115,35 +119,34 @@ final class Bulk {
         }
     }
 
-    /** The connection beside which they are has ended. */
+    /** Closes both connections because the primary connection has closed. */
     void end() {
         waiting.clear();
         useless = false;
-        pausing = false;
+        paused = false;
         for (Connection connection : new @Nullable Connection[] {ours, theirs}) {
             if (connection != null) {
                 closed(connection);
-                connection.close("the connection beside which it is has ended");
+                connection.close("the primary connection has closed");
             }
         }
     }
 
     void tick(long nowNanos, long idleNanos) {
-        pausing &= nowNanos - pauseEndNanos < 0;
+        paused &= nowNanos - pauseEndNanos < 0;
         Connection open = ours;
         if (open != null && nowNanos - open.lastReadNanos() > idleNanos) {
             open.close("idle");
         }
     }
 
-    /** Number of those open. */
     int count() {
         return (ours == null ? 0 : 1) + (theirs == null ? 0 : 1);
     }
 
     long outboundBytes() {
-        Connection mine = ours;
-        Connection other = theirs;
-        return (mine == null ? 0 : mine.outboundBytes()) + (other == null ? 0 : other.outboundBytes());
+        Connection out = ours;
+        Connection in = theirs;
+        return (out == null ? 0 : out.outboundBytes()) + (in == null ? 0 : in.outboundBytes());
     }
 }

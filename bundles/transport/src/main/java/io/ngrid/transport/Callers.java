@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Slows down the addresses from which TLS handshakes are refused: after a few in a row, one connection a second is let in from
- * there, until a handshake succeeds. Remembers a bounded number of addresses. Belongs to the I/O thread.
+ * Rate-limits addresses whose TLS handshakes are rejected. After a few consecutive rejections, an address is allowed
+ * one connection per second until a handshake succeeds. Tracks a bounded number of addresses. I/O thread only.
  */
 final class Callers {
     static final int FREE_FAILURES = 3;
@@ -20,14 +20,14 @@ final class Callers {
     private final LongAdder failures = new LongAdder();
 
     private static final class Failures {
-        private int number;
+        private int count;
         private long pauseEndNanos;
     }
 
-    /** Whether a connection from an address may begin its handshake now. */
+    /** Whether a connection from an address may start its handshake now. */
     boolean admits(InetAddress address, long nowNanos) {
         Failures known = failing.get(address);
-        if (known == null || known.number < FREE_FAILURES) {
+        if (known == null || known.count < FREE_FAILURES) {
             return true;
         }
         if (nowNanos - known.pauseEndNanos < 0) {
@@ -37,7 +37,7 @@ final class Callers {
         return true;
     }
 
-    /** A handshake has failed; only one that was refused slows its address down. */
+    /** Records a failed handshake. Only rejections count toward throttling. */
     void failed(InetAddress address, boolean isRefused, long nowNanos) {
         failures.increment();
         if (!isRefused) {
@@ -47,9 +47,9 @@ final class Callers {
         if (known == null) {
             known = new Failures();
         }
-        known.number++;
+        known.count++;
         known.pauseEndNanos = nowNanos + PAUSE_NANOS;
-        failing.put(address, known); // the youngest
+        failing.put(address, known); // moves it to the end of the eviction order
         if (failing.size() > MOST_ADDRESSES) {
             Iterator<InetAddress> oldest = failing.keySet().iterator();
             oldest.next();
@@ -61,7 +61,7 @@ final class Callers {
         failing.remove(address);
     }
 
-    /** All failures since start; for any thread. */
+    /** The number of failures since startup. Thread-safe. */
     long failures() {
         return failures.sum();
     }

@@ -30,18 +30,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One TCP connection and its handshake. Belongs to the I/O thread, but for {@link #send}.
+ * One TCP connection and its handshake. I/O thread only, except for {@link #send}.
  *
  * <pre>
- *   GREETING  -> AGREED  their HANDSHAKE came and was accepted; the end that was called answers with its own
- *   AGREED    -> OPEN    the higher ID sends READY, the lower one receives it ({@link Pairing})
- *   GREETING  -> OPEN    one for snapshots ({@link Bulk}): the other end of the open connection to that node agrees
- *   any       -> CLOSED  refused, superfluous, silent, broken
+ *   GREETING  -> AGREED  the peer's HANDSHAKE was accepted; the accepting end replies with its own
+ *   AGREED    -> OPEN    the higher ID sends READY and the lower one receives it ({@link Pairing})
+ *   GREETING  -> OPEN    a snapshot connection ({@link Bulk}) to an already connected peer is accepted
+ *   any       -> CLOSED  rejected, redundant, timed out or broken
  * </pre>
  */
 final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
-    private static final NodeId NOBODY = new NodeId("-");
+    private static final NodeId ANONYMOUS = new NodeId("-");
 
     private enum Stage {
         GREETING,
@@ -55,8 +55,8 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     private final FrameDecoder decoder;
     private final @Nullable Dialer dialer;
     private final @Nullable Neighbour bulkTo;
-    private final boolean waitsForProof;
-    private final Identification identification;
+    private final boolean awaitsTls;
+    private final Identification verifier;
 
     private Stage stage = Stage.GREETING;
     private @Nullable Handshake theirs;
@@ -66,11 +66,10 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     private @Nullable Traffic traffic;
 
     /**
-     * A connection about to be opened.
-     *
-     * @param dialer who called, or null if the other end did, or it is for snapshots
-     * @param bulkTo to whom it is for snapshots, or null
-     * @param waitsForProof whether this end called with TLS: it says nothing before the other one has proved who it is
+     * @param dialer the dialer, or null for an inbound or snapshot connection
+     * @param bulkTo the peer of an outbound snapshot connection, or null
+     * @param awaitsTls whether this is an outbound TLS connection, which sends nothing until the peer has
+     *     authenticated
      */
     Connection(
             Mesh mesh,
@@ -78,14 +77,14 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             FrameDecoder decoder,
             @Nullable Dialer dialer,
             @Nullable Neighbour bulkTo,
-            boolean waitsForProof) {
+            boolean awaitsTls) {
         this.mesh = mesh;
         this.channel = channel;
         this.decoder = decoder;
         this.dialer = dialer;
         this.bulkTo = bulkTo;
-        this.waitsForProof = waitsForProof;
-        this.identification = new Identification(mesh.security(), dialer, bulkTo);
+        this.awaitsTls = awaitsTls;
+        this.verifier = new Identification(mesh.security(), dialer, bulkTo);
     }
 
     @Nullable
@@ -93,18 +92,18 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         return dialer;
     }
 
-    /** To whom this node has opened it for snapshots, or null. */
+    /** The peer of an outbound snapshot connection, or null. */
     @Nullable
     Neighbour bulkTo() {
         return bulkTo;
     }
 
-    /** Whether the other end called. */
+    /** Whether the peer opened this connection. */
     boolean isAccepted() {
         return dialer == null && bulkTo == null;
     }
 
-    /** Whether it is open for messages, or was. */
+    /** Whether the connection has ever been open for messages. */
     boolean wasOpened() {
         return outbound != null;
     }
@@ -117,7 +116,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         return stage == Stage.AGREED;
     }
 
-    /** What the other end said; only after the handshake. */
+    /** The peer's handshake. Available only once it has been received. */
     Handshake theirs() {
         if (theirs == null) {
             throw new IllegalStateException("no handshake yet: stage " + stage);
@@ -133,12 +132,12 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         return theirs().member();
     }
 
-    /** Whether the other end is the same start of the same node, with the same storage. */
+    /** Whether both connections lead to the same run of the same node, with the same storage. */
     boolean sameStart(Connection other) {
         return theirs().instance().equals(other.theirs().instance()) && member().equals(other.member());
     }
 
-    /** Number of the decision that opened it. */
+    /** The number of the decision that opened this connection. */
     long decision() {
         return decision;
     }
@@ -160,17 +159,17 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         if (!mesh.began(this)) {
-            close("too many connections whose handshake is not over");
+            close("too many pending handshakes");
             return;
         }
         deadline = channel.eventLoop()
-                .schedule(this::late, mesh.security().handshakeNanos(mesh.timing()), TimeUnit.NANOSECONDS);
-        if (!waitsForProof) {
-            greet();
+                .schedule(this::onHandshakeTimeout, mesh.security().handshakeNanos(mesh.timing()), TimeUnit.NANOSECONDS);
+        if (!awaitsTls) {
+            sendHandshake();
         }
     }
 
-    private void greet() {
+    private void sendHandshake() {
         if (bulkTo != null) {
             write(mesh.handshake().forBulk());
         } else if (dialer != null) {
@@ -178,21 +177,21 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         }
     }
 
-    private void late() {
+    private void onHandshakeTimeout() {
         if (stage == Stage.GREETING && proof() == null) {
-            notProved(false);
+            authenticationFailed(false);
         }
-        close("no handshake in time");
+        close("handshake timed out");
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
         if (event instanceof Door.Proof shown) {
-            String mismatch = identification.shown(shown);
+            String mismatch = verifier.shown(shown);
             if (mismatch != null) {
-                refuseStranger(Refusal.Kind.TLS, mismatch);
-            } else if (waitsForProof) {
-                greet();
+                refuseUnauthenticated(Refusal.Kind.TLS, mismatch);
+            } else if (awaitsTls) {
+                sendHandshake();
             }
         } else if (event instanceof Door.Failure failure && stage != Stage.CLOSED) {
             failed(failure);
@@ -204,36 +203,36 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     private void failed(Door.Failure failure) {
         boolean expected = !isAccepted() && failure.isPlain() && mesh.security().plainAllowed();
         if (stage == Stage.OPEN || failure.sentence() == null || expected) {
-            notProved(false);
+            authenticationFailed(false);
             close("TLS failed: " + failure.sentence());
         } else if (isAccepted() && failure.isPlain()) {
-            refuseStranger(Refusal.Kind.MAGIC, failure.sentence()); // of the kinds, every version knows this one
+            refuseUnauthenticated(Refusal.Kind.MAGIC, failure.sentence()); // the only kind that every version knows
         } else {
-            notProved(true);
-            tellRefused(failure.sentence());
+            authenticationFailed(true);
+            reportRefusal(failure.sentence());
             close(failure.sentence());
         }
     }
 
-    /** One that has not proved who it is learns nothing but why. */
-    private void refuseStranger(Refusal.Kind kind, String sentence) {
-        write(new Refused(kind, NOBODY, null, List.of(), sentence));
+    /** Rejects an unauthenticated peer, revealing nothing but the reason. */
+    private void refuseUnauthenticated(Refusal.Kind kind, String sentence) {
+        write(new Refused(kind, ANONYMOUS, null, List.of(), sentence));
         stage = Stage.CLOSED;
-        notProved(true);
-        tellRefused(sentence);
+        authenticationFailed(true);
+        reportRefusal(sentence);
     }
 
-    private void tellRefused(String sentence) {
+    private void reportRefusal(String sentence) {
         mesh.refused(source() + " here", new Refusal(Refusal.Kind.TLS, address(), null, null, List.of(), sentence));
     }
 
-    private void notProved(boolean isRefused) {
-        identification.failed(isAccepted() ? remoteAddress() : null, isRefused);
+    private void authenticationFailed(boolean isRefused) {
+        verifier.failed(isAccepted() ? remoteAddress() : null, isRefused);
     }
 
-    /** What the other end has shown; null without TLS. */
+    /** The peer's certificate chain, or null without TLS. */
     Door.@Nullable Proof proof() {
-        return identification.proof();
+        return verifier.proof();
     }
 
     @Override
@@ -250,7 +249,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         } else if (stage == Stage.OPEN && !isBulk() && frame instanceof PeerUpdate update) {
             mesh.updated(update);
         } else if (stage == Stage.GREETING && frame instanceof Handshake handshake) {
-            greeted(handshake);
+            onHandshake(handshake);
         } else if (stage == Stage.AGREED && frame instanceof Ready ready) {
             mesh.ready(this, ready.decision());
         } else if (stage != Stage.OPEN && frame instanceof Refused && bulkTo != null) {
@@ -261,7 +260,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
                     new Refusal(
                             refused.kind(),
                             address(),
-                            refused.node().equals(NOBODY) ? null : refused.node(),
+                            refused.node().equals(ANONYMOUS) ? null : refused.node(),
                             refused.cluster(),
                             refused.voters(),
                             refused.sentence()));
@@ -272,7 +271,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         }
     }
 
-    /** Whether it is one for snapshots; only after the handshake. */
+    /** Whether this is a snapshot connection. Available only after the handshake. */
     private boolean isBulk() {
         return theirs().bulk();
     }
@@ -285,7 +284,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         return message instanceof SnapshotChunk || message instanceof SnapshotAck;
     }
 
-    private void greeted(Handshake handshake) {
+    private void onHandshake(Handshake handshake) {
         Handshake ours = mesh.handshake();
         boolean self = handshake.instance().equals(ours.instance());
         HandshakeCheck.Verdict verdict = self
@@ -297,20 +296,20 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
                         mesh.connectedAs(handshake.node().id()),
                         mesh.hears(handshake.node().id()));
         theirs = handshake;
-        String mismatch = identification.told(Mesh.reachable(this));
+        String mismatch = verifier.told(Mesh.reachable(this));
         if (mismatch != null) {
-            refuseStranger(Refusal.Kind.TLS, mismatch);
+            refuseUnauthenticated(Refusal.Kind.TLS, mismatch);
             return;
         }
         if (isAccepted()) {
-            identification.succeeded(remoteAddress());
+            verifier.succeeded(remoteAddress());
         }
         if (bulkTo != null) {
             if (verdict == null && handshake.bulk()) {
                 mesh.agreedOnBulk(this);
             } else {
                 mesh.hasNoBulk(bulkTo);
-                close("not for snapshots");
+                close("the peer does not accept snapshot connections");
             }
             return;
         }
@@ -334,7 +333,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             mesh.agreed(this);
         } else if (dialer != null) {
             mesh.metSelf(dialer, handshake.member());
-            close("this node itself");
+            close("connected to self");
         }
     }
 
@@ -342,10 +341,10 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         Handshake other = theirs;
         write(new Refused(
                 verdict.kind(), ours.node().id(), ours.identity().cluster(), ours.voterIds(), verdict.sentence()));
-        stage = Stage.CLOSED; // the other end closes on REFUSED; the deadline does if it never reads that
+        stage = Stage.CLOSED; // the peer closes on REFUSED; the deadline covers a peer that never reads it
         if (verdict.kind() == Refusal.Kind.REMOVED) {
             LOG.info("refused: {}", verdict.sentence());
-            return; // that is for the other node alone
+            return; // only the removed node needs to report this
         }
         mesh.refused(
                 source() + " here",
@@ -359,10 +358,10 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     /**
-     * Opens it for messages.
+     * Opens the connection for messages.
      *
-     * @param number the decision to open it
-     * @param confirm whether this end decided, and tells the other one
+     * @param number the decision number
+     * @param confirm whether this end made the decision and must notify the peer
      */
     void open(Neighbour neighbour, long number, boolean confirm) {
         if (stage != Stage.AGREED) {
@@ -380,10 +379,9 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         cancelDeadline();
     }
 
-    /** Opens it for snapshots. */
     void openBulk(Neighbour neighbour) {
         if (stage != Stage.GREETING) {
-            throw new IllegalStateException("a connection at stage " + stage + " cannot become one for snapshots");
+            throw new IllegalStateException("a connection at stage " + stage + " cannot become a snapshot connection");
         }
         if (bulkTo == null) {
             write(mesh.handshake().forBulk());
@@ -395,12 +393,12 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         cancelDeadline();
     }
 
-    /** Asks the higher ID for this connection. */
+    /** Asks the node with the higher ID to select this connection. */
     void ask(long decisionSeen) {
         write(new Ready(decisionSeen));
     }
 
-    /** Sends a message; for any thread. */
+    /** Sends a message. Thread-safe. */
     boolean send(Message message) {
         Outbound out = outbound;
         if (out == null || out.full()) {
@@ -412,12 +410,13 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     void update(PeerUpdate update) {
         Outbound out = outbound;
         if (out != null) {
-            out.offer(Frames.encode(channel.alloc(), update)); // without room the next one tells
+            // if the buffer is full, the next update replaces this one
+            out.offer(Frames.encode(channel.alloc(), update));
         }
     }
 
-    void close(String why) {
-        LOG.debug("closing connection to {}: {}", theirs == null ? channel.remoteAddress() : theirs.node(), why);
+    void close(String reason) {
+        LOG.debug("closing connection to {}: {}", theirs == null ? channel.remoteAddress() : theirs.node(), reason);
         stage = Stage.CLOSED;
         channel.close();
     }
@@ -440,17 +439,17 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
                     ours,
                     new HandshakeCheck.Verdict(
                             Refusal.Kind.MAGIC,
-                            "%s got something that is no handshake: %s".formatted(ours.node(), cause.getMessage())));
+                            "%s received an invalid handshake: %s".formatted(ours.node(), cause.getMessage())));
         } else if (cause instanceof java.io.IOException || cause.getCause() instanceof RejectedExecutionException) {
             close(String.valueOf(cause.getMessage()));
         } else {
             Object other = theirs == null ? channel.remoteAddress() : theirs.node();
             if (cause instanceof FrameException) {
-                LOG.error("closing connection to {}, which sent a broken frame: {}", other, cause.getMessage());
+                LOG.error("closing connection to {}, which sent a malformed frame: {}", other, cause.getMessage());
             } else {
                 LOG.error("closing connection to {}", other, Printable.trace(cause));
             }
-            close("broken frame");
+            close("malformed frame");
         }
     }
 
@@ -471,7 +470,6 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         return channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getAddress() : null;
     }
 
-    /** IP address of the other end. */
     String remoteHost() {
         InetAddress remote = remoteAddress();
         return remote == null ? "unknown" : remote.getHostAddress();

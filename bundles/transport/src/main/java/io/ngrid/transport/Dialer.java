@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps trying one address while it is wanted. Belongs to the I/O thread.
+ * Connects to one address, and retries with backoff for as long as a connection is needed. I/O thread only.
  *
  * <pre>
- *   IDLE    -> WAITING  wanted
- *   WAITING -> DIALING  its time has come and it is still wanted, else IDLE
- *   DIALING -> WAITING or IDLE  the attempt failed, or the connection that came of it has ended
+ *   IDLE    -> WAITING  a connection is needed
+ *   WAITING -> DIALING  the delay has elapsed; IDLE if it is no longer needed
+ *   DIALING -> WAITING or IDLE  the attempt failed, or its connection has closed
  * </pre>
  */
 final class Dialer {
@@ -35,11 +35,11 @@ final class Dialer {
     private State state = State.IDLE;
     private @Nullable Future<?> timer;
     private @Nullable NodeId node;
-    private @Nullable Member told;
+    private @Nullable Member reported;
     private boolean verified;
     private boolean self;
     private boolean abandoned;
-    private boolean triesPlain;
+    private boolean plaintextNext;
 
     private Dialer(Dialers dialers, String host, int port, @Nullable PeerAddress configured, @Nullable NodeId node) {
         this.dialers = dialers;
@@ -82,19 +82,19 @@ final class Dialer {
         return configured;
     }
 
-    /** The node ID that the configuration names for this address, or null. */
+    /** The configured node ID for this address, or null. */
     @Nullable
     NodeId expected() {
         return configured == null ? null : configured.id();
     }
 
-    /** The node last met here, or hoped for; or null. */
+    /** The node last seen or expected at this address, or null. */
     @Nullable
     NodeId node() {
         return node;
     }
 
-    /** Whether the last handshake here still says who answers. */
+    /** Whether the last handshake still identifies the node at this address. */
     boolean isVerified() {
         return verified;
     }
@@ -103,60 +103,59 @@ final class Dialer {
         return self;
     }
 
-    /** The node ID that has to answer here, or null if any may. */
+    /** The node ID required at this address, or null if any is acceptable. */
     @Nullable
     NodeId wanted() {
         return configured == null ? node : configured.id();
     }
 
-    /** TLS failed here: if connections without it are allowed, the next attempt is one. */
+    /** Records a TLS failure. The next attempt uses plaintext if that is allowed. */
     void tlsFailed() {
-        triesPlain = true;
+        plaintextNext = true;
     }
 
-    /** Whether the attempt that begins now is one with TLS, where there is a choice. */
+    /** Whether this attempt should use TLS, if there is a choice. Resets the plaintext fallback. */
     boolean takesTls() {
-        boolean withTls = !triesPlain;
-        triesPlain = false;
+        boolean withTls = !plaintextNext;
+        plaintextNext = false;
         return withTls;
     }
 
-    /** Whether another node than the one it was learnt for answers here. */
+    /** Whether this learned address now belongs to a different node. */
     boolean isAbandoned() {
         return abandoned;
     }
 
     /**
-     * A handshake succeeded here.
+     * Records a successful handshake.
      *
-     * @return whether the answer is news
+     * @return whether the member at this address is new to the listener
      */
-    boolean met(Member member, boolean itself) {
+    boolean met(Member member, boolean isSelf) {
         if (configured == null) {
             abandoned = !member.node().equals(node);
             return false;
         }
-        boolean news = !member.equals(told);
+        boolean changed = !member.equals(reported);
         node = member.node();
-        told = member;
+        reported = member;
         verified = true;
-        self = itself;
-        return news;
+        self = isSelf;
+        return changed;
     }
 
-    /** The connection to the node met here is gone: who answers must be asked again. */
+    /** Marks the address as unverified after the connection to its node has closed. */
     void doubt() {
         verified = false;
     }
 
-    /** A frame came from the node met here. */
     void heard() {
         backoff.reset();
     }
 
-    /** Forgets all answers, and dials at once. */
+    /** Forgets all handshake results and dials immediately. */
     void restart() {
-        told = null;
+        reported = null;
         verified = false;
         self = false;
         abandoned = false;
@@ -168,7 +167,7 @@ final class Dialer {
         poke(0);
     }
 
-    /** Starts to wait for the next attempt, if one is wanted. */
+    /** Schedules the next attempt, if one is needed. */
     void poke() {
         if (state == State.IDLE && dialers.wants(this)) {
             long bound = Math.min(dialers.capNanos(this), backoff.nextNanos());
@@ -179,11 +178,11 @@ final class Dialer {
     void poke(long delayNanos) {
         if (state == State.IDLE && dialers.wants(this)) {
             state = State.WAITING;
-            timer = dialers.loop().schedule(this::due, delayNanos, TimeUnit.NANOSECONDS);
+            timer = dialers.loop().schedule(this::onTimer, delayNanos, TimeUnit.NANOSECONDS);
         }
     }
 
-    /** The attempt has failed, or its connection has ended. */
+    /** Called when the attempt has failed or its connection has closed. */
     void ended() {
         if (state != State.DIALING) {
             throw new IllegalStateException("an attempt to " + address() + " ended in state " + state);
@@ -199,7 +198,7 @@ final class Dialer {
         }
     }
 
-    private void due() {
+    private void onTimer() {
         state = State.IDLE;
         if (dialers.wants(this)) {
             state = State.DIALING;

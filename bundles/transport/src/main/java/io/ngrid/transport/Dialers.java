@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** All addresses to try: the configured ones, for ever, and one for each node learnt of. Belongs to the I/O thread. */
+/** The dialers of all configured addresses, which are permanent, and one for each discovered node. I/O thread only. */
 final class Dialers {
     private final Local local;
     private final RandomGenerator random;
@@ -25,10 +25,8 @@ final class Dialers {
     private boolean closed;
 
     /**
-     * Makes the dialers of the configured addresses.
-     *
-     * @param connected whether a node is connected
-     * @param attempt makes one attempt, which ends by {@link Dialer#ended}
+     * @param connected tests whether a node is connected
+     * @param attempt starts one attempt, which must end with {@link Dialer#ended}
      */
     Dialers(Local local, RandomGenerator random, Predicate<NodeId> connected, Consumer<Dialer> attempt) {
         this.local = local;
@@ -52,7 +50,7 @@ final class Dialers {
         configured.forEach(dialer -> dialer.poke(0));
     }
 
-    /** A node's address is known, from itself or from a node connected to it; the latest one counts [M6]. */
+    /** Records a node's address, as reported by that node or one of its peers. The latest report wins [M6]. */
     void learn(NodeInfo info) {
         Dialer known = learned.get(info.id());
         if (known != null && known.leadsTo(info.host(), info.port())) {
@@ -63,15 +61,14 @@ final class Dialers {
         }
         Dialer dialer = Dialer.learned(this, info.id(), info.host(), info.port());
         learned.put(info.id(), dialer);
-        dialer.poke(); // a moment later: its own handshake may just be ending
+        dialer.poke(); // with a delay, because its inbound handshake may be about to complete
     }
 
-    /** Whether a node is a voter or a configured one, and so always worth a call. */
+    /** Whether a node is a voter or a configured peer, which is never forgotten. */
     boolean keeps(NodeId node) {
         return isVoter(local.identity(), node) || configured.stream().anyMatch(dialer -> node.equals(dialer.node()));
     }
 
-    /** A node's address is no longer wanted. */
     void forget(NodeId node) {
         Dialer known = learned.remove(node);
         if (known != null) {
@@ -79,7 +76,7 @@ final class Dialers {
         }
     }
 
-    /** A node is connected: it answers, so the next attempt after it need not wait long. */
+    /** Resets the backoff for a node that has connected. */
     void opened(NodeId node) {
         forEach(dialer -> {
             if (node.equals(dialer.node())) {
@@ -89,7 +86,6 @@ final class Dialers {
         pokeAll();
     }
 
-    /** A node is not connected any more. */
     void lost(NodeId node) {
         forEach(dialer -> {
             if (node.equals(dialer.node())) {
@@ -112,7 +108,7 @@ final class Dialers {
         forEach(Dialer::cancel);
     }
 
-    /** Whether every configured address has answered. */
+    /** Whether every configured address has responded. */
     boolean allMet() {
         return configured.stream().allMatch(Dialer::isVerified);
     }
@@ -133,7 +129,7 @@ final class Dialers {
                         .noneMatch(other -> !other.isSelf() && other.leadsTo(dialer.host(), dialer.port()));
     }
 
-    /** Towards voters the back-off ends soon; so it does towards whoever may be one. */
+    /** The maximum backoff. It is short for voters, and for addresses that may belong to one. */
     long capNanos(Dialer dialer) {
         LocalIdentity identity = local.identity();
         NodeId node = dialer.node();

@@ -15,23 +15,26 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first handler of a connection. It finds out whether the other end speaks TLS, and puts TLS in place. What comes of it is told
- * to the {@link Connection} as an event: {@link Proof} or {@link Failure}.
+ * The first handler in a connection's pipeline. Detects whether the peer speaks TLS and installs the TLS handler.
+ * Reports the result to the {@link Connection} as a {@link Proof} or {@link Failure} event.
  */
 final class Door extends ChannelInboundHandlerAdapter {
-    /** The first byte of a TLS connection. A frame begins with 0, since the first one has less than 16 MiB. */
+    /**
+     * The first byte of a TLS connection. A plaintext connection starts with 0, because its first frame is smaller than
+     * 16 MiB.
+     */
     private static final int TLS_HANDSHAKE = 22;
 
     private final @Nullable NodeTls tls;
     private final boolean plainAllowed;
-    private final boolean caller;
+    private final boolean client;
     private @Nullable SslHandler handler;
     private boolean decided;
 
     /**
-     * The other end has shown who it is.
+     * The peer has authenticated.
      *
-     * @param chain its certificate, and those that lead to the authority
+     * @param chain its certificate, followed by the issuers
      */
     record Proof(List<X509Certificate> chain) {
         X509Certificate certificate() {
@@ -40,46 +43,46 @@ final class Door extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * No protected connection came about.
+     * TLS could not be established.
      *
-     * @param sentence why, or null if the other end just went away
-     * @param isPlain whether frames without TLS go over the connection, so that one can say why
+     * @param sentence the reason, or null if the peer simply disconnected
+     * @param isPlain whether the connection carries plaintext frames, so that the reason can be sent
      */
     record Failure(@Nullable String sentence, boolean isPlain) {}
 
-    private Door(@Nullable NodeTls tls, boolean plainAllowed, boolean caller) {
+    private Door(@Nullable NodeTls tls, boolean plainAllowed, boolean client) {
         this.tls = tls;
         this.plainAllowed = plainAllowed;
-        this.caller = caller;
+        this.client = client;
     }
 
-    /** Whether this end calls, and waits for {@link Proof}. */
+    /** Whether this is an outbound TLS connection, which waits for {@link Proof}. */
     boolean callsWithTls() {
-        return caller && tls != null;
+        return client && tls != null;
     }
 
-    /** For a connection that the other end opened. */
+    /** For an inbound connection. */
     static Door accepting(@Nullable NodeTls tls, boolean plainAllowed) {
         return new Door(tls, plainAllowed, false);
     }
 
-    /** For a connection that this end opens, without TLS if there is none. */
+    /** For an outbound connection; plaintext if {@code tls} is null. */
     static Door calling(@Nullable NodeTls tls) {
         return new Door(tls, tls == null, true);
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        if (caller) {
+        if (client) {
             decided = true;
             if (tls != null) {
-                protect(context, tls);
+                installTls(context, tls);
             }
         }
     }
 
-    private void protect(ChannelHandlerContext context, NodeTls with) {
-        handler = with.handler(caller);
+    private void installTls(ChannelHandlerContext context, NodeTls nodeTls) {
+        handler = nodeTls.handler(client);
         context.pipeline().addFirst(handler);
     }
 
@@ -92,16 +95,16 @@ final class Door extends ChannelInboundHandlerAdapter {
         decided = true;
         boolean speaksTls = bytes.getUnsignedByte(bytes.readerIndex()) == TLS_HANDSHAKE;
         if (speaksTls && tls != null) {
-            protect(context, tls);
+            installTls(context, tls);
             context.pipeline().fireChannelRead(message);
         } else if (speaksTls) {
             bytes.release();
-            fail(context, "the other end calls with TLS, and this node has none: set tls.certificate here, too", true);
+            fail(context, "the peer connects with TLS, but this node has no certificate: set tls.certificate on this node too", true);
         } else if (plainAllowed) {
             context.fireChannelRead(message);
         } else {
             bytes.release();
-            fail(context, "only connections with TLS are let in: set tls.certificate on the calling node, too", true);
+            fail(context, "TLS is required: set tls.certificate on the connecting node too", true);
         }
     }
 
@@ -126,7 +129,7 @@ final class Door extends ChannelInboundHandlerAdapter {
                 .toList();
     }
 
-    /** In TLS 1.3 the called end refuses a certificate when the caller takes the handshake for over. */
+    /** In TLS 1.3 the server rejects a client certificate after the client considers the handshake complete. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (tls != null && handler != null && cause.getCause() instanceof SSLException) {

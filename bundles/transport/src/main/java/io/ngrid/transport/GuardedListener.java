@@ -9,7 +9,7 @@ import io.ngrid.spi.transport.TransportListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node's listener, whose failures must not reach the I/O thread [H21]. */
+/** Wraps the node's listener so that its exceptions cannot reach the I/O thread [H21]. */
 final class GuardedListener implements TransportListener {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedListener.class);
 

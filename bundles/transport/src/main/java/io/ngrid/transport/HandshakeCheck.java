@@ -10,38 +10,41 @@ import io.ngrid.transport.wire.Handshake;
 import io.ngrid.transport.wire.PeerUpdate;
 import org.jspecify.annotations.Nullable;
 
-/** Who may connect. A function of both handshakes; the order of its questions is the order of the answers' use to people. */
+/**
+ * Decides from both handshakes whether a peer may connect. The checks are ordered so that the most useful error is
+ * reported first.
+ */
 final class HandshakeCheck {
     private HandshakeCheck() {}
 
     /**
-     * Why a handshake is refused.
+     * Why a handshake is rejected.
      *
      * @param kind the kind
      * @param sentence one sentence with both sides' values
      */
     record Verdict(Refusal.Kind kind, String sentence) {
         Verdict {
-            sentence = Printable.message(sentence); // with names that the other end chose
+            sentence = Printable.message(sentence); // it contains names chosen by the peer
         }
     }
 
     /**
      * Checks a handshake.
      *
-     * @param ours what this node says, its identity with voters and their storage IDs
-     * @param theirs what the other end said
-     * @param expected the node ID that the configuration names for its address, or null
-     * @param connected handshake of the open connection to a node of that ID, or null
-     * @param isHeard whether something came over that connection just now
-     * @return why to refuse it, or null to accept it
+     * @param ours this node's handshake, whose identity includes the voters' storage IDs
+     * @param theirs the peer's handshake
+     * @param expected the configured node ID for the peer's address, or null
+     * @param connected the handshake of the open connection to the same node ID, or null
+     * @param isAlive whether that connection has recently received data
+     * @return the reason to reject the peer, or null to accept it
      */
     static @Nullable Verdict check(
             Handshake ours,
             Handshake theirs,
             @Nullable NodeId expected,
             @Nullable Handshake connected,
-            boolean isHeard) {
+            boolean isAlive) {
         if (theirs.maxVersion() < ours.minVersion() || theirs.minVersion() > ours.maxVersion()) {
             return new Verdict(
                     Refusal.Kind.VERSION,
@@ -60,10 +63,10 @@ final class HandshakeCheck {
         if (!theirs.cluster().equals(ours.cluster())) {
             return new Verdict(
                     Refusal.Kind.CLUSTER_NAME,
-                    "another cluster name: %s belongs to '%s', %s to '%s'"
+                    "cluster name mismatch: %s belongs to '%s', %s to '%s'"
                             .formatted(name(ours), ours.cluster(), name(theirs), theirs.cluster()));
         }
-        Verdict identity = checkNode(ours, theirs, expected, connected, isHeard);
+        Verdict identity = checkNode(ours, theirs, expected, connected, isAlive);
         if (identity == null) {
             identity = checkStorage(ours.identity(), theirs);
         }
@@ -73,7 +76,7 @@ final class HandshakeCheck {
         return identity != null ? identity : checkLevel(theirs, ours);
     }
 
-    /** What the log of one may hold, the other has to know [U1]. */
+    /** Each node must support the feature level of the other's log [U1]. */
     private static @Nullable Verdict checkLevel(Handshake newer, Handshake older) {
         int level = newer.identity().level();
         int known = older.identity().knownLevel();
@@ -81,7 +84,7 @@ final class HandshakeCheck {
                 ? null
                 : new Verdict(
                         Refusal.Kind.VERSION,
-                        "the cluster of %s is at feature level %s, and %s knows %s at most: upgrade %s"
+                        "the cluster of %s is at feature level %s, but %s supports at most %s: upgrade %s"
                                 .formatted(
                                         name(newer),
                                         level,
@@ -90,16 +93,16 @@ final class HandshakeCheck {
                                         older.node().id()));
     }
 
-    /** An address that leads back here is fine, unless the configuration says that another node is there. */
+    /** An address may lead back to this node, unless it is configured for another node ID. */
     static @Nullable Verdict checkSelf(Handshake ours, @Nullable NodeId expected) {
         return expected == null || expected.equals(ours.node().id()) ? null : unexpected(ours, ours, expected);
     }
 
-    /** There is no place for one more node. */
+    /** The verdict when the peer limit is reached. */
     static Verdict tooMany(Handshake ours, Handshake theirs) {
         return new Verdict(
                 Refusal.Kind.TOO_MANY_NODES,
-                "%s knows %s other nodes, all connected, voters or configured, and has no place for %s; stop nodes that are not wanted"
+                "%s knows %s other nodes, all connected, voters or configured, and has no room for %s; stop the nodes that are not needed"
                         .formatted(name(ours), PeerUpdate.MAX_PEERS, name(theirs)));
     }
 
@@ -108,20 +111,20 @@ final class HandshakeCheck {
             Handshake theirs,
             @Nullable NodeId expected,
             @Nullable Handshake connected,
-            boolean isHeard) {
-        LocalIdentity here = ours.identity();
-        LocalIdentity there = theirs.identity();
-        if (here.cluster() != null && there.cluster() != null && !here.cluster().equals(there.cluster())) {
+            boolean isAlive) {
+        LocalIdentity local = ours.identity();
+        LocalIdentity remote = theirs.identity();
+        if (local.cluster() != null && remote.cluster() != null && !local.cluster().equals(remote.cluster())) {
             return new Verdict(
                     Refusal.Kind.CLUSTER_ID,
-                    "another cluster ID: %s belongs to %s%s, %s to %s%s. If one of the two clusters was given up, stop its node, set its data directory aside, and start it: it joins the other cluster as a learner"
+                    "cluster ID mismatch: %s belongs to %s%s, %s to %s%s. If one of the two clusters is obsolete, stop its node, set its data directory aside, and start it: it joins the other cluster as a learner"
                             .formatted(
                                     name(ours),
-                                    here.cluster(),
-                                    here.provisional() ? " (provisional)" : "",
+                                    local.cluster(),
+                                    local.provisional() ? " (provisional)" : "",
                                     name(theirs),
-                                    there.cluster(),
-                                    there.provisional() ? " (provisional)" : ""));
+                                    remote.cluster(),
+                                    remote.provisional() ? " (provisional)" : ""));
         }
         NodeId node = theirs.node().id();
         if (node.equals(ours.node().id())) {
@@ -135,7 +138,8 @@ final class HandshakeCheck {
         }
         if (connected != null
                 && !connected.instance().equals(theirs.instance())
-                && (isHeard || !connected.identity().storage().equals(there.storage()))) { // else it has started anew
+                // otherwise the peer has restarted
+                && (isAlive || !connected.identity().storage().equals(remote.storage()))) {
             return new Verdict(
                     Refusal.Kind.DUPLICATE_NODE_ID,
                     "two nodes are called %s: one at %s is connected to %s, the other is at %s"
@@ -147,27 +151,28 @@ final class HandshakeCheck {
     private static Verdict unexpected(Handshake ours, Handshake theirs, NodeId expected) {
         return new Verdict(
                 Refusal.Kind.UNEXPECTED_NODE_ID,
-                "%s expects %s at the address at which %s answers; correct its peers"
+                "%s expects %s at the address of %s; correct its peers setting"
                         .formatted(name(ours), expected, name(theirs)));
     }
 
     /**
-     * A known node ID with another storage ID has lost its memory [M4]. A cluster that knows how takes it in as a learner [M2].
+     * A known node ID with a different storage ID has lost its data [M4]. A cluster that supports membership changes
+     * admits it as a learner [M2].
      */
-    private static @Nullable Verdict checkStorage(LocalIdentity here, Handshake theirs) {
-        LocalIdentity there = theirs.identity();
-        if (here.removed().contains(theirs.member()) && there.knownLevel() >= FeatureLevel.MEMBERS) {
+    private static @Nullable Verdict checkStorage(LocalIdentity local, Handshake theirs) {
+        LocalIdentity remote = theirs.identity();
+        if (local.removed().contains(theirs.member()) && remote.knownLevel() >= FeatureLevel.MEMBERS) {
             return new Verdict(Refusal.Kind.REMOVED, Refusal.removed(name(theirs)));
         }
-        if (Math.max(here.level(), there.level()) >= FeatureLevel.MEMBERS) {
+        if (Math.max(local.level(), remote.level()) >= FeatureLevel.MEMBERS) {
             return null;
         }
-        for (Member voter : here.voters()) {
+        for (Member voter : local.voters()) {
             if (voter.node().equals(theirs.node().id())
                     && !voter.storage().equals(theirs.identity().storage())) {
                 return new Verdict(
                         Refusal.Kind.UNKNOWN_STORAGE,
-                        "%s comes with storage ID %s, but the cluster knows it as a voter with %s: its data directory was lost or replaced; start it on the original one"
+                        "%s has storage ID %s, but the cluster knows it as a voter with %s: its data directory was lost or replaced; start it on the original one"
                                 .formatted(name(theirs), theirs.identity().storage(), voter.storage()));
             }
         }

@@ -6,35 +6,35 @@ import io.ngrid.transport.tls.NodeTls;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the certificate of a connection's other end with whom this end called, and with who the other end says it is. */
+/** Verifies a peer's certificate against the address that was dialed and the identity that the peer claims. */
 final class Identification {
     private final Security security;
     private final @Nullable Dialer dialer;
-    private final @Nullable Neighbour bulkTo;
+    private final @Nullable Neighbour snapshotPeer;
     private volatile Door.@Nullable Proof proof;
 
-    Identification(Security security, @Nullable Dialer dialer, @Nullable Neighbour bulkTo) {
+    Identification(Security security, @Nullable Dialer dialer, @Nullable Neighbour snapshotPeer) {
         this.security = security;
         this.dialer = dialer;
-        this.bulkTo = bulkTo;
+        this.snapshotPeer = snapshotPeer;
     }
 
-    /** What the other end has shown; null without TLS. */
+    /** The peer's certificate chain, or null without TLS. */
     Door.@Nullable Proof proof() {
         return proof;
     }
 
-    /** The other end has shown a certificate. Returns why it is not the one that was called, or null. */
+    /** Records the peer's certificate. Returns an error if it does not match the dialed node, otherwise null. */
     @Nullable
     String shown(Door.Proof certificate) {
         proof = certificate;
         if (dialer != null) {
             return mismatch(dialer.host(), dialer.wanted());
         }
-        return bulkTo == null ? null : mismatch(null, bulkTo.id());
+        return snapshotPeer == null ? null : mismatch(null, snapshotPeer.id());
     }
 
-    /** Returns why it is not the node that it says, or null. */
+    /** Returns an error if the certificate does not match the claimed identity, otherwise null. */
     @Nullable
     String told(NodeInfo node) {
         return mismatch(node.host(), node.id());
@@ -46,24 +46,25 @@ final class Identification {
         return tls == null || known == null ? null : tls.mismatch(known.certificate(), host, id);
     }
 
-    /** A caller has proved who it is. */
-    void succeeded(@Nullable InetAddress caller) {
-        if (caller != null && proof != null) {
-            security.callers().succeeded(caller);
+    /** Records that an inbound peer has authenticated. */
+    void succeeded(@Nullable InetAddress remote) {
+        if (remote != null && proof != null) {
+            security.callers().succeeded(remote);
         }
     }
 
     /**
-     * The other end has not proved who it is.
+     * Records that the peer failed to authenticate.
      *
-     * @param caller from where it called, or null if this end did
-     * @param isRefused whether it was refused; otherwise it was late or went away, as an honest node does on a busy machine
+     * @param remote its address, or null for an outbound connection
+     * @param isRefused whether it was rejected, rather than timing out or disconnecting as a legitimate node can on a
+     *     busy machine
      */
-    void failed(@Nullable InetAddress caller, boolean isRefused) {
+    void failed(@Nullable InetAddress remote, boolean isRefused) {
         if (dialer != null) {
             dialer.tlsFailed();
-        } else if (caller != null && security.tls() != null) {
-            security.callers().failed(caller, isRefused, System.nanoTime());
+        } else if (remote != null && security.tls() != null) {
+            security.callers().failed(remote, isRefused, System.nanoTime());
         }
     }
 }

@@ -11,14 +11,17 @@ import java.nio.channels.spi.AbstractSelector;
 import java.nio.channels.spi.SelectorProvider;
 import org.jspecify.annotations.Nullable;
 
-/** The platform's provider, which knows the selector that Netty has of it: Netty hides it, and may replace it. */
+/**
+ * Delegates to the platform's provider and remembers the last selector opened, because Netty hides its selector and may
+ * replace it.
+ */
 final class KnownSelector extends SelectorProvider {
     private final SelectorProvider platform = SelectorProvider.provider();
-    private volatile @Nullable Selector present;
+    private volatile @Nullable Selector current;
 
-    /** Ends the present selection, or the next one. Any thread. */
+    /** Wakes up the current or next select. Thread-safe. */
     void wake() {
-        Selector selector = present;
+        Selector selector = current;
         if (selector != null) {
             selector.wakeup();
         }
@@ -27,7 +30,7 @@ final class KnownSelector extends SelectorProvider {
     @Override
     public AbstractSelector openSelector() throws IOException {
         AbstractSelector opened = platform.openSelector();
-        present = opened;
+        current = opened;
         return opened;
     }
 

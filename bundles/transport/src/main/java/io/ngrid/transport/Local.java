@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * This end of every connection.
+ * The local end of every connection.
  *
- * @param options settings
- * @param port the port that was bound
- * @param instance random, one a start
- * @param timing times
+ * @param options the settings
+ * @param port the bound port
+ * @param instance a random ID, new for each start
+ * @param timing the timeouts
  * @param loop the I/O thread
- * @param security how connections are protected
+ * @param security the TLS policy
  */
 record Local(TransportOptions options, int port, UUID instance, Timing timing, EventLoop loop, Security security) {
     NodeId node() {
@@ -29,7 +29,7 @@ record Local(TransportOptions options, int port, UUID instance, Timing timing, E
         return options.identity().get();
     }
 
-    /** Whether this node decides which connection to a peer stays. */
+    /** Whether this node selects which connection to a peer is kept. */
     boolean decidesFor(NodeId peer) {
         return node().compareTo(peer) > 0;
     }

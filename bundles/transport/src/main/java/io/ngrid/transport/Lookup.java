@@ -10,11 +10,11 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns host names into addresses, off the I/O thread: a name server that does not answer must not delay heartbeats
- * [H14]. Literal addresses need no thread.
+ * Resolves host names off the I/O thread, so that an unresponsive name server cannot delay heartbeats [H14]. Literal
+ * addresses need no thread.
  */
 final class Lookup {
-    private static final int THREADS = 4; // a name that hangs holds one; a dialer never has two lookups under way
+    private static final int THREADS = 4; // a hung lookup occupies one; each dialer has at most one lookup in flight
 
     private final Workers workers;
 
@@ -22,7 +22,7 @@ final class Lookup {
         workers = new Workers(node, "lookup", THREADS, threads);
     }
 
-    /** Looks a host up. Fails with {@link RejectedExecutionException} if no thread is available. */
+    /** Resolves a host. Fails with {@link RejectedExecutionException} if no thread is available. */
     CompletableFuture<InetSocketAddress> find(String host, int port) {
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
         CompletableFuture<InetSocketAddress> found = new CompletableFuture<>();

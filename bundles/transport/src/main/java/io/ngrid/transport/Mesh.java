@@ -28,14 +28,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The node's connections to all its neighbours. Belongs to the I/O thread, which alone changes anything here; other
- * threads only look neighbours up.
- */
+/** The node's connections to all its peers. Modified only by the I/O thread; other threads only look up peers. */
 final class Mesh {
     private static final Logger LOG = LoggerFactory.getLogger(Mesh.class);
-    private static final int MOST_PENDING = 256;
-    static final int MOST_PENDING_EACH = 32; // of one address, where TLS makes a handshake dear
+    private static final int MAX_PENDING = 256;
+    static final int MOST_PENDING_EACH = 32; // per address, with TLS, whose handshakes are expensive
 
     private final Local local;
     private final TransportListener listener;
@@ -50,10 +47,8 @@ final class Mesh {
     private boolean closed;
 
     /**
-     * A mesh without connections.
-     *
-     * @param attempt makes one attempt to connect, which ends by {@link Dialer#ended}
-     * @param bulkAttempt makes one attempt to connect to a neighbour for snapshots; if it fails at once, {@link #bulkFailed}
+     * @param attempt starts one connection attempt, which must end with {@link Dialer#ended}
+     * @param bulkAttempt starts one attempt to open a snapshot connection; calls {@link #bulkFailed} if it fails early
      */
     Mesh(
             Local local,
@@ -88,7 +83,7 @@ final class Mesh {
         dialers.start();
     }
 
-    /** The open connection to a node, or null; for any thread. */
+    /** The open connection to a node, or null. Thread-safe. */
     @Nullable
     Connection connection(NodeId node) {
         Neighbour neighbour = neighbours.get(node);
@@ -100,12 +95,12 @@ final class Mesh {
         return neighbours.get(node);
     }
 
-    /** All neighbours in the order of their IDs; for any thread. */
+    /** All peers, sorted by node ID. Thread-safe. */
     Iterable<Neighbour> neighbours() {
         return neighbours.values();
     }
 
-    /** Number of connections, whatever their stage. */
+    /** The number of connections in any stage. */
     int connections() {
         int open =
                 (int) neighbours.values().stream().filter(n -> n.open() != null).count();
@@ -115,7 +110,7 @@ final class Mesh {
         return open + bulk + pending.size();
     }
 
-    /** Sends a message; for any thread. */
+    /** Sends a message. Thread-safe. */
     boolean send(NodeId to, Message message) {
         Neighbour neighbour = neighbours.get(to);
         Connection open = neighbour == null ? null : neighbour.open();
@@ -123,7 +118,7 @@ final class Mesh {
             return false;
         }
         Bulk bulk = neighbour.bulk();
-        if (message instanceof SnapshotAck) { // back over the one on which pieces come
+        if (message instanceof SnapshotAck) { // reply on the connection that carries the chunks
             Connection theirs = bulk.theirs();
             return (theirs == null ? open : theirs).send(message);
         }
@@ -139,45 +134,47 @@ final class Mesh {
         return open.send(message);
     }
 
-    private boolean sendWhenOpen(Neighbour neighbour, Message piece) {
+    private boolean sendWhenOpen(Neighbour neighbour, Message chunk) {
         try {
             neighbour.bulk().queued();
-            local.loop().execute(() -> arrived(neighbour, piece));
+            local.loop().execute(() -> arrived(neighbour, chunk));
             return true;
         } catch (RejectedExecutionException e) { // the transport is closed
             return false;
         }
     }
 
-    private void arrived(Neighbour neighbour, Message piece) {
+    private void arrived(Neighbour neighbour, Message chunk) {
         Bulk bulk = neighbour.bulk();
         Connection open = neighbour.open();
         Connection ours = bulk.ours();
         if (ours != null) {
-            ours.send(piece);
+            ours.send(chunk);
         } else if (open != null && !bulk.isWanted()) {
-            open.send(piece);
-        } else if (open != null && bulk.await(piece)) {
+            open.send(chunk);
+        } else if (open != null && bulk.await(chunk)) {
             bulkAttempt.accept(neighbour);
         }
         bulk.arrived();
     }
 
-    /** Both ends have agreed on a connection for snapshots; there must be the one beside which it is. */
+    /**
+     * Opens a snapshot connection after its handshake. Requires an open primary connection to the same peer instance.
+     */
     void agreedOnBulk(Connection connection) {
         Neighbour neighbour = neighbours.get(connection.node());
         Connection open = neighbour == null ? null : neighbour.open();
-        Neighbour called = connection.bulkTo();
+        Neighbour dialed = connection.bulkTo();
         if (neighbour == null
                 || open == null
                 || !open.sameStart(connection)
-                || (called != null && called != neighbour)) {
-            connection.close("for snapshots, without another one beside it");
+                || (dialed != null && dialed != neighbour)) {
+            connection.close("snapshot connection without a primary connection");
             return;
         }
         pending.remove(connection);
         connection.openBulk(neighbour);
-        if (called != null) {
+        if (dialed != null) {
             neighbour.bulk().openedByUs(connection);
             LOG.info("peer={} bulk=open", neighbour.id());
         } else {
@@ -185,54 +182,59 @@ final class Mesh {
         }
     }
 
-    /** A neighbour takes pieces of snapshots only over the one connection. */
+    /** Records that a peer accepts snapshot chunks only on the primary connection. */
     void hasNoBulk(Neighbour neighbour) {
         neighbour.bulk().useless();
     }
 
-    /** A connection for snapshots could not be opened: its pieces take the other one, and soon it is tried again. */
+    /** Handles a failure to open a snapshot connection: chunks use the primary connection until the next attempt. */
     void bulkFailed(Neighbour neighbour) {
         Connection open = neighbour.open();
-        for (Message piece : neighbour.bulk().failed(System.nanoTime() + timing().handshakeNanos())) {
+        for (Message chunk : neighbour.bulk().failed(System.nanoTime() + timing().handshakeNanos())) {
             if (open != null) {
-                open.send(piece);
+                open.send(chunk);
             }
         }
     }
 
-    /** Handshake of the open connection to a node, or null. */
+    /** The handshake of the open connection to a node, or null. */
     @Nullable
     Handshake connectedAs(NodeId node) {
         Connection open = connection(node);
         return open == null ? null : open.theirs();
     }
 
-    /** Whether something came from a node just now, as a live one sends heartbeats. */
+    /** Whether data was received from a node recently. A live node sends heartbeats. */
     boolean hears(NodeId node) {
         Neighbour neighbour = neighbours.get(node);
         return neighbour != null && neighbour.traffic().silentNanos(System.nanoTime()) < timing().updateNanos();
     }
 
-    /** A connection is about to begin its handshake; false if others have opened too many of those. */
+    /**
+     * Registers a connection that is starting its handshake. Returns false if too many inbound handshakes are pending.
+     */
     boolean began(Connection connection) {
-        if (closed || (connection.isAccepted() && (pending.size() >= MOST_PENDING || isSlowedDown(connection)))) {
+        if (closed || (connection.isAccepted() && (pending.size() >= MAX_PENDING || isThrottled(connection)))) {
             return false;
         }
         pending.add(connection);
         return true;
     }
 
-    /** Not where a node is connected from: an honest one must not suffer from what else runs there. */
-    private boolean isSlowedDown(Connection connection) {
+    /**
+     * The rate limit does not apply to the address of a connected peer, which must not suffer from other processes on
+     * its host.
+     */
+    private boolean isThrottled(Connection connection) {
         InetAddress address = connection.remoteAddress();
         if (address == null || security().tls() == null) {
             return false;
         }
-        boolean crowded = pending.stream()
+        boolean tooManyPending = pending.stream()
                         .filter(other -> other.isAccepted() && address.equals(other.remoteAddress()))
                         .count()
                 >= MOST_PENDING_EACH;
-        return crowded
+        return tooManyPending
                 || (!security().callers().admits(address, System.nanoTime())
                         && neighbours.values().stream()
                                 .map(Neighbour::open)
@@ -243,7 +245,10 @@ final class Mesh {
         met(dialer, self, true);
     }
 
-    /** This end accepted the other's handshake. If it called, both have; otherwise READY will say so. */
+    /**
+     * Called when this end has accepted the peer's handshake. On an outbound connection both ends now have; on an
+     * inbound one, READY confirms it.
+     */
     void agreed(Connection connection) {
         Dialer dialer = connection.dialer();
         if (dialer != null) {
@@ -260,7 +265,7 @@ final class Mesh {
         reconsider();
     }
 
-    /** READY came: the lower ID asks, or the higher one has decided. */
+    /** Handles READY: a request from the lower ID, or the decision of the higher one. */
     void ready(Connection connection, long decision) {
         Neighbour neighbour = neighbour(connection);
         if (local.decidesFor(neighbour.id())) {
@@ -268,7 +273,7 @@ final class Mesh {
             return;
         }
         if (Pairing.obey(connection, neighbour.open(), decision) == Pairing.Fate.CLOSE) {
-            connection.close("decided before another one that is open");
+            connection.close("superseded by a later decision");
             return;
         }
         neighbour.sawDecision(connection.theirs().instance(), decision);
@@ -276,8 +281,8 @@ final class Mesh {
     }
 
     /**
-     * Whether there is place for a node: always for one that is known, a voter or configured. If need be it is made: of the
-     * others that are not connected, the one not heard for longest is forgotten.
+     * Whether there is room for a peer. Known nodes, voters and configured peers always fit. For any other, evicts the
+     * disconnected peer that has been silent longest, if necessary.
      */
     boolean hasPlaceFor(NodeId node) {
         if (neighbours.containsKey(node) || neighbours.size() < PeerUpdate.MAX_PEERS || dialers.keeps(node)) {
@@ -317,14 +322,14 @@ final class Mesh {
     }
 
     private static void hold(Neighbour neighbour, Connection connection) {
-        Connection before = neighbour.held();
-        if (before != null && before != connection) {
-            before.close("the peer has opened another one");
+        Connection previous = neighbour.held();
+        if (previous != null && previous != connection) {
+            previous.close("replaced by a newer connection from the peer");
         }
         neighbour.setHeld(connection);
     }
 
-    /** An attempt is over: connections that waited for it may go on. */
+    /** Decides again on the connections that were held for an outbound attempt. */
     private void reconsider() {
         for (Neighbour neighbour : neighbours.values()) {
             Connection held = neighbour.held();
@@ -338,17 +343,17 @@ final class Mesh {
     }
 
     private void open(Neighbour neighbour, Connection connection, long decision) {
-        Connection before = neighbour.open();
-        if (before != null) {
+        Connection previous = neighbour.open();
+        if (previous != null) {
             neighbour.setOpen(null);
             neighbour.bulk().end();
-            before.close("replaced by a later one");
-            told(before, false);
+            previous.close("replaced by a newer connection");
+            notifyListener(previous, false);
         }
         pending.remove(connection);
         connection.open(neighbour, decision, local.decidesFor(neighbour.id()));
         neighbour.setOpen(connection);
-        told(connection, true);
+        notifyListener(connection, true);
         dialers.learn(neighbour.info());
         dialers.opened(neighbour.id());
         updated(new PeerUpdate(connection.theirs().peers()));
@@ -359,7 +364,7 @@ final class Mesh {
         listener.received(connection.member(), message);
     }
 
-    /** Addresses that a peer knows at first hand; ours at first hand count more. */
+    /** Learns the addresses of a peer's peers. The address of a directly connected node takes precedence. */
     void updated(PeerUpdate update) {
         for (NodeInfo info : update.peers()) {
             Neighbour known = neighbours.get(info.id());
@@ -382,12 +387,12 @@ final class Mesh {
         refusals.refused(source, refusal);
     }
 
-    /** A connection has ended, or never came about. */
+    /** Called when a connection has closed or could not be established. */
     void closed(Connection connection) {
         pending.remove(connection);
-        Neighbour called = connection.bulkTo();
-        if (called != null && !connection.wasOpened()) {
-            bulkFailed(called);
+        Neighbour dialed = connection.bulkTo();
+        if (dialed != null && !connection.wasOpened()) {
+            bulkFailed(dialed);
         }
         Neighbour lost = null;
         for (Neighbour neighbour : neighbours.values()) {
@@ -402,7 +407,7 @@ final class Mesh {
             }
         }
         if (lost != null) {
-            told(connection, false);
+            notifyListener(connection, false);
             dialers.lost(lost.id());
         }
         if (connection.dialer() != null) {
@@ -411,25 +416,25 @@ final class Mesh {
         reconsider();
     }
 
-    /** Drops nodes whose certificates lead to no trusted authority any more. Not on the I/O thread. */
+    /** Disconnects peers whose certificates no longer chain to a trusted authority. Must not run on the I/O thread. */
     void checkCertificates(NodeTls tls) {
         for (Neighbour neighbour : neighbours.values()) {
             for (Connection connection : neighbour.connections()) {
                 Door.Proof proof = connection.proof();
                 if (proof != null && !tls.stillAccepts(proof.chain())) {
                     LOG.info(
-                            "peer={} state=asked_again: it was let in by an authority that is not trusted any more",
+                            "peer={} state=asked_again: its certificate authority is no longer trusted",
                             neighbour.id());
-                    local.loop().execute(() -> connection.close("its certificate is not accepted any more"));
+                    local.loop().execute(() -> connection.close("its certificate is no longer trusted"));
                 }
             }
         }
     }
 
-    /** Drops silent connections, and tells addresses on. */
+    /** Closes silent connections and gossips addresses. */
     void tick() {
         long now = System.nanoTime();
-        // Whoever was stopped itself must read what has come meanwhile before it calls others silent.
+        // After a pause of this process, read the pending data before declaring peers silent.
         boolean stalled = now - lastTickNanos > timing().silenceNanos() / 2;
         lastTickNanos = now;
         for (Neighbour neighbour : neighbours.values()) {
@@ -477,8 +482,8 @@ final class Mesh {
     void close() {
         closed = true;
         dialers.close();
-        List.copyOf(pending).forEach(connection -> connection.close("this node closes"));
-        forEachOpen(open -> open.close("this node closes"));
+        List.copyOf(pending).forEach(connection -> connection.close("this node is closing"));
+        forEachOpen(open -> open.close("this node is closing"));
     }
 
     private void met(Dialer dialer, Member member, boolean self) {
@@ -488,7 +493,7 @@ final class Mesh {
         }
     }
 
-    private void told(Connection connection, boolean connected) {
+    private void notifyListener(Connection connection, boolean connected) {
         Handshake theirs = connection.theirs();
         LOG.info(
                 "peer={} address={} connected={} tls={}",
@@ -508,11 +513,11 @@ final class Mesh {
         }
     }
 
-    /** Where a peer can be reached: what it says, unless it only says that it listens everywhere. */
+    /** A peer's advertised address, or the connection's remote host if it advertises a wildcard address. */
     static NodeInfo reachable(Connection connection) {
         NodeInfo info = connection.theirs().node();
-        boolean everywhere = info.host().equals("0.0.0.0") || info.host().equals("::");
-        return everywhere ? new NodeInfo(info.id(), connection.remoteHost(), info.port()) : info;
+        boolean wildcard = info.host().equals("0.0.0.0") || info.host().equals("::");
+        return wildcard ? new NodeInfo(info.id(), connection.remoteHost(), info.port()) : info;
     }
 
     private List<NodeInfo> connectedPeers() {

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A known node. Written by the I/O thread; any thread reads address, connection and counters. */
+/** The state of a known peer. Written by the I/O thread; any thread may read its address, connection and counters. */
 final class Neighbour {
     private final NodeId id;
     private final Traffic traffic = new Traffic();
@@ -18,7 +18,7 @@ final class Neighbour {
     private volatile @Nullable Connection open;
 
     private @Nullable Connection held;
-    private @Nullable UUID deciding;
+    private @Nullable UUID decidingInstance;
     private long decisionSeen;
 
     Neighbour(NodeInfo info) {
@@ -43,12 +43,11 @@ final class Neighbour {
         return traffic;
     }
 
-    /** The connections for snapshots. */
     Bulk bulk() {
         return bulk;
     }
 
-    /** The one connection over which all other messages go, or null. */
+    /** The primary connection, which carries everything except snapshots, or null. */
     @Nullable
     Connection open() {
         return open;
@@ -58,14 +57,14 @@ final class Neighbour {
         open = connection;
     }
 
-    /** All that are open, those for snapshots among them. */
+    /** All open connections, including those for snapshots. */
     List<Connection> connections() {
         return Stream.of(open, bulk.ours(), bulk.theirs())
                 .filter(Objects::nonNull)
                 .toList();
     }
 
-    /** A connection that the peer opened and that waits until ours to it has succeeded or failed. */
+    /** An inbound connection that is held until this node's outbound attempt succeeds or fails. */
     @Nullable
     Connection held() {
         return held;
@@ -75,13 +74,13 @@ final class Neighbour {
         held = connection;
     }
 
-    /** The highest decision of a higher peer's instance that came here; 0 if none. */
+    /** The highest decision number received from an instance of a peer with a higher ID, or 0. */
     long decisionSeen(UUID instance) {
-        return instance.equals(deciding) ? decisionSeen : 0;
+        return instance.equals(decidingInstance) ? decisionSeen : 0;
     }
 
     void sawDecision(UUID instance, long decision) {
-        deciding = instance;
+        decidingInstance = instance;
         decisionSeen = decision;
     }
 

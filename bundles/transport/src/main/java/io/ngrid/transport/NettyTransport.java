@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sockets and the thread that does their work; what is done with them is the {@link Mesh}'s business. */
+/** Owns the sockets and the I/O thread. The connection logic is in {@link Mesh}. */
 final class NettyTransport implements Transport {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
     private static final int CLOSE_SECONDS = 10;
@@ -62,7 +62,7 @@ final class NettyTransport implements Transport {
     private final Timing timing;
     private @Nullable Running running; // guarded by this
     private boolean closed; // guarded by this
-    private @Nullable OwnedLoop owned; // set before anything is started, if at all
+    private @Nullable OwnedLoop manualLoop; // set before anything starts, or never
     private volatile @Nullable Mesh mesh;
     private volatile @Nullable Security security;
 
@@ -71,9 +71,7 @@ final class NettyTransport implements Transport {
     }
 
     /**
-     * A transport that is not started.
-     *
-     * @param sockets makes the sockets from which this node calls
+     * @param sockets creates the outbound sockets
      * @param threads creates the threads for name lookups and TLS
      */
     NettyTransport(
@@ -110,14 +108,14 @@ final class NettyTransport implements Transport {
     public synchronized IoLoop startOnCurrentThread() throws IOException {
         Thread caller = Thread.currentThread();
         OwnedLoop loop = new OwnedLoop(caller);
-        owned = loop;
+        manualLoop = loop;
         start(loop.netty(), () -> caller);
         return loop;
     }
 
     private void start(EventLoop loop, Supplier<Thread> thread) throws IOException {
         if (running != null || closed) {
-            throw new IllegalStateException("the transport of " + options.node() + " was started or closed before");
+            throw new IllegalStateException("the transport of " + options.node() + " has already been started or closed");
         }
         InetSocketAddress address = new InetSocketAddress(listenAddress(), options.port());
         Workers workers = new Workers(options.node().value(), "tls", TLS_THREADS, threads);
@@ -133,7 +131,7 @@ final class NettyTransport implements Transport {
                 bound.channel(),
                 bound.isSuccess() ? ((InetSocketAddress) bound.channel().localAddress()).getPort() : 0);
         if (!bound.isSuccess()) {
-            end(started);
+            shutdown(started);
             throw new IOException(
                     "%s cannot listen on %s: %s; stop whatever uses that port, or set another host and port"
                             .formatted(
@@ -143,42 +141,42 @@ final class NettyTransport implements Transport {
                     bound.cause());
         }
         running = started;
-        Security protection = Security.of(options, tls);
-        security = protection;
-        Local local = new Local(options, started.port(), UUID.randomUUID(), timing, loop, protection);
-        Mesh made = new Mesh(
+        Security policy = Security.of(options, tls);
+        security = policy;
+        Local local = new Local(options, started.port(), UUID.randomUUID(), timing, loop, policy);
+        Mesh created = new Mesh(
                 local,
                 new SplittableRandom(),
                 listener,
                 dialer -> dial(started, dialer),
                 neighbour -> dialBulk(started, neighbour));
-        mesh = made;
+        mesh = created;
         loop.execute(() -> {
-            made.start();
-            complainOfLoopback(address.getAddress());
+            created.start();
+            checkLoopbackHost(address.getAddress());
             bound.channel().config().setAutoRead(true);
         });
         loop.scheduleWithFixedDelay(
-                () -> guardedTick(made), timing.tickNanos(), timing.tickNanos(), TimeUnit.NANOSECONDS);
+                () -> guardedTick(created), timing.tickNanos(), timing.tickNanos(), TimeUnit.NANOSECONDS);
         if (tls != null) {
-            watch(tls, made, started);
+            scheduleReload(tls, created, started);
         }
         LOG.info("node={} address={}:{} state=listening", options.node(), options.host(), started.port());
-        if (protection.plainAllowed() && (tls != null || !address.getAddress().isLoopbackAddress())) {
+        if (policy.plainAllowed() && (tls != null || !address.getAddress().isLoopbackAddress())) {
             LOG.warn(
-                    "node={} insecure=true: whoever reaches {} can read and change everything; set up TLS, then remove insecure",
+                    "node={} insecure=true: anyone who can reach {} can read and modify all data; set up TLS, then remove insecure",
                     options.node(),
                     Dialer.address(options.host(), started.port()));
         }
     }
 
-    /** Reads the files of certificates now and then, off the I/O thread. */
-    private void watch(NodeTls tls, Mesh made, Running started) {
-        boolean[] changedBefore = new boolean[1]; // a handshake under way may have ended after the first check
-        Runnable look = () -> {
+    /** Periodically reloads the certificate files, off the I/O thread. */
+    private void scheduleReload(NodeTls tls, Mesh created, Running started) {
+        boolean[] changedBefore = new boolean[1]; // a handshake in flight may have completed after the first check
+        Runnable reload = () -> {
             boolean changed = tls.refresh();
             if (changed || changedBefore[0]) {
-                made.checkCertificates(tls);
+                created.checkCertificates(tls);
             }
             changedBefore[0] = changed;
         };
@@ -186,7 +184,7 @@ final class NettyTransport implements Transport {
                 .scheduleWithFixedDelay(
                         () -> {
                             try {
-                                started.workers().execute(look);
+                                started.workers().execute(reload);
                             } catch (RejectedExecutionException e) { // would cancel all later checks
                                 LOG.debug("the check of the TLS files is skipped", e);
                             }
@@ -196,13 +194,13 @@ final class NettyTransport implements Transport {
                         TimeUnit.NANOSECONDS);
     }
 
-    /** On the thread that does the sockets' work, nothing comes of itself. */
+    /** Waits for a future. A caller that owns the loop must run it, or the future would never complete. */
     private <F extends Future<?>> F await(F future) {
-        OwnedLoop mine = owned;
-        if (mine == null) {
+        OwnedLoop manual = manualLoop;
+        if (manual == null) {
             future.awaitUninterruptibly();
         } else {
-            mine.runUntil(future::isDone);
+            manual.runUntil(future::isDone);
         }
         return future;
     }
@@ -212,7 +210,7 @@ final class NettyTransport implements Transport {
             return InetAddress.getByName(options.host());
         } catch (UnknownHostException e) {
             throw new IOException(
-                    "%s cannot listen on %s: no address is known for that host; set host to one of this machine"
+                    "%s cannot listen on %s: the host name cannot be resolved; set host to an address of this machine"
                             .formatted(options.node(), Dialer.address(options.host(), options.port())),
                     e);
         }
@@ -224,12 +222,12 @@ final class NettyTransport implements Transport {
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, 128)
-                .option(ChannelOption.AUTO_READ, false) // nobody is accepted before there is a mesh
+                .option(ChannelOption.AUTO_READ, false) // accept nothing until the mesh exists
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.AUTO_READ, true)
                 .handler(new AcceptFailures())
-                .childHandler(new Opening(null, null));
+                .childHandler(new PipelineInitializer(null, null));
     }
 
     /** Pauses accepting after a failure, as Netty does, but without a stack trace in the log for each attempt. */
@@ -249,12 +247,12 @@ final class NettyTransport implements Transport {
                 .find(dialer.host(), dialer.port())
                 .whenComplete((address, failure) -> run.loop().execute(() -> {
                     if (failure == null) {
-                        connect(run, address, new Opening(dialer, null), dialer::ended);
+                        connect(run, address, new PipelineInitializer(dialer, null), dialer::ended);
                     } else {
                         if (failure instanceof UnknownHostException && hasDescriptors()) {
-                            complain(
+                            reportHostProblem(
                                     dialer.address(),
-                                    "the host name %s is not known here; correct peers, or make the name known"
+                                    "the host name %s cannot be resolved; correct peers or the DNS entry"
                                             .formatted(dialer.host()));
                         }
                         dialer.ended();
@@ -273,55 +271,55 @@ final class NettyTransport implements Transport {
         }
     }
 
-    /** Debian and Ubuntu give a machine's own name the address 127.0.1.1. */
-    private void complainOfLoopback(InetAddress address) {
+    /** Debian and Ubuntu map a machine's own name to 127.0.1.1. */
+    private void checkLoopbackHost(InetAddress address) {
         String host = options.host();
         boolean named = !host.equalsIgnoreCase("localhost")
                 && !NetUtil.isValidIpV4Address(host)
                 && !NetUtil.isValidIpV6Address(host);
         if (named && address.isLoopbackAddress() && !options.peers().isEmpty()) {
-            complain(
+            reportHostProblem(
                     host,
-                    "host = %s is %s here, which other machines cannot reach; set host to an address that they reach"
+                    "host = %s is %s here, which other machines cannot reach; set host to an address that they can reach"
                             .formatted(host, address.getHostAddress()));
         }
     }
 
-    private void complain(String address, String sentence) {
-        Mesh known = mesh;
-        if (known != null) {
-            known.refused(address, new Refusal(Refusal.Kind.HOST_NAME, address, null, null, List.of(), sentence));
+    private void reportHostProblem(String address, String reason) {
+        Mesh current = mesh;
+        if (current != null) {
+            current.refused(address, new Refusal(Refusal.Kind.HOST_NAME, address, null, null, List.of(), reason));
         }
     }
 
-    /** At the address at which the open connection found it, or, if it called, at the one that it told. */
+    /** Dials the address of the primary connection or, if that is inbound, the peer's advertised address. */
     private void dialBulk(Running run, Neighbour neighbour) {
         Connection open = neighbour.open();
         Dialer dialer = open == null ? null : open.dialer();
         String host = dialer == null ? neighbour.info().host() : dialer.host();
         int port = dialer == null ? neighbour.info().port() : dialer.port();
         Runnable failed = () -> {
-            Mesh known = mesh;
-            if (known != null) {
-                known.bulkFailed(neighbour);
+            Mesh current = mesh;
+            if (current != null) {
+                current.bulkFailed(neighbour);
             }
         };
         run.lookup()
                 .find(host, port)
                 .whenComplete((address, failure) -> run.loop().execute(() -> {
                     if (failure == null) {
-                        connect(run, address, new Opening(null, neighbour), failed);
+                        connect(run, address, new PipelineInitializer(null, neighbour), failed);
                     } else {
                         failed.run();
                     }
                 }));
     }
 
-    private void connect(Running run, InetSocketAddress address, Opening opening, Runnable failed) {
+    private void connect(Running run, InetSocketAddress address, PipelineInitializer initializer, Runnable failed) {
         NioSocketChannel socket;
         try {
             socket = sockets.newChannel();
-        } catch (ChannelException e) { // no descriptor left; from a Bootstrap that would come on another thread
+        } catch (ChannelException e) { // out of descriptors; Bootstrap would report this on another thread
             shortages.warn("open a socket", e, FILE_LIMIT);
             failed.run();
             return;
@@ -334,7 +332,7 @@ final class NettyTransport implements Transport {
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         TimeUnit.NANOSECONDS.toMillis(timing.handshakeNanos()))
-                .handler(opening)
+                .handler(initializer)
                 .connect(address)
                 .addListener((ChannelFutureListener) future -> {
                     if (!future.isSuccess()) {
@@ -347,12 +345,12 @@ final class NettyTransport implements Transport {
                 });
     }
 
-    /** Puts a connection's handlers in place. */
-    private final class Opening extends ChannelInitializer<Channel> {
+    /** Builds a connection's pipeline. */
+    private final class PipelineInitializer extends ChannelInitializer<Channel> {
         private final @Nullable Dialer dialer;
         private final @Nullable Neighbour bulkTo;
 
-        Opening(@Nullable Dialer dialer, @Nullable Neighbour bulkTo) {
+        PipelineInitializer(@Nullable Dialer dialer, @Nullable Neighbour bulkTo) {
             this.dialer = dialer;
             this.bulkTo = bulkTo;
         }
@@ -361,26 +359,26 @@ final class NettyTransport implements Transport {
         protected void initChannel(Channel channel) {
             Mesh owner = mesh;
             if (owner == null) {
-                throw new IllegalStateException("a connection before there is a mesh");
+                throw new IllegalStateException("a connection was opened before the mesh was created");
             }
             FrameDecoder decoder = new FrameDecoder();
-            Door door = door(owner.security());
+            Door detector = detector(owner.security());
             channel.pipeline()
                     .addLast(
-                            door,
+                            detector,
                             decoder,
-                            new Connection(owner, channel, decoder, dialer, bulkTo, door.callsWithTls()));
+                            new Connection(owner, channel, decoder, dialer, bulkTo, detector.callsWithTls()));
         }
 
-        private Door door(Security protection) {
+        private Door detector(Security policy) {
             if (dialer != null) {
-                return protection.calling(dialer.takesTls());
+                return policy.calling(dialer.takesTls());
             }
-            if (bulkTo != null) { // as the connection beside which it is
+            if (bulkTo != null) { // use TLS only if the primary connection does
                 Connection open = bulkTo.open();
-                return protection.calling(open != null && open.proof() != null);
+                return policy.calling(open != null && open.proof() != null);
             }
-            return protection.accepting();
+            return policy.accepting();
         }
     }
 
@@ -403,16 +401,16 @@ final class NettyTransport implements Transport {
 
     @Override
     public boolean send(NodeId to, Message message) {
-        Mesh known = mesh;
-        return known != null && known.send(to, message);
+        Mesh current = mesh;
+        return current != null && current.send(to, message);
     }
 
     @Override
     public List<PeerStatus> peers() {
         List<PeerStatus> peers = new ArrayList<>();
-        Mesh known = mesh;
-        if (known != null) {
-            known.neighbours().forEach(neighbour -> peers.add(neighbour.status()));
+        Mesh current = mesh;
+        if (current != null) {
+            current.neighbours().forEach(neighbour -> peers.add(neighbour.status()));
         }
         return peers;
     }
@@ -429,40 +427,40 @@ final class NettyTransport implements Transport {
 
     @Override
     public String refusedCredentials() {
-        Security known = security;
-        NodeTls tls = known == null ? null : known.tls();
+        Security current = security;
+        NodeTls tls = current == null ? null : current.tls();
         return tls == null ? "" : tls.refusal();
     }
 
     @Override
     public long failedHandshakes() {
-        Security known = security;
-        return known == null ? 0 : known.callers().failures();
+        Security current = security;
+        return current == null ? 0 : current.callers().failures();
     }
 
     /** For tests. */
     @Nullable
     Neighbour neighbour(NodeId node) {
-        Mesh known = mesh;
-        return known == null ? null : known.neighbour(node);
+        Mesh current = mesh;
+        return current == null ? null : current.neighbour(node);
     }
 
-    /** Number of TCP connections, whatever their stage; for tests. */
+    /** The number of TCP connections in any stage. For tests. */
     int connections() {
-        Mesh known = mesh;
+        Mesh current = mesh;
         Running run;
         synchronized (this) {
             run = running;
         }
-        return known == null || run == null
+        return current == null || run == null
                 ? 0
-                : run.loop().submit(known::connections).awaitUninterruptibly().getNow();
+                : run.loop().submit(current::connections).awaitUninterruptibly().getNow();
     }
 
     private synchronized void onLoop(java.util.function.Consumer<Mesh> action) {
-        Mesh known = mesh;
-        if (running != null && known != null && !closed) {
-            running.loop().execute(() -> action.accept(known));
+        Mesh current = mesh;
+        if (running != null && current != null && !closed) {
+            running.loop().execute(() -> action.accept(current));
         }
     }
 
@@ -473,33 +471,33 @@ final class NettyTransport implements Transport {
             run = closed ? null : running;
             closed = true;
         }
-        Mesh known = mesh;
+        Mesh current = mesh;
         if (run == null) {
             return;
         }
-        if (run.loop().inEventLoop() != (owned != null)) {
+        if (run.loop().inEventLoop() != (manualLoop != null)) {
             throw new IllegalStateException(
-                    "a transport with a thread of its own cannot be closed on that, and one without"
-                            + " only on the one that started it");
+                    "a transport with a dedicated thread cannot be closed from that thread, and one without"
+                            + " must be closed by the thread that started it");
         }
-        if (known != null && owned != null) {
-            known.close();
-        } else if (known != null) {
+        if (current != null && manualLoop != null) {
+            current.close();
+        } else if (current != null) {
             try {
-                run.loop().submit(known::close).awaitUninterruptibly();
+                run.loop().submit(current::close).awaitUninterruptibly();
             } catch (RejectedExecutionException e) {
-                LOG.debug("the I/O thread has ended already", e);
+                LOG.debug("the I/O thread has already ended", e);
             }
         }
-        end(run);
+        shutdown(run);
         LOG.info("node={} state=closed", options.node());
     }
 
-    private void end(Running run) {
-        await(run.server().close()); // left to the loop's own end, it now and then stayed open
-        OwnedLoop mine = owned;
-        if (mine != null) {
-            mine.end();
+    private void shutdown(Running run) {
+        await(run.server().close()); // if left to the loop's shutdown, the port occasionally stayed open
+        OwnedLoop manual = manualLoop;
+        if (manual != null) {
+            manual.end();
             run.lookup().close();
             run.workers().close();
             return;

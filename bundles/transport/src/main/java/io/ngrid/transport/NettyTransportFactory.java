@@ -6,7 +6,7 @@ import io.ngrid.spi.transport.TransportListener;
 import io.ngrid.spi.transport.TransportOptions;
 import org.osgi.service.component.annotations.Component;
 
-/** Makes transports over TCP. */
+/** Creates TCP transports. */
 @Component(service = TransportFactory.class)
 public final class NettyTransportFactory implements TransportFactory {
     /** For OSGi and ServiceLoader. */

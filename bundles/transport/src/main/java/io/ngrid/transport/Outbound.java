@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What waits to be written to one connection, bounded in bytes. Any thread offers; whatever has queued up when the I/O
- * thread comes to it goes out with one flush.
+ * The write queue of one connection, bounded in bytes. Any thread may offer frames, and the I/O thread writes all
+ * queued frames with a single flush.
  */
 final class Outbound {
     private final Channel channel;
@@ -20,8 +20,8 @@ final class Outbound {
     private final int maxBytes;
     private final Queue<ByteBuf> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean draining = new AtomicBoolean();
-    private final AtomicLong waiting = new AtomicLong();
-    private long lastSentNanos = System.nanoTime(); // the I/O thread's
+    private final AtomicLong queuedBytes = new AtomicLong();
+    private long lastSentNanos = System.nanoTime(); // I/O thread only
 
     Outbound(Channel channel, Traffic traffic, int maxBytes) {
         this.channel = channel;
@@ -31,29 +31,30 @@ final class Outbound {
 
     /** Bytes not yet handed to the operating system. */
     long bytes() {
-        return waiting.get();
+        return queuedBytes.get();
     }
 
-    /** When something was last written; for the I/O thread only. */
+    /** When a frame was last written. I/O thread only. */
     long lastSentNanos() {
         return lastSentNanos;
     }
 
-    /** Whether not even one more byte has room: saves the encoding of what would be refused. */
+    /** Whether the queue is full. Lets callers skip encoding a frame that would be rejected. */
     boolean full() {
-        return waiting.get() >= maxBytes;
+        return queuedBytes.get() >= maxBytes;
     }
 
     /**
-     * Takes a frame over, or releases it.
+     * Takes ownership of a frame, and either queues or releases it.
      *
-     * @return false if it has no room; an empty buffer takes a frame of any size, or it would never go
+     * @return false if there is no room. An empty queue accepts a frame of any size, which could otherwise never be
+     *     sent
      */
     boolean offer(ByteBuf frame) {
         int bytes = frame.readableBytes();
-        long before = waiting.getAndAdd(bytes);
+        long before = queuedBytes.getAndAdd(bytes);
         if (before > 0 && before + bytes > maxBytes) {
-            waiting.addAndGet(-bytes);
+            queuedBytes.addAndGet(-bytes);
             frame.release();
             return false;
         }
@@ -70,7 +71,7 @@ final class Outbound {
     }
 
     private void drain() {
-        draining.set(false); // before the queue is read: a frame offered from now on starts another drain
+        draining.set(false); // before reading the queue, so that a later offer schedules another drain
         ByteBuf frame = queue.poll();
         if (frame == null) {
             return;
@@ -86,7 +87,7 @@ final class Outbound {
     }
 
     private void written(ChannelFuture future, int bytes) {
-        waiting.addAndGet(-bytes);
+        queuedBytes.addAndGet(-bytes);
         if (future.isSuccess()) {
             traffic.sent(bytes);
         }
@@ -95,7 +96,7 @@ final class Outbound {
     private void discard() {
         draining.set(false);
         for (ByteBuf frame = queue.poll(); frame != null; frame = queue.poll()) {
-            waiting.addAndGet(-frame.readableBytes());
+            queuedBytes.addAndGet(-frame.readableBytes());
             frame.release();
         }
     }

@@ -7,18 +7,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * A loop of Netty's that has no thread: the one that made it runs it. Others wake its selector itself: after each wake of Netty's own, the
- * next wait would end at once, too, and cost system calls and a turn of the thread for nothing.
+ * A Netty event loop without a thread, run by the thread that created it. Other threads wake its selector directly,
+ * because after Netty's own wake-up the next select also returns immediately, which wastes system calls and an
+ * iteration.
  */
 final class OwnedLoop implements Transport.IoLoop {
-    private static final int NOT_AT_ALL = -1;
+    private static final int NO_WAIT = -1;
     private static final long STEP_NANOS = 1_000_000;
-    private static final int END_SECONDS = 5;
+    private static final int SHUTDOWN_SECONDS = 5;
 
     private final KnownSelector selector = new KnownSelector();
     private final ManualIoEventLoop netty;
     private volatile boolean woken;
-    private boolean ended; // guarded by this
+    private boolean terminated; // guarded by this
 
     OwnedLoop(Thread owner) {
         netty = new ManualIoEventLoop(owner, NioIoHandler.newFactory(selector)) {
@@ -35,16 +36,16 @@ final class OwnedLoop implements Transport.IoLoop {
 
     @Override
     public void run(long nanos) {
-        netty.runNonBlockingTasks(0); // what was just sent goes out before anything is waited for
-        netty.run(nanos > 0 ? nanos : NOT_AT_ALL);
+        netty.runNonBlockingTasks(0); // flush pending writes before blocking
+        netty.run(nanos > 0 ? nanos : NO_WAIT);
         woken = false;
     }
 
-    /** After the end there is no file descriptor to write to any more, or it is somebody else's. */
+    /** Does not touch the selector after shutdown, when its file descriptor is closed or has been reused. */
     @Override
     public synchronized void wake() {
         woken = true;
-        if (!ended && !netty.inEventLoop()) {
+        if (!terminated && !netty.inEventLoop()) {
             selector.wake();
         }
     }
@@ -57,9 +58,9 @@ final class OwnedLoop implements Transport.IoLoop {
 
     void end() {
         synchronized (this) {
-            ended = true;
+            terminated = true;
         }
-        netty.shutdownGracefully(0, END_SECONDS, TimeUnit.SECONDS);
+        netty.shutdownGracefully(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
         while (!netty.isTerminated()) {
             netty.run(STEP_NANOS);
         }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Tells refused handshakes on: each again only after a minute, and a bounded number a minute, so that nobody fills the log with them.
- * Belongs to the I/O thread.
+ * Reports rejected handshakes, with deduplication and a rate limit so that a peer cannot flood the log. An identical
+ * refusal is reported at most once a minute. I/O thread only.
  */
 final class Refusals {
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -22,58 +22,61 @@ final class Refusals {
 
     private final Consumer<Refusal> listener;
     private final LongSupplier clock;
-    private final Map<Said, Long> told = new LinkedHashMap<>();
+    private final Map<Key, Long> reported = new LinkedHashMap<>();
 
     Refusals(Consumer<Refusal> listener, LongSupplier clock) {
         this.listener = listener;
         this.clock = clock;
     }
 
-    /** What counts as the same. The address does not: a stranger comes from another port each time. */
-    private record Said(String source, Refusal.Kind kind, String message, Object details) {
-        /** Two nodes of one ID meet in several ways, and either end names itself first: that is one refusal for the two. */
-        static Said of(String source, Refusal refusal) {
+    /** The deduplication key. It excludes the address, because an inbound peer uses a different port each time. */
+    private record Key(String source, Refusal.Kind kind, String message, Object details) {
+        /**
+         * Two nodes with the same ID meet on several connections, and each end names itself first. Sorting the words
+         * makes these one refusal.
+         */
+        static Key of(String source, Refusal refusal) {
             if (refusal.kind() == Refusal.Kind.DUPLICATE_NODE_ID) {
                 List<String> words = new ArrayList<>(List.of(refusal.message().split("[ ,;]+")));
                 Collections.sort(words);
-                return new Said("", refusal.kind(), String.join(" ", words), "");
+                return new Key("", refusal.kind(), String.join(" ", words), "");
             }
-            boolean isNonsense = refusal.kind() == Refusal.Kind.MAGIC; // and another one each time
-            return new Said(
+            boolean isGarbage = refusal.kind() == Refusal.Kind.MAGIC; // the message differs each time
+            return new Key(
                     source,
                     refusal.kind(),
-                    isNonsense ? "" : refusal.message(),
+                    isGarbage ? "" : refusal.message(),
                     Arrays.asList(refusal.node(), refusal.cluster(), refusal.voters()));
         }
     }
 
     /**
-     * A handshake was refused.
+     * Reports a refusal unless it is suppressed.
      *
-     * @param source where it belongs: what has the same source counts as the same, unless it says something else
-     * @param refusal why
+     * @param source identifies the other end; refusals with the same source and content are duplicates
+     * @param refusal the refusal
      */
     void refused(String source, Refusal refusal) {
         long now = clock.getAsLong();
-        Said said = Said.of(source, refusal);
-        Long last = told.get(said);
+        Key key = Key.of(source, refusal);
+        Long last = reported.get(key);
         if (last != null && now - last < REPEAT_NANOS) {
             return;
         }
-        told.remove(said); // so that it becomes the youngest
-        Iterator<Long> oldest = told.values().iterator();
-        if (told.size() == MOST && now - oldest.next() < REPEAT_NANOS) {
+        reported.remove(key); // moves it to the end of the eviction order
+        Iterator<Long> oldest = reported.values().iterator();
+        if (reported.size() == MOST && now - oldest.next() < REPEAT_NANOS) {
             return;
         }
-        if (told.size() == MOST) {
+        if (reported.size() == MOST) {
             oldest.remove();
         }
-        told.put(said, now);
+        reported.put(key, now);
         listener.accept(refusal);
     }
 
-    /** Handshakes run anew: whatever they say is news. */
+    /** Clears the history, so that every refusal is reported again. */
     void forget() {
-        told.clear();
+        reported.clear();
     }
 }

@@ -5,23 +5,25 @@ import io.ngrid.transport.tls.NodeTls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How connections are protected.
+ * The TLS policy for connections.
  *
- * @param tls this node's TLS, or null if it has none
- * @param plainAllowed whether connections without TLS are allowed
- * @param callers who failed to prove who it is
+ * @param tls this node's TLS credentials, or null if it has none
+ * @param plainAllowed whether plaintext connections are allowed
+ * @param callers throttles addresses that fail to authenticate
  */
 record Security(@Nullable NodeTls tls, boolean plainAllowed, Callers callers) {
     static Security of(TransportOptions options, @Nullable NodeTls tls) {
         return new Security(tls, tls == null || options.insecure(), new Callers());
     }
 
-    /** Bound of a connection's handshake. */
+    /** The handshake timeout. */
     long handshakeNanos(Timing timing) {
         return tls == null ? timing.handshakeNanos() : timing.tlsHandshakeNanos();
     }
 
-    /** For a connection that this node opens. While a cluster changes to TLS, an address at which it failed is called without. */
+    /**
+     * For an outbound connection. While a cluster migrates to TLS, an address where TLS failed is dialed in plaintext.
+     */
     Door calling(boolean withTls) {
         return Door.calling(withTls || !plainAllowed ? tls : null);
     }

@@ -1,18 +1,18 @@
 package io.ngrid.transport;
 
-/** Waiting for threads to end, whatever interrupts the waiting one. */
+/** Uninterruptible waits for threads. */
 final class Threads {
     private Threads() {}
 
-    /** A wait that an interrupt may end. */
+    /** An interruptible wait. */
     interface Wait {
         boolean done() throws InterruptedException;
     }
 
     /**
-     * Repeats a wait until it is done or a number of attempts have passed, and keeps an interrupt for the caller.
+     * Repeats a wait until it succeeds or the attempts are used up, and preserves the interrupt flag.
      *
-     * @return whether it was done
+     * @return whether it succeeded
      */
     static boolean uninterruptibly(int attempts, Wait wait) {
         boolean interrupted = false;
@@ -34,7 +34,7 @@ final class Threads {
         }
     }
 
-    /** Waits at most so many seconds until a thread has ended. */
+    /** Waits for a thread to end, and returns whether it did. */
     static boolean ended(Thread thread, int seconds) {
         return uninterruptibly(seconds * 10, () -> {
             thread.join(100);

@@ -3,13 +3,13 @@ package io.ngrid.transport;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The transport's times, all from the election time-out.
+ * The transport's timeouts and intervals, derived from the election timeout.
  *
- * @param handshakeNanos bound of opening a connection, and again of its handshake
- * @param updateNanos a connection on which nothing was sent for so long gets a PEER_UPDATE
- * @param silenceNanos a connection on which nothing came for so long is closed
- * @param voterBackoffNanos greatest back-off towards voters
- * @param otherBackoffNanos greatest back-off towards others
+ * @param handshakeNanos the connect timeout, and separately the handshake timeout
+ * @param updateNanos the write idle time after which a PEER_UPDATE is sent
+ * @param silenceNanos the read idle time after which a connection is closed
+ * @param voterBackoffNanos the maximum reconnect backoff for voters
+ * @param otherBackoffNanos the maximum reconnect backoff for other nodes
  */
 record Timing(
         long handshakeNanos, long updateNanos, long silenceNanos, long voterBackoffNanos, long otherBackoffNanos) {
@@ -24,22 +24,24 @@ record Timing(
                 10 * SECOND);
     }
 
-    /** A connection for snapshots on which nothing was answered for so long is closed. */
+    /** The read idle time after which a snapshot connection is closed. */
     long bulkIdleNanos() {
         return otherBackoffNanos;
     }
 
-    /** Bound of a handshake with TLS, which needs more of both processors: one that is given up must begin again. */
+    /**
+     * The TLS handshake timeout. It is longer because TLS is CPU-intensive, and a timed-out handshake must start over.
+     */
     long tlsHandshakeNanos() {
         return 5 * handshakeNanos;
     }
 
-    /** How often the files of certificates are looked at: every 10 s by default. */
+    /** The interval between checks of the certificate files; 10 s by default. */
     long certificateNanos() {
         return 10 * updateNanos;
     }
 
-    /** How often connections are looked at. */
+    /** The interval between checks of the connections. */
     long tickNanos() {
         return Math.max(updateNanos / 4, TimeUnit.MILLISECONDS.toNanos(1));
     }

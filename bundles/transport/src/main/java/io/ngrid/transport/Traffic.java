@@ -2,7 +2,7 @@ package io.ngrid.transport;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counters of a peer since start, over all its connections. */
+/** A peer's counters since startup, across all its connections. */
 final class Traffic {
     final LongAdder bytesIn = new LongAdder();
     final LongAdder bytesOut = new LongAdder();
@@ -23,7 +23,7 @@ final class Traffic {
         framesOut.increment();
     }
 
-    /** For how long nothing has come; longest if nothing ever has. */
+    /** The time since the last frame was received, or {@link Long#MAX_VALUE} if there was none. */
     long silentNanos(long nowNanos) {
         long last = lastReceivedNanos;
         return last == 0 ? Long.MAX_VALUE : nowNanos - last;

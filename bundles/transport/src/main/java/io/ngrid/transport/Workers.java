@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** A few threads for what would keep the I/O thread waiting. They end when they have nothing to do. */
+/** A small pool for work that would block the I/O thread. Idle threads end. */
 final class Workers implements Executor {
     private static final int IDLE_SECONDS = 5;
 
@@ -17,10 +17,10 @@ final class Workers implements Executor {
     private final ThreadPoolExecutor executor;
     private final ShortageLog shortages;
 
-    Workers(String node, String role, int most, ThreadFactory factory) {
+    Workers(String node, String role, int maxThreads, ThreadFactory factory) {
         shortages = new ShortageLog(node);
         executor = new ThreadPoolExecutor(
-                most, most, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+                maxThreads, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
                     Thread thread = factory.newThread(() -> {
                         // Not earlier: a thread that fails to start would stay in the set forever.
                         threads.add(Thread.currentThread());
@@ -46,10 +46,11 @@ final class Workers implements Executor {
         }
     }
 
-    /** Ends the threads; one that hangs ends when it goes on, at the latest when the JVM does. */
+    /** Shuts the pool down. A hung thread ends when it returns, or with the JVM. */
     void close() {
         executor.shutdownNow();
         Threads.uninterruptibly(10, () -> executor.awaitTermination(100, TimeUnit.MILLISECONDS));
-        threads.forEach(thread -> Threads.ended(thread, 1)); // the executor's own wait ends a moment before they do
+        // the executor reports termination just before its threads end
+        threads.forEach(thread -> Threads.ended(thread, 1));
     }
 }

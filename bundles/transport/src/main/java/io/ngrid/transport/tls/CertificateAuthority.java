@@ -19,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 
-/** An authority in a directory, and the certificates that it issues, in a directory for each node. */
+/** A certificate authority stored in a directory. Writes each node's files to a subdirectory. */
 @Component(service = CertificateGenerator.class)
 public final class CertificateAuthority implements CertificateGenerator {
     static final String CERTIFICATE = "certificate.pem";
@@ -37,17 +37,17 @@ public final class CertificateAuthority implements CertificateGenerator {
         List<CertificateSubject> subjects =
                 nodes.stream().map(CertificateSubject::parse).toList();
         if (subjects.isEmpty()) {
-            throw new ConfigurationException("name the nodes, as in node-1@10.0.0.1 node-2@10.0.0.2");
+            throw new ConfigurationException("specify the nodes, as in node-1@10.0.0.1 node-2@10.0.0.2");
         }
         for (CertificateSubject subject : subjects) {
             if (subject.directory().equals(AUTHORITY) || subject.directory().matches("\\.+")) {
-                throw new ConfigurationException(subject.name() + " cannot be the name of a node here");
+                throw new ConfigurationException(subject.name() + " is reserved and cannot be used as a node name");
             }
         }
         try {
             return generate(directory, subjects, Validity.fromNow(NODE_DAYS));
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException("no certificates were made in " + directory + ": " + e.getMessage(), e);
+            throw new IllegalStateException("cannot generate certificates in " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -55,7 +55,7 @@ public final class CertificateAuthority implements CertificateGenerator {
             throws IOException, GeneralSecurityException {
         List<String> lines = new ArrayList<>();
         Path home = directory.resolve(AUTHORITY);
-        makeDirectory(directory);
+        createDirectory(directory);
         try (Keytool keytool = new Keytool()) {
             TlsFiles.Own authority;
             if (Files.exists(home.resolve(KEY))) {
@@ -70,14 +70,14 @@ public final class CertificateAuthority implements CertificateGenerator {
                                 List.of()))
                         .own();
                 keytool.add(AUTHORITY, authority);
-                lines.add("Authority: " + home + ", as before");
+                lines.add("Authority: " + home + ", reused");
             } else {
-                // With a name of its own: while a cluster changes to another authority, messages tell the two apart.
+                // A unique name, so that messages can distinguish two authorities during a rotation.
                 String name = "NGrid authority " + Integer.toHexString(new SecureRandom().nextInt());
                 keytool.makeAuthority(AUTHORITY, name, Validity.fromNow(AUTHORITY_DAYS));
                 authority = keytool.get(AUTHORITY);
                 write(home, authority, null);
-                lines.add("Authority: " + home + ". Whoever has its key.pem can let nodes in: keep it off the nodes");
+                lines.add("Authority: " + home + ". Anyone with its key.pem can add nodes: keep it off the nodes");
             }
             for (CertificateSubject subject : subjects) {
                 keytool.issue(AUTHORITY, "node-" + subject.name(), subject, validity);
@@ -93,7 +93,7 @@ public final class CertificateAuthority implements CertificateGenerator {
 
     private static void write(Path directory, TlsFiles.Own own, @Nullable X509Certificate trusted)
             throws IOException, GeneralSecurityException {
-        makeDirectory(directory);
+        createDirectory(directory);
         write(directory.resolve(KEY), Pem.of(own.key()));
         write(directory.resolve(CERTIFICATE), Pem.of(own.chain().subList(0, 1)));
         if (trusted != null) {
@@ -101,14 +101,14 @@ public final class CertificateAuthority implements CertificateGenerator {
         }
     }
 
-    /** In one step: a running node may use the file. */
+    /** Writes atomically, because a running node may be reading the file. */
     private static void write(Path file, String text) throws IOException {
-        Path written = Files.createTempFile(file.getParent(), "new", ".pem"); // for its owner only
+        Path written = Files.createTempFile(file.getParent(), "new", ".pem"); // owner-only permissions
         Files.writeString(written, text);
         Files.move(written, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static void makeDirectory(Path directory) throws IOException {
+    private static void createDirectory(Path directory) throws IOException {
         boolean posix = directory.getFileSystem().supportedFileAttributeViews().contains("posix");
         FileAttribute<?>[] owner = posix
                 ? new FileAttribute<?>[] {

@@ -16,8 +16,8 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The names in a certificate: host names and addresses among its subject alternative names, and the common name. They are compared
- * as RFC 6125 has it: a star stands for the first label of a host name.
+ * The names in a certificate: the DNS and IP subject alternative names, and the common name. Matching follows RFC 6125,
+ * where a wildcard matches the first label of a host name.
  */
 final class CertificateNames {
     private static final int DNS = 2;
@@ -32,14 +32,14 @@ final class CertificateNames {
                     .map(NetUtil::createByteArrayFromIpAddressString)
                     .anyMatch(named -> Arrays.equals(named, address));
         }
-        String name = plain(host);
+        String name = normalize(host);
         String parent = name.substring(name.indexOf('.') + 1);
         return alternatives(certificate, DNS).stream()
-                .map(CertificateNames::plain)
+                .map(CertificateNames::normalize)
                 .anyMatch(named -> named.equals(name) || (parent.indexOf('.') > 0 && named.equals("*." + parent)));
     }
 
-    private static String plain(String host) {
+    private static String normalize(String host) {
         try {
             return IDN.toASCII(host).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
         } catch (IllegalArgumentException e) {
@@ -59,7 +59,7 @@ final class CertificateNames {
         }
     }
 
-    /** Host names and addresses, for people. */
+    /** The host names and addresses, for display. */
     static String hosts(X509Certificate certificate) {
         List<String> hosts = new ArrayList<>(alternatives(certificate, IP));
         hosts.addAll(alternatives(certificate, DNS));

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * For whom a certificate is made.
+ * The subject of a certificate to issue.
  *
  * @param name the node ID, or the first host
  * @param hosts host names and addresses
@@ -26,7 +26,7 @@ record CertificateSubject(String name, List<String> hosts) {
         if (hosts.isEmpty()
                 || !hosts.stream().allMatch(host -> HOST.matcher(host).matches())) {
             throw new ConfigurationException(
-                    "'" + text + "' names no node; allowed: id@host, id@host,host or host, as in node-1@10.0.0.1");
+                    "'" + text + "' is not a valid node; allowed: id@host, id@host,host or host, as in node-1@10.0.0.1");
         }
         return new CertificateSubject(parts.length == 2 ? new NodeId(parts[0]).value() : hosts.get(0), hosts);
     }
@@ -43,7 +43,7 @@ record CertificateSubject(String name, List<String> hosts) {
         return name.replace(':', '_');
     }
 
-    /** The names as the JDK's keytool takes them. */
+    /** The subject alternative names in keytool's syntax. */
     String alternatives() {
         return String.join(
                 ",",

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 
-/** This node's key and certificate, and the authorities that it trusts, as the files have them at one moment. */
+/** An immutable snapshot of this node's key, certificate and trusted authorities. */
 final class Credentials {
     private static final byte[] PROBE = {1, 2, 3};
     private static final PSSParameterSpec PSS =
@@ -42,35 +42,35 @@ final class Credentials {
     }
 
     /**
-     * Makes them of the files.
+     * Builds the credentials from the files.
      *
-     * @throws IOException if they do not belong together, or cannot be used; the message names the key and the file
+     * @throws IOException if the files do not match or cannot be used; the message names the setting and the file
      */
     static Credentials of(TlsFiles files, Tls settings) throws IOException {
         TlsFiles.Own own = files.own();
         Set<X509Certificate> trusted = files.trusted();
         try {
-            if (!belongTogether(own)) {
+            if (!keyMatchesCertificate(own)) {
                 throw new IOException("the key in "
                         + (settings.key() == null
                                 ? "tls.certificate = " + settings.certificate()
                                 : "tls.key = " + settings.key())
-                        + " is not the one of the certificate in " + settings.certificate());
+                        + " does not match the certificate in " + settings.certificate());
             }
             Credentials credentials = new Credentials(settings, own, trusted);
-            credentials.engine(true); // says which protocols and ciphers are not known
+            credentials.engine(true); // fails on unsupported protocols and ciphers
             return credentials;
         } catch (GeneralSecurityException e) {
             throw new IOException("TLS cannot be used with these files: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             throw new IOException(
                     "tls.protocols = " + settings.protocols() + " or tls.ciphers = " + settings.ciphers()
-                            + " is not allowed: " + e.getMessage() + "; this JDK knows " + known(),
+                            + " is not allowed: " + e.getMessage() + "; this JDK supports " + supported(),
                     e);
         }
     }
 
-    private static String known() {
+    private static String supported() {
         try {
             SSLParameters all = SSLContext.getDefault().getSupportedSSLParameters();
             return String.join(", ", all.getProtocols()) + " and " + String.join(", ", all.getCipherSuites());
@@ -79,7 +79,7 @@ final class Credentials {
         }
     }
 
-    private static boolean belongTogether(TlsFiles.Own own) throws GeneralSecurityException {
+    private static boolean keyMatchesCertificate(TlsFiles.Own own) throws GeneralSecurityException {
         String algorithm = switch (own.key().getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
             case "EC" -> "SHA256withECDSA";
@@ -110,10 +110,11 @@ final class Credentials {
         }
     }
 
-    /** One end of a connection; both ends have to show a certificate. */
+    /** Creates the engine for one end of a connection. Both ends must present a certificate. */
     SSLEngine engine(boolean client) {
         SSLEngine engine =
-                context.createSSLEngine(); // without an address no session is resumed: each connection proves itself
+                // no peer address, so sessions are never resumed and every connection authenticates
+                context.createSSLEngine();
         engine.setUseClientMode(client);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setNeedClientAuth(!client);

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The keytool of the running JDK, which makes X.509 certificates, on a key store that lives as long as this object. Java has no
- * interface for that, and a library for it would be larger than NGrid.
+ * Runs the JDK's keytool on a temporary key store to generate X.509 certificates. Java has no public API for that, and
+ * a library would be larger than NGrid.
  */
 final class Keytool implements AutoCloseable {
     private static final DateTimeFormatter START =
@@ -36,16 +36,16 @@ final class Keytool implements AutoCloseable {
     private final String password;
 
     Keytool() throws IOException {
-        directory = Files.createTempDirectory("ngrid-tls"); // for its owner only
+        directory = Files.createTempDirectory("ngrid-tls"); // owner-only permissions
         store = directory.resolve("store.p12");
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
         password = HexFormat.of().formatHex(random);
     }
 
-    /** A certificate is valid from a moment on, for some days. */
+    /** The validity period of a certificate. */
     record Validity(Instant from, int days) {
-        /** A minute ago, for clocks that are late. */
+        /** Starts a minute ago, to tolerate clock skew. */
         static Validity fromNow(int days) {
             return new Validity(Instant.now().minus(Duration.ofMinutes(1)), days);
         }
@@ -71,7 +71,7 @@ final class Keytool implements AutoCloseable {
                         "eku=serverAuth,clientAuth"));
     }
 
-    private void generate(String alias, String name, Validity validity, List<String> more) throws IOException {
+    private void generate(String alias, String name, Validity validity, List<String> extraArguments) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
                 "-genkeypair",
                 "-alias",
@@ -90,9 +90,9 @@ final class Keytool implements AutoCloseable {
                 "PKCS12",
                 "-keystore",
                 store.toString(),
-                "-storepass:env", // on the command line others would see it
+                "-storepass:env", // other users could read it on the command line
                 PASSWORD));
-        arguments.addAll(more);
+        arguments.addAll(extraArguments);
         run(arguments);
     }
 
@@ -111,7 +111,7 @@ final class Keytool implements AutoCloseable {
         } catch (IOException e) {
             throw new IOException(
                     "the JDK's keytool cannot be started (" + e.getMessage()
-                            + "): make the certificates where a whole JDK or JRE is installed",
+                            + "): generate the certificates on a machine with a complete JDK or JRE",
                     e);
         }
         try (InputStream output = process.getInputStream()) {

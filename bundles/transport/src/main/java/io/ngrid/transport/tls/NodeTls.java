@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The TLS of one node: what its files say, read again when they change. Thread-safe. */
+/** A node's TLS credentials, reloaded when their files change. Thread-safe. */
 public final class NodeTls {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
     private static final Duration WARN_BEFORE = Duration.ofDays(30);
@@ -35,7 +35,7 @@ public final class NodeTls {
     private final Executor workers;
     private TlsFiles files;
     private boolean acceptsItself;
-    private String complaint = "";
+    private String lastError = "";
     private volatile String refusal = "";
     private Instant nextWarning = Instant.MIN;
     private volatile Credentials credentials;
@@ -58,11 +58,11 @@ public final class NodeTls {
     }
 
     /**
-     * Reads the files.
+     * Loads the files.
      *
-     * @param host the host that this node announces, or null to skip checking its certificate against it
-     * @param workers does the slow steps of handshakes, off the thread that sends heartbeats
-     * @throws IOException if they cannot be used; the message names the key and the file
+     * @param host the host that this node advertises, or null to skip checking its certificate against it
+     * @param workers runs the slow handshake steps, off the thread that sends heartbeats
+     * @throws IOException if the files cannot be used; the message names the setting and the file
      */
     public static NodeTls open(NodeId node, @Nullable String host, Tls settings, Executor workers) throws IOException {
         return new NodeTls(node, host, settings, workers);
@@ -73,12 +73,12 @@ public final class NodeTls {
         return open(node, null, settings, workers);
     }
 
-    /** TLS for one connection. */
-    public SslHandler handler(boolean caller) {
-        SslHandler handler = new SslHandler(credentials.engine(caller), false, workers);
-        handler.setHandshakeTimeoutMillis(0); // the connection has a deadline for all of its handshake
+    /** Creates the TLS handler for one connection. */
+    public SslHandler handler(boolean client) {
+        SslHandler handler = new SslHandler(credentials.engine(client), false, workers);
+        handler.setHandshakeTimeoutMillis(0); // the connection has its own deadline for the whole handshake
         handler.setCloseNotifyFlushTimeoutMillis(
-                FLUSH_MILLIS); // a peer that reads nothing must not keep it from ending
+                FLUSH_MILLIS); // a peer that does not read must not block the close
         return handler;
     }
 
@@ -94,14 +94,14 @@ public final class NodeTls {
             if (changed) {
                 reload(now);
             }
-            complaint = "";
+            lastError = "";
             refusal = "";
             return changed;
         } catch (IOException e) {
-            complain(Printable.message(e.getMessage()));
+            reportError(Printable.message(e.getMessage()));
             return false;
         } finally {
-            warnOfEnd();
+            warnOfExpiry();
         }
     }
 
@@ -154,14 +154,17 @@ public final class NodeTls {
         return refusal;
     }
 
-    /** Once, and not at the first look: files that are being replaced one by one do not belong together for a moment. */
-    private void complain(String message) {
-        if (message.equals(complaint)) {
-            LOG.warn("node={} keeps its present certificate and authorities: {}", node, message);
-            complaint = message + '!';
+    /**
+     * Logs an error once, and only on its second occurrence, because files that are replaced one by one are briefly
+     * inconsistent.
+     */
+    private void reportError(String message) {
+        if (message.equals(lastError)) {
+            LOG.warn("node={} keeps its current certificate and authorities: {}", node, message);
+            lastError = message + '!';
             refusal = message + "; the node keeps its current credentials until it restarts";
-        } else if (!complaint.equals(message + '!')) {
-            complaint = message;
+        } else if (!lastError.equals(message + '!')) {
+            lastError = message;
         }
     }
 
@@ -170,7 +173,7 @@ public final class NodeTls {
         LOG.info("node={} tls=loaded {}", node, credentials);
         files.exposed()
                 .forEach(file -> LOG.warn(
-                        "node={} file={}: others than its owner can read this secret; change that by chmod 600",
+                        "node={} file={}: this secret is readable by other users; restrict it with chmod 600",
                         node,
                         Printable.of(file)));
         if (handshakeFailure != null) {
@@ -180,10 +183,10 @@ public final class NodeTls {
                     Printable.message(handshakeFailure));
         }
         nextWarning = Instant.MIN;
-        warnOfEnd();
+        warnOfExpiry();
     }
 
-    private void warnOfEnd() {
+    private void warnOfExpiry() {
         Instant now = Instant.now();
         Instant end = credentials.expires();
         if (end.minus(WARN_BEFORE).isBefore(now) && !now.isBefore(nextWarning)) {
@@ -196,35 +199,35 @@ public final class NodeTls {
         }
     }
 
-    /** Whether a chain that was accepted is accepted now, too; that it has expired meanwhile does not count. */
+    /** Whether a previously accepted chain is still trusted. Expiry is ignored. */
     public boolean stillAccepts(List<X509Certificate> chain) {
         return credentials.stillAccepts(chain);
     }
 
     /**
-     * Whether a node is the one that its certificate names.
+     * Checks that a certificate matches a node.
      *
-     * @param host where it was called, or says that it is; null if that is not known
-     * @param id its ID, or null if that is not known
-     * @return what is wrong, or null
+     * @param host the dialed or advertised host, or null if unknown
+     * @param id the node ID, or null if unknown
+     * @return the error, or null if it matches
      */
     public @Nullable String mismatch(X509Certificate certificate, @Nullable String host, @Nullable NodeId id) {
         String name = "the certificate " + CertificateNames.subject(certificate);
         if (settings.verify() == TlsVerify.NODE_ID) {
             return id == null || CertificateNames.namesNode(certificate, id.value())
                     ? null
-                    : name + " is not that of " + id + ": its common name (CN) has to be the node ID";
+                    : name + " does not belong to " + id + ": its common name (CN) must be the node ID";
         }
         return host == null || CertificateNames.namesHost(certificate, host)
                 ? null
                 : name + " is for " + CertificateNames.hosts(certificate) + ", and not for " + host
-                        + ": it has to name the host of its node, and every address in peers that leads there";
+                        + ": it must list the node's host and every address under which peers refer to it";
     }
 
-    /** Why a connection could not be protected, as one sentence; null if the other end only went away. */
+    /** Explains a TLS failure in one sentence, or returns null if the peer simply disconnected. */
     public @Nullable String reason(Throwable failure) {
         if (PeerTrust.cause(failure, NotSslRecordException.class) != null) {
-            return "the other end answers without TLS: set tls.certificate there, too";
+            return "the peer responds without TLS: set tls.certificate on that node too";
         }
         CertificateException refused = PeerTrust.cause(failure, CertificateException.class);
         if (refused != null) {
@@ -237,28 +240,28 @@ public final class NodeTls {
         String text = cause == null ? "" : String.valueOf(cause.getMessage());
         String alert = text.replaceFirst("^(\\(\\w+\\) )?Received fatal alert: ", "");
         if (cause == null || text.contains("closed") || PeerTrust.cause(failure, BadPaddingException.class) != null) {
-            return null; // the last of these is what the JDK makes of a caller that gives up in the middle
+            return null; // the JDK throws BadPaddingException when a client aborts the handshake
         }
         if (text.contains("Empty client certificate chain") || text.contains("no client certificate")) {
-            return "the other end showed no certificate";
+            return "the peer presented no certificate";
         }
         if (!alert.equals(text) && alert.toLowerCase(Locale.ROOT).matches(".*(certificate|_ca|access).*")) {
-            return refusedThere(alert);
+            return refusedByPeer(alert);
         }
-        return "no TLS connection came about (" + text + "): compare tls.protocols and tls.ciphers of both nodes";
+        return "the TLS handshake failed (" + text + "): compare tls.protocols and tls.ciphers of both nodes";
     }
 
-    private String refusedThere(String alert) {
-        Credentials mine = credentials;
-        String name = "the other end refuses this node's certificate " + CertificateNames.subject(mine.certificate());
+    private String refusedByPeer(String alert) {
+        Credentials current = credentials;
+        String name = "the other end refuses this node's certificate " + CertificateNames.subject(current.certificate());
         Instant now = Instant.now();
-        Instant end = mine.certificate().getNotAfter().toInstant();
+        Instant end = current.certificate().getNotAfter().toInstant();
         if (end.isBefore(now)) {
             return name + ", which has expired (" + end + "): give this node a new one";
         }
-        List<String> causes = new ArrayList<>(mine.validityProblems(now));
-        causes.add("it was issued by " + CertificateNames.issuer(mine.certificate())
-                + ", which has to be in tls.trusted there");
+        List<String> causes = new ArrayList<>(current.validityProblems(now));
+        causes.add("it was issued by " + CertificateNames.issuer(current.certificate())
+                + ", which must be in tls.trusted on that node");
         return name + " (" + alert + "): " + String.join("; ", causes);
     }
 }

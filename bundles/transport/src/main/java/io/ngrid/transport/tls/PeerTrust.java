@@ -16,13 +16,13 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** The JDK's check of certificates, which says in a sentence why it refuses one. */
+/** Wraps the JDK's trust manager to explain in one sentence why a certificate is rejected. */
 final class PeerTrust extends X509ExtendedTrustManager {
-    private static final String ANY_KEY = "UNKNOWN"; // as the JDK names it to a trust manager in TLS 1.3
+    private static final String ANY_KEY = "UNKNOWN"; // the auth type that the JDK passes in TLS 1.3
 
     private static final String NO_PATH = "PKIX path building failed";
 
-    private final X509ExtendedTrustManager jdk;
+    private final X509ExtendedTrustManager delegate;
     private final String advice;
 
     PeerTrust(Set<X509Certificate> authorities, String file) throws GeneralSecurityException {
@@ -38,17 +38,19 @@ final class PeerTrust extends X509ExtendedTrustManager {
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);
-        jdk = Arrays.stream(factory.getTrustManagers())
+        delegate = Arrays.stream(factory.getTrustManagers())
                 .filter(X509ExtendedTrustManager.class::isInstance)
                 .map(X509ExtendedTrustManager.class::cast)
                 .findFirst()
                 .orElseThrow(() -> new GeneralSecurityException("this JDK has no PKIX trust manager"));
     }
 
-    /** Whether a chain that was accepted before still leads to an authority. That it has expired since is no reason to part. */
+    /**
+     * Whether a previously accepted chain still leads to a trusted authority. Expiry alone is no reason to disconnect.
+     */
     boolean stillAccepts(List<X509Certificate> chain) {
         try {
-            jdk.checkClientTrusted(chain.toArray(new X509Certificate[0]), ANY_KEY);
+            delegate.checkClientTrusted(chain.toArray(new X509Certificate[0]), ANY_KEY);
             return true;
         } catch (CertificateException e) {
             return cause(e, CertificateExpiredException.class) != null;
@@ -63,12 +65,12 @@ final class PeerTrust extends X509ExtendedTrustManager {
         try {
             check.run();
         } catch (CertificateException e) {
-            // With the cause, of which the JDK makes the alert for the other end.
-            throw new CertificateException(sentence(chain, e), e.getCause());
+            // Keep the cause, from which the JDK derives the alert for the peer.
+            throw new CertificateException(explain(chain, e), e.getCause());
         }
     }
 
-    private String sentence(X509Certificate[] chain, CertificateException refused) {
+    private String explain(X509Certificate[] chain, CertificateException refused) {
         X509Certificate certificate = chain[0];
         String name = "the certificate " + CertificateNames.subject(certificate);
         if (cause(refused, CertificateExpiredException.class) != null
@@ -99,39 +101,39 @@ final class PeerTrust extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        explained(chain, () -> jdk.checkClientTrusted(chain, authType, engine));
+        explained(chain, () -> delegate.checkClientTrusted(chain, authType, engine));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        explained(chain, () -> jdk.checkServerTrusted(chain, authType, engine));
+        explained(chain, () -> delegate.checkServerTrusted(chain, authType, engine));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        explained(chain, () -> jdk.checkClientTrusted(chain, authType, socket));
+        explained(chain, () -> delegate.checkClientTrusted(chain, authType, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        explained(chain, () -> jdk.checkServerTrusted(chain, authType, socket));
+        explained(chain, () -> delegate.checkServerTrusted(chain, authType, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        explained(chain, () -> jdk.checkClientTrusted(chain, authType));
+        explained(chain, () -> delegate.checkClientTrusted(chain, authType));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        explained(chain, () -> jdk.checkServerTrusted(chain, authType));
+        explained(chain, () -> delegate.checkServerTrusted(chain, authType));
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return new X509Certificate[0]; // a stranger need not know whom this node trusts
+        return new X509Certificate[0]; // do not reveal the trusted authorities to unauthenticated peers
     }
 }

@@ -6,18 +6,18 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
 /**
- * A handshake of a node with itself, in memory. It shows whether a node with the same settings would accept the certificate. And the
- * JDK's TLS, slow at its first use, is then warm before heartbeats depend on the thread that uses it.
+ * An in-memory TLS handshake of a node with itself. It tests whether a peer with the same settings would accept the
+ * certificate, and warms up the JDK's TLS, whose slow first use would otherwise delay heartbeats.
  */
 final class Rehearsal {
-    private static final int MOST_STEPS = 100;
+    private static final int MAX_STEPS = 100;
 
-    private final SSLEngine caller;
-    private final SSLEngine called;
+    private final SSLEngine client;
+    private final SSLEngine server;
 
     private Rehearsal(Credentials credentials) {
-        caller = credentials.engine(true);
-        called = credentials.engine(false);
+        client = credentials.engine(true);
+        server = credentials.engine(false);
     }
 
     static void run(Credentials credentials) throws SSLException {
@@ -25,21 +25,21 @@ final class Rehearsal {
     }
 
     private void run() throws SSLException {
-        ByteBuffer toCalled = ByteBuffer.allocate(caller.getSession().getPacketBufferSize() * 4);
-        ByteBuffer toCaller = ByteBuffer.allocate(toCalled.capacity());
-        caller.beginHandshake();
-        called.beginHandshake();
-        for (int step = 0; step < MOST_STEPS; step++) {
-            turn(caller, toCaller, toCalled);
-            turn(called, toCalled, toCaller);
-            if (isOver(caller) && isOver(called) && toCaller.position() == 0 && toCalled.position() == 0) {
+        ByteBuffer toServer = ByteBuffer.allocate(client.getSession().getPacketBufferSize() * 4);
+        ByteBuffer toClient = ByteBuffer.allocate(toServer.capacity());
+        client.beginHandshake();
+        server.beginHandshake();
+        for (int i = 0; i < MAX_STEPS; i++) {
+            step(client, toClient, toServer);
+            step(server, toServer, toClient);
+            if (isDone(client) && isDone(server) && toClient.position() == 0 && toServer.position() == 0) {
                 return;
             }
         }
-        throw new SSLException("a handshake of the node with itself does not end");
+        throw new SSLException("the TLS self-test handshake did not complete");
     }
 
-    private static void turn(SSLEngine engine, ByteBuffer in, ByteBuffer out) throws SSLException {
+    private static void step(SSLEngine engine, ByteBuffer in, ByteBuffer out) throws SSLException {
         in.flip();
         if (in.hasRemaining()) {
             engine.unwrap(in, ByteBuffer.allocate(engine.getSession().getApplicationBufferSize()));
@@ -53,7 +53,7 @@ final class Rehearsal {
         }
     }
 
-    private static boolean isOver(SSLEngine engine) {
+    private static boolean isDone(SSLEngine engine) {
         return engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the TLS settings, all read at one moment. A complaint names the key and the file, and never a secret. */
+/** A snapshot of the configured TLS files. Errors name the setting and the file, but never reveal a secret. */
 final class TlsFiles {
     private static final int MAX_BYTES = 1 << 20;
     private static final String INCOMPLETE = " has an incomplete PEM block; write the whole file again";
@@ -31,7 +31,7 @@ final class TlsFiles {
         this.settings = settings;
     }
 
-    /** A private key, and its certificate followed by those that lead to the authority. */
+    /** A private key and its certificate chain. */
     record Own(PrivateKey key, List<X509Certificate> chain) {}
 
     static TlsFiles read(Tls settings) throws IOException {
@@ -53,10 +53,10 @@ final class TlsFiles {
             }
             contents.put(file, Files.readAllBytes(file));
         } catch (IOException e) {
-            String why = e instanceof NoSuchFileException
+            String reason = e instanceof NoSuchFileException
                     ? "there is no such file"
                     : e instanceof AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
-            throw new IOException(setting + " = " + file + " cannot be read: " + why, e);
+            throw new IOException(setting + " = " + file + " cannot be read: " + reason, e);
         }
     }
 
@@ -66,7 +66,7 @@ final class TlsFiles {
                         .allMatch(file -> Arrays.equals(file.getValue(), other.contents.get(file.getKey())));
     }
 
-    /** Files with a secret that others than their owner can read. */
+    /** The secret files that users other than their owner can read. */
     List<Path> exposed() {
         Path certificate = Objects.requireNonNull(settings.certificate());
         return Stream.of(settings.key() == null ? certificate : settings.key(), settings.passwordFile())
@@ -82,7 +82,7 @@ final class TlsFiles {
                     Files.getOwner(file).getName(),
                     System.getProperty("user.name", ""));
         } catch (IOException | UnsupportedOperationException e) {
-            return false; // a file system without such rights
+            return false; // the file system has no POSIX permissions
         }
     }
 
@@ -115,7 +115,7 @@ final class TlsFiles {
             return withKey ? store.chain() : store.trusted();
         });
         if (found.isEmpty()) {
-            throw new IOException(setting + " = " + file + lacks(file, "certificate"));
+            throw new IOException(setting + " = " + file + missing(file, "certificate"));
         }
         return found;
     }
@@ -125,12 +125,12 @@ final class TlsFiles {
                 ? Pem.read(content(file)).key(certificate.getPublicKey())
                 : Pkcs12.read(content(file), password()).key();
         if (found == null) {
-            throw new GeneralSecurityException("it" + lacks(file, "private key"));
+            throw new GeneralSecurityException("it" + missing(file, "private key"));
         }
         return found;
     }
 
-    private String lacks(Path file, String what) {
+    private String missing(Path file, String what) {
         return Pem.isIncomplete(content(file)) ? INCOMPLETE : " has no " + what;
     }
 

@@ -5,11 +5,11 @@ import io.ngrid.api.Printable;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The command bin/ngrid-tls-init, for plain Java and for a container that does not run. */
+/** The command bin/ngrid-tls-init, for plain Java or a stopped container. */
 public final class TlsInit {
     private TlsInit() {}
 
-    /** Makes certificates: a directory, then the nodes. */
+    /** Generates certificates. The arguments are a directory, followed by the nodes. */
     @SuppressWarnings("SystemOut")
     public static void main(String[] arguments) {
         if (arguments.length < 2) {

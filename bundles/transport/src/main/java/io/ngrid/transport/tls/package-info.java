@@ -1,4 +1,4 @@
-/** Certificates: read, watched, checked and made. */
+/** Loads, reloads, verifies and generates certificates. */
 @NullMarked
 package io.ngrid.transport.tls;
 

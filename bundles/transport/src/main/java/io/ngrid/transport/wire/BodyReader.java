@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields of a body. Every length and count is compared with the bytes that are left before anything is
- * allocated for it, and whatever is wrong is a {@link FrameException}.
+ * Reads the fields of a frame body. Checks every length and count against the remaining bytes before allocating, and
+ * throws {@link FrameException} for any malformed input.
  */
 final class BodyReader {
     private static final int MAX_HOST_BYTES = 255;
@@ -29,17 +29,17 @@ final class BodyReader {
     }
 
     int u8() {
-        need(1, "byte");
+        require(1, "byte");
         return in.readUnsignedByte();
     }
 
     int u16() {
-        need(2, "u16");
+        require(2, "u16");
         return in.readUnsignedShort();
     }
 
     int u32() {
-        need(4, "u32");
+        require(4, "u32");
         return in.readInt();
     }
 
@@ -66,19 +66,19 @@ final class BodyReader {
         throw new FrameException("a number has more than 64 bits");
     }
 
-    /** A number of things of which each takes some bytes, so that no more of them can follow than there are bytes. */
-    int count(int leastBytesEach) {
+    /** Reads an element count, and rejects it if that many elements cannot fit in the remaining bytes. */
+    int count(int minBytesEach) {
         long count = varint();
-        int most = in.readableBytes() / leastBytesEach;
-        if (count < 0 || count > most) {
-            throw new FrameException("a count says " + Long.toUnsignedString(count) + ", but at most " + most
-                    + " can be in the " + in.readableBytes() + " bytes left");
+        int max = in.readableBytes() / minBytesEach;
+        if (count < 0 || count > max) {
+            throw new FrameException("a count is " + Long.toUnsignedString(count) + ", but at most " + max
+                    + " fit in the " + in.readableBytes() + " bytes left");
         }
         return (int) count;
     }
 
     UUID uuid() {
-        need(16, "UUID");
+        require(16, "UUID");
         return new UUID(in.readLong(), in.readLong());
     }
 
@@ -96,7 +96,7 @@ final class BodyReader {
         return in.readCharSequence(length, StandardCharsets.UTF_8).toString();
     }
 
-    /** An index, a length, a round: none of them is negative. */
+    /** Reads a non-negative number, such as an index, length or round. */
     long number() {
         long value = varint();
         if (value < 0) {
@@ -105,7 +105,7 @@ final class BodyReader {
         return value;
     }
 
-    /** An epoch. Nobody counts so far, and a node that is told of one has to be able to count on. */
+    /** Reads an epoch. The limit is unreachable in practice, and ensures that the receiver can still increment it. */
     long epoch() {
         long value = varint();
         if (value < 0 || value > MAX_EPOCH) {
@@ -120,7 +120,7 @@ final class BodyReader {
 
     StateHash stateHash() {
         long index = number();
-        need(8, "state hash");
+        require(8, "state hash");
         return new StateHash(index, in.readLong());
     }
 
@@ -166,8 +166,8 @@ final class BodyReader {
     }
 
     /**
-     * The version that every body begins with. Later versions only append fields; a reader reads those it knows and skips
-     * the rest, so a higher version than its own is no error.
+     * Reads the version at the start of every body. Later versions only append fields, and a reader skips unknown ones,
+     * so a higher version is not an error.
      */
     int version() {
         int version = u8();
@@ -185,7 +185,7 @@ final class BodyReader {
         }
     }
 
-    private void need(int bytes, String what) {
+    private void require(int bytes, String what) {
         if (in.readableBytes() < bytes) {
             throw new FrameException("the body ends within a " + what + ": " + in.readableBytes() + " bytes left");
         }

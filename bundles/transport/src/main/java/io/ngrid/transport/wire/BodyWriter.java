@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the fields of a body. */
+/** Writes the fields of a frame body. */
 final class BodyWriter {
     private final ByteBuf out;
 
@@ -38,7 +38,7 @@ final class BodyWriter {
         return u8(value ? 1 : 0);
     }
 
-    /** Seven bits a byte, lowest first; 1 byte for 0 to 127, 10 for negative values. */
+    /** Writes seven bits per byte, least significant first: 1 byte for 0 to 127, 10 for negative values. */
     BodyWriter varint(long value) {
         long rest = value;
         while ((rest & ~0x7fL) != 0) {

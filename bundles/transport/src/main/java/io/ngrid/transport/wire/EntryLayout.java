@@ -6,10 +6,10 @@ import io.ngrid.spi.LogPosition;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An entry of the log within a body. It has no version of its own: the body's counts. */
+/** A log entry within a frame body. It has no version field; the body's version applies. */
 final class EntryLayout {
-    /** Index, epoch, time, kind and the payload's length, a byte each. */
-    private static final int LEAST_BYTES = 5;
+    /** One byte each for index, epoch, time, kind and payload length. */
+    private static final int MIN_BYTES = 5;
 
     private EntryLayout() {}
 
@@ -32,21 +32,21 @@ final class EntryLayout {
         }
     }
 
-    /** Entries behind a position, sent in an epoch. */
+    /** Reads and validates the entries that follow a position and were sent in an epoch. */
     static List<LogEntry> readAll(BodyReader in, long epoch, LogPosition previous) {
-        int count = in.count(LEAST_BYTES);
+        int count = in.count(MIN_BYTES);
         List<LogEntry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             entries.add(read(in));
         }
         String fault = LogEntry.findViolation(epoch, previous, entries);
         if (fault != null) {
-            throw new FrameException("the entries make no sense: " + fault);
+            throw new FrameException("invalid entries: " + fault);
         }
         return List.copyOf(entries);
     }
 
-    /** About how many bytes a body with these entries has. */
+    /** Estimates the size of a body with these entries. */
     static int sizeHint(List<LogEntry> entries) {
         long size = LogEntry.OVERHEAD;
         for (LogEntry entry : entries) {

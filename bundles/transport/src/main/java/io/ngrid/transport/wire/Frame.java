@@ -2,7 +2,7 @@ package io.ngrid.transport.wire;
 
 import io.ngrid.spi.message.Message;
 
-/** What one frame says. All but {@link Payload} stay between two transports. */
+/** The content of a frame. All types except {@link Payload} are internal to the transport. */
 public sealed interface Frame permits Handshake, Ready, Refused, PeerUpdate, Frame.Payload {
     /**
      * A message for the node.
@@ -12,10 +12,10 @@ public sealed interface Frame permits Handshake, Ready, Refused, PeerUpdate, Fra
     record Payload(Message message) implements Frame {}
 
     /**
-     * A frame as it came.
+     * A received frame.
      *
      * @param frame the frame
-     * @param bytes its size, header included
+     * @param bytes its size, including the header
      */
     record Received(Frame frame, int bytes) {}
 }

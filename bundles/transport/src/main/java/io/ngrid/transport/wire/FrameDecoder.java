@@ -7,20 +7,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the stream into frames. What a frame's length claims costs nothing: the buffer grows with the bytes that came.
- * After the first broken frame it reads nothing more, since nobody knows where the next one would begin.
+ * Splits the byte stream into frames. The buffer grows with the bytes received, not with the declared length. After a
+ * malformed frame all further input is discarded, because the next frame boundary is unknown.
  */
 public final class FrameDecoder extends ByteToMessageDecoder {
     private int maxMessageBytes;
     private boolean broken;
     private long lastReadNanos = System.nanoTime();
 
-    /** From now on messages may come, their bodies at most this long. Until then a frame of one is broken. */
+    /** Accepts message frames from now on, up to the given body size. Before this call they are rejected. */
     public void allowMessages(int maxBodyBytes) {
         maxMessageBytes = maxBodyBytes;
     }
 
-    /** When the last bytes came, be they a whole frame or not. */
+    /** When bytes were last received, even if only part of a frame. */
     public long lastReadNanos() {
         return lastReadNanos;
     }
@@ -57,12 +57,12 @@ public final class FrameDecoder extends ByteToMessageDecoder {
         FrameType type = FrameType.of(in.getUnsignedByte(start + 4));
         int allowed = type.isControl() ? Handshake.MAX_BODY : maxMessageBytes;
         if (length > allowed) {
-            throw new FrameException("a " + type + " frame says that it has " + length + " bytes, allowed " + allowed);
+            throw new FrameException("a " + type + " frame declares " + length + " bytes, allowed " + allowed);
         }
         int flags = in.getUnsignedByte(start + 5);
         int group = in.getUnsignedShort(start + 6);
         if (flags != 0 || group != 0) {
-            throw new FrameException("a frame has flags " + flags + " and group " + group + ", known are only 0 and 0");
+            throw new FrameException("a frame has flags " + flags + " and group " + group + ", expected 0 and 0");
         }
         int bytes = Frames.HEADER_BYTES + (int) length;
         if (in.readableBytes() < bytes) {

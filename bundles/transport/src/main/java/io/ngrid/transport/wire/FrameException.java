@@ -2,7 +2,7 @@ package io.ngrid.transport.wire;
 
 import io.netty.handler.codec.DecoderException;
 
-/** Bytes that are no frame of ours. The connection that carried them is closed. */
+/** Malformed input. The connection that carried it is closed. */
 public final class FrameException extends DecoderException {
     private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package io.ngrid.transport.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a frame carries. The code is sent; never reuse one. */
+/** The type of a frame. Codes appear on the wire; never reuse one. */
 public enum FrameType {
     HANDSHAKE(1),
     READY(2),
@@ -42,7 +42,7 @@ public enum FrameType {
         return code;
     }
 
-    /** Whether it stays between two transports, and may come before the handshake is over. */
+    /** Whether frames of this type are internal to the transport, and allowed before the handshake completes. */
     boolean isControl() {
         return code < HEARTBEAT.code;
     }
@@ -50,7 +50,7 @@ public enum FrameType {
     static FrameType of(int code) {
         FrameType type = BY_CODE[code & 0xff];
         if (type == null) {
-            throw new FrameException("no frame has type " + code);
+            throw new FrameException("unknown frame type " + code);
         }
         return type;
     }

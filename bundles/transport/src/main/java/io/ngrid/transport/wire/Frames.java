@@ -5,15 +5,14 @@ import io.netty.buffer.ByteBufAllocator;
 import io.ngrid.spi.message.Message;
 import java.util.zip.CRC32C;
 
-/** Whole frames: u32 length of the body, u8 type, u8 flags, u16 group, u32 CRC32C of the body, body. */
+/** Encodes and decodes frames: u32 body length, u8 type, u8 flags, u16 group, u32 CRC32C of the body, body. */
 public final class Frames {
-    /** Bytes before the body. */
     public static final int HEADER_BYTES = 12;
 
     private Frames() {}
 
     /**
-     * Makes a frame that is no message.
+     * Encodes a control frame.
      *
      * @return the frame, owned by the caller
      */
@@ -22,7 +21,7 @@ public final class Frames {
     }
 
     /**
-     * Makes a frame of a message.
+     * Encodes a message.
      *
      * @return the frame, owned by the caller
      * @throws IllegalArgumentException if its body would be longer than allowed
@@ -41,7 +40,7 @@ public final class Frames {
             int length = frame.readableBytes() - HEADER_BYTES;
             if (length > maxBodyBytes) {
                 throw new IllegalArgumentException(
-                        entry.type() + " has " + length + " bytes, more than a frame may have: " + maxBodyBytes);
+                        entry.type() + " has " + length + " bytes, which exceeds the frame limit of " + maxBodyBytes);
             }
             frame.setInt(0, length);
             frame.setByte(4, entry.type().code());
@@ -54,9 +53,9 @@ public final class Frames {
     }
 
     /**
-     * Reads a body.
+     * Decodes a body.
      *
-     * @throws FrameException if it is not of the type's layout
+     * @throws FrameException if it does not match the type's layout
      */
     static Frame decode(FrameType type, ByteBuf body) {
         Object value = Layouts.of(type).read(new BodyReader(body));

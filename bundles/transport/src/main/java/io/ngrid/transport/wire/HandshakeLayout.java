@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** Magic and the versions stand first in every version of the protocol, for ever; so do the fields that follow. */
+/** The magic number and versions come first in every protocol version, and the existing fields never move. */
 final class HandshakeLayout implements Layout<Handshake> {
     private static final int VERSION = 4;
     private static final int WITH_BULK = 2;

@@ -1,22 +1,22 @@
 package io.ngrid.transport.wire;
 
 /**
- * How one kind of frame lies in its body. Fields are only ever appended, with the version raised.
+ * The body layout of one frame type. Fields may only be appended, with a new version.
  *
- * @param <F> what it writes and reads
+ * @param <F> the type that it encodes
  */
 interface Layout<F> {
     /** Writes all fields, version first. */
     void write(F value, BodyWriter out);
 
     /**
-     * Reads the fields that it knows.
+     * Reads the known fields.
      *
-     * @throws FrameException if they are not there
+     * @throws FrameException if they are missing
      */
     F read(BodyReader in);
 
-    /** About how many bytes {@link #write} will write. */
+    /** Estimates how many bytes {@link #write} will write. */
     default int sizeHint(F value) {
         return 256;
     }

@@ -51,8 +51,8 @@ final class Layouts {
     /**
      * A row of the table.
      *
-     * @param type the frame's type
-     * @param layout how its body lies
+     * @param type the frame type
+     * @param layout its body layout
      */
     record Entry<F>(FrameType type, Layout<F> layout) {}
 

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 final class LogFetchLayout implements Layout<LogFetch> {
-    /** Epoch and index, a byte each. */
-    private static final int LEAST_BYTES = 2;
+    /** One byte each for epoch and index. */
+    private static final int MIN_BYTES = 2;
 
     @Override
     public void write(LogFetch value, BodyWriter out) {
@@ -23,7 +23,7 @@ final class LogFetchLayout implements Layout<LogFetch> {
         in.version();
         long number = in.number();
         long maxBytes = in.number();
-        int count = in.count(LEAST_BYTES);
+        int count = in.count(MIN_BYTES);
         List<LogPosition> ends = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             ends.add(in.position());

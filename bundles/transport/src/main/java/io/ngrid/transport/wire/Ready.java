@@ -1,10 +1,10 @@
 package io.ngrid.transport.wire;
 
 /**
- * READY, ends the handshake. The node with the lower ID asks with it for a connection that it opened; the one with the
- * higher ID, which alone decides which connection of the pair stays, confirms one with it.
+ * READY completes the handshake. The node with the lower ID sends it to request a connection that it opened. The node
+ * with the higher ID, which selects the connection to keep, sends it to confirm one.
  *
- * @param decision from the higher ID: number of its decision, rising within an instance. From the lower ID: the highest
- *     decision seen of this instance, 0 for none; the connection that it stood for is gone
+ * @param decision from the higher ID, its decision number, which increases within an instance. From the lower ID, the
+ *     highest decision seen from that instance, whose connection has closed; 0 for none
  */
 public record Ready(long decision) implements Frame {}

@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * REFUSED, the last frame to a stranger.
+ * REFUSED, the last frame sent to a rejected peer.
  *
- * @param kind why
- * @param node who refuses
+ * @param kind the kind of refusal
+ * @param node the rejecting node
  * @param cluster its cluster, or null
  * @param voters node IDs of the voters of its cluster
- * @param sentence one sentence for people
+ * @param sentence a human-readable reason
  */
 public record Refused(
         Refusal.Kind kind, NodeId node, @Nullable ClusterId cluster, List<NodeId> voters, String sentence)

@@ -3,7 +3,7 @@ package io.ngrid.transport.wire;
 import io.ngrid.spi.transport.Refusal;
 
 final class RefusedLayout implements Layout<Refused> {
-    private static final int MAX_SENTENCE_BYTES = 4096;
+    private static final int MAX_REASON_BYTES = 4096;
 
     @Override
     public void write(Refused value, BodyWriter out) {
@@ -24,6 +24,6 @@ final class RefusedLayout implements Layout<Refused> {
                 in.node(),
                 in.clusterOrNone(),
                 in.nodes(),
-                in.string(MAX_SENTENCE_BYTES));
+                in.string(MAX_REASON_BYTES));
     }
 }

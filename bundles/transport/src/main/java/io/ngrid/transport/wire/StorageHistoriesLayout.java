@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 final class StorageHistoriesLayout implements Layout<StorageHistories> {
-    private static final int LEAST_BYTES = 22;
-    private static final int LEAST_PROMISE_BYTES = 3;
+    private static final int MIN_BYTES = 22;
+    private static final int MIN_VOTE_BYTES = 3;
 
     @Override
     public void write(StorageHistories value, BodyWriter out) {
@@ -22,8 +22,8 @@ final class StorageHistoriesLayout implements Layout<StorageHistories> {
                     .varint(history.end())
                     .varint(history.acknowledged())
                     .varint(history.votes().size());
-            for (StorageHistory.VoteRecord promise : history.votes()) {
-                out.varint(promise.epoch()).varint(promise.nonce()).varint(promise.end());
+            for (StorageHistory.VoteRecord vote : history.votes()) {
+                out.varint(vote.epoch()).varint(vote.nonce()).varint(vote.end());
             }
         }
     }
@@ -31,13 +31,13 @@ final class StorageHistoriesLayout implements Layout<StorageHistories> {
     @Override
     public StorageHistories read(BodyReader in) {
         in.version();
-        int count = in.count(LEAST_BYTES);
+        int count = in.count(MIN_BYTES);
         List<Known> known = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             Member member = new Member(in.node(), new StorageId(in.uuid()));
             long end = in.number();
             long acknowledged = in.number();
-            int size = in.count(LEAST_PROMISE_BYTES);
+            int size = in.count(MIN_VOTE_BYTES);
             List<StorageHistory.VoteRecord> promises = new ArrayList<>(size);
             for (int j = 0; j < size; j++) {
                 promises.add(new StorageHistory.VoteRecord(in.epoch(), in.varint(), in.number()));

@@ -1,4 +1,4 @@
-/** Frames and the layouts of their bodies: everything that knows bytes. Private to the bundle. */
+/** The wire format: frames and the layouts of their bodies. Private to the bundle. */
 @NullMarked
 package io.ngrid.transport.wire;
 
