@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   GREETING  -> AGREED  the peer's HANDSHAKE was accepted; the accepting end replies with its own
- *   AGREED    -> OPEN    the higher ID sends READY and the lower one receives it ({@link Pairing})
- *   GREETING  -> OPEN    a snapshot connection ({@link Bulk}) to an already connected peer is accepted
+ *   AGREED    -> OPEN    the higher ID sends READY and the lower one receives it ({@link ConnectionArbiter})
+ *   GREETING  -> OPEN    a snapshot connection ({@link SnapshotConnections}) to an already connected peer is accepted
  *   any       -> CLOSED  rejected, redundant, timed out or broken
  * </pre>
  */
@@ -54,20 +54,20 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     private final Channel channel;
     private final FrameDecoder decoder;
     private final @Nullable Dialer dialer;
-    private final @Nullable Neighbour bulkTo;
+    private final @Nullable PeerState snapshotPeer;
     private final boolean awaitsTls;
-    private final Identification verifier;
+    private final PeerVerifier verifier;
 
     private Stage stage = Stage.GREETING;
-    private @Nullable Handshake theirs;
+    private @Nullable Handshake remoteHandshake;
     private @Nullable Future<?> deadline;
     private long decision;
-    private volatile @Nullable Outbound outbound;
-    private @Nullable Traffic traffic;
+    private volatile @Nullable OutboundQueue outbound;
+    private @Nullable TrafficStats traffic;
 
     /**
      * @param dialer the dialer, or null for an inbound or snapshot connection
-     * @param bulkTo the peer of an outbound snapshot connection, or null
+     * @param snapshotPeer the peer of an outbound snapshot connection, or null
      * @param awaitsTls whether this is an outbound TLS connection, which sends nothing until the peer has
      *     authenticated
      */
@@ -76,15 +76,15 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             Channel channel,
             FrameDecoder decoder,
             @Nullable Dialer dialer,
-            @Nullable Neighbour bulkTo,
+            @Nullable PeerState snapshotPeer,
             boolean awaitsTls) {
         this.mesh = mesh;
         this.channel = channel;
         this.decoder = decoder;
         this.dialer = dialer;
-        this.bulkTo = bulkTo;
+        this.snapshotPeer = snapshotPeer;
         this.awaitsTls = awaitsTls;
-        this.verifier = new Identification(mesh.security(), dialer, bulkTo);
+        this.verifier = new PeerVerifier(mesh.security(), dialer, snapshotPeer);
     }
 
     @Nullable
@@ -94,13 +94,13 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
 
     /** The peer of an outbound snapshot connection, or null. */
     @Nullable
-    Neighbour bulkTo() {
-        return bulkTo;
+    PeerState snapshotPeer() {
+        return snapshotPeer;
     }
 
     /** Whether the peer opened this connection. */
-    boolean isAccepted() {
-        return dialer == null && bulkTo == null;
+    boolean isInbound() {
+        return dialer == null && snapshotPeer == null;
     }
 
     /** Whether the connection has ever been open for messages. */
@@ -117,24 +117,24 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     /** The peer's handshake. Available only once it has been received. */
-    Handshake theirs() {
-        if (theirs == null) {
+    Handshake remoteHandshake() {
+        if (remoteHandshake == null) {
             throw new IllegalStateException("no handshake yet: stage " + stage);
         }
-        return theirs;
+        return remoteHandshake;
     }
 
     NodeId node() {
-        return theirs().node().id();
+        return remoteHandshake().node().id();
     }
 
     Member member() {
-        return theirs().member();
+        return remoteHandshake().member();
     }
 
     /** Whether both connections lead to the same run of the same node, with the same storage. */
-    boolean sameStart(Connection other) {
-        return theirs().instance().equals(other.theirs().instance()) && member().equals(other.member());
+    boolean sameInstance(Connection other) {
+        return remoteHandshake().instance().equals(other.remoteHandshake().instance()) && member().equals(other.member());
     }
 
     /** The number of the decision that opened this connection. */
@@ -143,7 +143,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     long outboundBytes() {
-        Outbound out = outbound;
+        OutboundQueue out = outbound;
         return out == null ? 0 : out.bytes();
     }
 
@@ -152,13 +152,13 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     long lastSentNanos() {
-        Outbound out = outbound;
+        OutboundQueue out = outbound;
         return out == null ? 0 : out.lastSentNanos();
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        if (!mesh.began(this)) {
+        if (!mesh.admit(this)) {
             close("too many pending handshakes");
             return;
         }
@@ -170,7 +170,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     private void sendHandshake() {
-        if (bulkTo != null) {
+        if (snapshotPeer != null) {
             write(mesh.handshake().forBulk());
         } else if (dialer != null) {
             write(mesh.handshake());
@@ -178,7 +178,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     private void onHandshakeTimeout() {
-        if (stage == Stage.GREETING && proof() == null) {
+        if (stage == Stage.GREETING && peerCertificates() == null) {
             authenticationFailed(false);
         }
         close("handshake timed out");
@@ -186,31 +186,31 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
-        if (event instanceof Door.Proof shown) {
-            String mismatch = verifier.shown(shown);
+        if (event instanceof TlsDetector.PeerCertificates shown) {
+            String mismatch = verifier.verifyDialed(shown);
             if (mismatch != null) {
                 refuseUnauthenticated(Refusal.Kind.TLS, mismatch);
             } else if (awaitsTls) {
                 sendHandshake();
             }
-        } else if (event instanceof Door.Failure failure && stage != Stage.CLOSED) {
+        } else if (event instanceof TlsDetector.Failure failure && stage != Stage.CLOSED) {
             failed(failure);
         } else {
             super.userEventTriggered(context, event);
         }
     }
 
-    private void failed(Door.Failure failure) {
-        boolean expected = !isAccepted() && failure.isPlain() && mesh.security().plainAllowed();
-        if (stage == Stage.OPEN || failure.sentence() == null || expected) {
+    private void failed(TlsDetector.Failure failure) {
+        boolean expected = !isInbound() && failure.isPlain() && mesh.security().plainAllowed();
+        if (stage == Stage.OPEN || failure.reason() == null || expected) {
             authenticationFailed(false);
-            close("TLS failed: " + failure.sentence());
-        } else if (isAccepted() && failure.isPlain()) {
-            refuseUnauthenticated(Refusal.Kind.MAGIC, failure.sentence()); // the only kind that every version knows
+            close("TLS failed: " + failure.reason());
+        } else if (isInbound() && failure.isPlain()) {
+            refuseUnauthenticated(Refusal.Kind.MAGIC, failure.reason()); // the only kind that every version knows
         } else {
             authenticationFailed(true);
-            reportRefusal(failure.sentence());
-            close(failure.sentence());
+            reportRefusal(failure.reason());
+            close(failure.reason());
         }
     }
 
@@ -227,12 +227,12 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     private void authenticationFailed(boolean isRefused) {
-        verifier.failed(isAccepted() ? remoteAddress() : null, isRefused);
+        verifier.failed(isInbound() ? remoteAddress() : null, isRefused);
     }
 
     /** The peer's certificate chain, or null without TLS. */
-    Door.@Nullable Proof proof() {
-        return verifier.proof();
+    TlsDetector.@Nullable PeerCertificates peerCertificates() {
+        return verifier.peerCertificates();
     }
 
     @Override
@@ -247,12 +247,12 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         if (stage == Stage.OPEN && frame instanceof Frame.Payload payload && isAllowed(payload.message())) {
             mesh.received(this, payload.message());
         } else if (stage == Stage.OPEN && !isBulk() && frame instanceof PeerUpdate update) {
-            mesh.updated(update);
+            mesh.onPeerUpdate(update);
         } else if (stage == Stage.GREETING && frame instanceof Handshake handshake) {
             onHandshake(handshake);
         } else if (stage == Stage.AGREED && frame instanceof Ready ready) {
             mesh.ready(this, ready.decision());
-        } else if (stage != Stage.OPEN && frame instanceof Refused && bulkTo != null) {
+        } else if (stage != Stage.OPEN && frame instanceof Refused && snapshotPeer != null) {
             close("refused by the other end");
         } else if (stage != Stage.OPEN && frame instanceof Refused refused) {
             mesh.refused(
@@ -263,7 +263,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
                             refused.node().equals(ANONYMOUS) ? null : refused.node(),
                             refused.cluster(),
                             refused.voters(),
-                            refused.sentence()));
+                            refused.reason()));
             close("refused by the other end");
         } else {
             throw new FrameException(
@@ -273,42 +273,42 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
 
     /** Whether this is a snapshot connection. Available only after the handshake. */
     private boolean isBulk() {
-        return theirs().bulk();
+        return remoteHandshake().bulk();
     }
 
     private boolean isAllowed(Message message) {
-        return !isBulk() || isOfSnapshots(message);
+        return !isBulk() || isSnapshotMessage(message);
     }
 
-    static boolean isOfSnapshots(Message message) {
+    static boolean isSnapshotMessage(Message message) {
         return message instanceof SnapshotChunk || message instanceof SnapshotAck;
     }
 
     private void onHandshake(Handshake handshake) {
         Handshake ours = mesh.handshake();
         boolean self = handshake.instance().equals(ours.instance());
-        HandshakeCheck.Verdict verdict = self
+        HandshakeCheck.Rejection verdict = self
                 ? HandshakeCheck.checkSelf(ours, dialer == null ? null : dialer.expected())
                 : HandshakeCheck.check(
                         ours,
                         handshake,
                         dialer == null ? null : dialer.expected(),
-                        mesh.connectedAs(handshake.node().id()),
-                        mesh.hears(handshake.node().id()));
-        theirs = handshake;
-        String mismatch = verifier.told(Mesh.reachable(this));
+                        mesh.handshakeOf(handshake.node().id()),
+                        mesh.isAlive(handshake.node().id()));
+        remoteHandshake = handshake;
+        String mismatch = verifier.verifyClaimed(Mesh.reachable(this));
         if (mismatch != null) {
             refuseUnauthenticated(Refusal.Kind.TLS, mismatch);
             return;
         }
-        if (isAccepted()) {
+        if (isInbound()) {
             verifier.succeeded(remoteAddress());
         }
-        if (bulkTo != null) {
+        if (snapshotPeer != null) {
             if (verdict == null && handshake.bulk()) {
                 mesh.agreedOnBulk(this);
             } else {
-                mesh.hasNoBulk(bulkTo);
+                mesh.bulkUnsupported(snapshotPeer);
                 close("the peer does not accept snapshot connections");
             }
             return;
@@ -317,33 +317,33 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             refuse(ours, verdict);
             return;
         }
-        if (isAccepted() && handshake.bulk()) {
+        if (isInbound() && handshake.bulk()) {
             mesh.agreedOnBulk(this);
             return;
         }
-        if (!self && !mesh.hasPlaceFor(node())) {
+        if (!self && !mesh.makeRoomFor(node())) {
             refuse(ours, HandshakeCheck.tooMany(ours, handshake));
             return;
         }
-        if (isAccepted()) {
+        if (isInbound()) {
             write(ours);
         }
         stage = Stage.AGREED;
         if (!self) {
             mesh.agreed(this);
         } else if (dialer != null) {
-            mesh.metSelf(dialer, handshake.member());
+            mesh.connectedToSelf(dialer, handshake.member());
             close("connected to self");
         }
     }
 
-    private void refuse(Handshake ours, HandshakeCheck.Verdict verdict) {
-        Handshake other = theirs;
+    private void refuse(Handshake ours, HandshakeCheck.Rejection verdict) {
+        Handshake other = remoteHandshake;
         write(new Refused(
-                verdict.kind(), ours.node().id(), ours.identity().cluster(), ours.voterIds(), verdict.sentence()));
+                verdict.kind(), ours.node().id(), ours.identity().cluster(), ours.voterIds(), verdict.reason()));
         stage = Stage.CLOSED; // the peer closes on REFUSED; the deadline covers a peer that never reads it
         if (verdict.kind() == Refusal.Kind.REMOVED) {
-            LOG.info("refused: {}", verdict.sentence());
+            LOG.info("refused: {}", verdict.reason());
             return; // only the removed node needs to report this
         }
         mesh.refused(
@@ -354,7 +354,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
                         other == null ? null : other.node().id(),
                         other == null ? null : other.identity().cluster(),
                         other == null ? List.of() : other.voterIds(),
-                        verdict.sentence()));
+                        verdict.reason()));
     }
 
     /**
@@ -363,7 +363,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
      * @param number the decision number
      * @param confirm whether this end made the decision and must notify the peer
      */
-    void open(Neighbour neighbour, long number, boolean confirm) {
+    void open(PeerState neighbour, long number, boolean confirm) {
         if (stage != Stage.AGREED) {
             throw new IllegalStateException("a connection at stage " + stage + " cannot become OPEN");
         }
@@ -374,41 +374,41 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         decision = number;
         traffic = neighbour.traffic();
         traffic.connections.increment();
-        outbound = new Outbound(channel, traffic, mesh.options().maxOutboundBytes());
+        outbound = new OutboundQueue(channel, traffic, mesh.options().maxOutboundBytes());
         decoder.allowMessages(mesh.options().maxFrameBytes());
         cancelDeadline();
     }
 
-    void openBulk(Neighbour neighbour) {
+    void openBulk(PeerState neighbour) {
         if (stage != Stage.GREETING) {
             throw new IllegalStateException("a connection at stage " + stage + " cannot become a snapshot connection");
         }
-        if (bulkTo == null) {
+        if (snapshotPeer == null) {
             write(mesh.handshake().forBulk());
         }
         stage = Stage.OPEN;
         traffic = neighbour.traffic();
-        outbound = new Outbound(channel, traffic, mesh.options().maxOutboundBytes());
+        outbound = new OutboundQueue(channel, traffic, mesh.options().maxOutboundBytes());
         decoder.allowMessages(mesh.options().maxFrameBytes());
         cancelDeadline();
     }
 
     /** Asks the node with the higher ID to select this connection. */
-    void ask(long decisionSeen) {
+    void requestSelection(long decisionSeen) {
         write(new Ready(decisionSeen));
     }
 
     /** Sends a message. Thread-safe. */
     boolean send(Message message) {
-        Outbound out = outbound;
-        if (out == null || out.full()) {
+        OutboundQueue out = outbound;
+        if (out == null || out.isFull()) {
             return false;
         }
         return out.offer(Frames.encode(channel.alloc(), message, mesh.options().maxFrameBytes()));
     }
 
     void update(PeerUpdate update) {
-        Outbound out = outbound;
+        OutboundQueue out = outbound;
         if (out != null) {
             // if the buffer is full, the next update replaces this one
             out.offer(Frames.encode(channel.alloc(), update));
@@ -416,7 +416,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     void close(String reason) {
-        LOG.debug("closing connection to {}: {}", theirs == null ? channel.remoteAddress() : theirs.node(), reason);
+        LOG.debug("closing connection to {}: {}", remoteHandshake == null ? channel.remoteAddress() : remoteHandshake.node(), reason);
         stage = Stage.CLOSED;
         channel.close();
     }
@@ -437,13 +437,13 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             Handshake ours = mesh.handshake();
             refuse(
                     ours,
-                    new HandshakeCheck.Verdict(
+                    new HandshakeCheck.Rejection(
                             Refusal.Kind.MAGIC,
                             "%s received an invalid handshake: %s".formatted(ours.node(), cause.getMessage())));
         } else if (cause instanceof java.io.IOException || cause.getCause() instanceof RejectedExecutionException) {
             close(String.valueOf(cause.getMessage()));
         } else {
-            Object other = theirs == null ? channel.remoteAddress() : theirs.node();
+            Object other = remoteHandshake == null ? channel.remoteAddress() : remoteHandshake.node();
             if (cause instanceof FrameException) {
                 LOG.error("closing connection to {}, which sent a malformed frame: {}", other, cause.getMessage());
             } else {
@@ -479,15 +479,15 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         if (dialer != null) {
             return "to " + dialer.address();
         }
-        return "from " + (theirs == null ? remoteHost() : theirs.node().id().value());
+        return "from " + (remoteHandshake == null ? remoteHost() : remoteHandshake.node().id().value());
     }
 
     private String address() {
         if (dialer != null) {
             return dialer.address();
         }
-        if (theirs != null) {
-            return Dialer.address(theirs.node().host(), theirs.node().port());
+        if (remoteHandshake != null) {
+            return Dialer.address(remoteHandshake.node().host(), remoteHandshake.node().port());
         }
         return channel.remoteAddress() instanceof InetSocketAddress remote
                 ? Dialer.address(remoteHost(), remote.getPort())

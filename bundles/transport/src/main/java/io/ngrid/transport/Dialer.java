@@ -105,7 +105,7 @@ final class Dialer {
 
     /** The node ID required at this address, or null if any is acceptable. */
     @Nullable
-    NodeId wanted() {
+    NodeId requiredNode() {
         return configured == null ? node : configured.id();
     }
 
@@ -115,7 +115,7 @@ final class Dialer {
     }
 
     /** Whether this attempt should use TLS, if there is a choice. Resets the plaintext fallback. */
-    boolean takesTls() {
+    boolean nextAttemptUsesTls() {
         boolean withTls = !plaintextNext;
         plaintextNext = false;
         return withTls;
@@ -131,7 +131,7 @@ final class Dialer {
      *
      * @return whether the member at this address is new to the listener
      */
-    boolean met(Member member, boolean isSelf) {
+    boolean onHandshake(Member member, boolean isSelf) {
         if (configured == null) {
             abandoned = !member.node().equals(node);
             return false;
@@ -145,11 +145,11 @@ final class Dialer {
     }
 
     /** Marks the address as unverified after the connection to its node has closed. */
-    void doubt() {
+    void invalidate() {
         verified = false;
     }
 
-    void heard() {
+    void resetBackoff() {
         backoff.reset();
     }
 
@@ -164,19 +164,19 @@ final class Dialer {
             cancel();
             state = State.IDLE;
         }
-        poke(0);
+        schedule(0);
     }
 
     /** Schedules the next attempt, if one is needed. */
-    void poke() {
-        if (state == State.IDLE && dialers.wants(this)) {
-            long bound = Math.min(dialers.capNanos(this), backoff.nextNanos());
-            poke(1 + dialers.random().nextLong(bound)); // full jitter
+    void schedule() {
+        if (state == State.IDLE && dialers.shouldDial(this)) {
+            long bound = Math.min(dialers.maxBackoffNanos(this), backoff.nextNanos());
+            schedule(1 + dialers.random().nextLong(bound)); // full jitter
         }
     }
 
-    void poke(long delayNanos) {
-        if (state == State.IDLE && dialers.wants(this)) {
+    void schedule(long delayNanos) {
+        if (state == State.IDLE && dialers.shouldDial(this)) {
             state = State.WAITING;
             timer = dialers.loop().schedule(this::onTimer, delayNanos, TimeUnit.NANOSECONDS);
         }
@@ -188,7 +188,7 @@ final class Dialer {
             throw new IllegalStateException("an attempt to " + address() + " ended in state " + state);
         }
         state = State.IDLE;
-        poke();
+        schedule();
     }
 
     void cancel() {
@@ -200,7 +200,7 @@ final class Dialer {
 
     private void onTimer() {
         state = State.IDLE;
-        if (dialers.wants(this)) {
+        if (dialers.shouldDial(this)) {
             state = State.DIALING;
             dialers.dial(this);
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The dialers of all configured addresses, which are permanent, and one for each discovered node. I/O thread only. */
 final class Dialers {
-    private final Local local;
+    private final LocalEndpoint local;
     private final RandomGenerator random;
     private final Predicate<NodeId> connected;
     private final Consumer<Dialer> attempt;
@@ -28,7 +28,7 @@ final class Dialers {
      * @param connected tests whether a node is connected
      * @param attempt starts one attempt, which must end with {@link Dialer#ended}
      */
-    Dialers(Local local, RandomGenerator random, Predicate<NodeId> connected, Consumer<Dialer> attempt) {
+    Dialers(LocalEndpoint local, RandomGenerator random, Predicate<NodeId> connected, Consumer<Dialer> attempt) {
         this.local = local;
         this.random = random;
         this.connected = connected;
@@ -47,7 +47,7 @@ final class Dialers {
     }
 
     void start() {
-        configured.forEach(dialer -> dialer.poke(0));
+        configured.forEach(dialer -> dialer.schedule(0));
     }
 
     /** Records a node's address, as reported by that node or one of its peers. The latest report wins [M6]. */
@@ -61,11 +61,11 @@ final class Dialers {
         }
         Dialer dialer = Dialer.learned(this, info.id(), info.host(), info.port());
         learned.put(info.id(), dialer);
-        dialer.poke(); // with a delay, because its inbound handshake may be about to complete
+        dialer.schedule(); // with a delay, because its inbound handshake may be about to complete
     }
 
     /** Whether a node is a voter or a configured peer, which is never forgotten. */
-    boolean keeps(NodeId node) {
+    boolean isPermanent(NodeId node) {
         return isVoter(local.identity(), node) || configured.stream().anyMatch(dialer -> node.equals(dialer.node()));
     }
 
@@ -80,23 +80,23 @@ final class Dialers {
     void opened(NodeId node) {
         forEach(dialer -> {
             if (node.equals(dialer.node())) {
-                dialer.heard();
+                dialer.resetBackoff();
             }
         });
-        pokeAll();
+        scheduleAll();
     }
 
     void lost(NodeId node) {
         forEach(dialer -> {
             if (node.equals(dialer.node())) {
-                dialer.doubt();
+                dialer.invalidate();
             }
         });
-        pokeAll();
+        scheduleAll();
     }
 
-    void pokeAll() {
-        forEach(Dialer::poke);
+    void scheduleAll() {
+        forEach(Dialer::schedule);
     }
 
     void restart() {
@@ -109,11 +109,11 @@ final class Dialers {
     }
 
     /** Whether every configured address has responded. */
-    boolean allMet() {
+    boolean allVerified() {
         return configured.stream().allMatch(Dialer::isVerified);
     }
 
-    boolean wants(Dialer dialer) {
+    boolean shouldDial(Dialer dialer) {
         NodeId node = dialer.node();
         boolean reached = node != null && connected.test(node);
         if (closed) {
@@ -130,7 +130,7 @@ final class Dialers {
     }
 
     /** The maximum backoff. It is short for voters, and for addresses that may belong to one. */
-    long capNanos(Dialer dialer) {
+    long maxBackoffNanos(Dialer dialer) {
         LocalIdentity identity = local.identity();
         NodeId node = dialer.node();
         boolean maybeVoter = dialer.configured() != null && (identity.cluster() == null || node == null);

@@ -21,11 +21,11 @@ final class HandshakeCheck {
      * Why a handshake is rejected.
      *
      * @param kind the kind
-     * @param sentence one sentence with both sides' values
+     * @param reason one sentence with both sides' values
      */
-    record Verdict(Refusal.Kind kind, String sentence) {
-        Verdict {
-            sentence = Printable.message(sentence); // it contains names chosen by the peer
+    record Rejection(Refusal.Kind kind, String reason) {
+        Rejection {
+            reason = Printable.message(reason); // it contains names chosen by the peer
         }
     }
 
@@ -39,14 +39,14 @@ final class HandshakeCheck {
      * @param isAlive whether that connection has recently received data
      * @return the reason to reject the peer, or null to accept it
      */
-    static @Nullable Verdict check(
+    static @Nullable Rejection check(
             Handshake ours,
             Handshake theirs,
             @Nullable NodeId expected,
             @Nullable Handshake connected,
             boolean isAlive) {
         if (theirs.maxVersion() < ours.minVersion() || theirs.minVersion() > ours.maxVersion()) {
-            return new Verdict(
+            return new Rejection(
                     Refusal.Kind.VERSION,
                     "no common protocol version: %s speaks %s to %s, %s speaks %s to %s; upgrade %s"
                             .formatted(
@@ -61,12 +61,12 @@ final class HandshakeCheck {
                                             .id()));
         }
         if (!theirs.cluster().equals(ours.cluster())) {
-            return new Verdict(
+            return new Rejection(
                     Refusal.Kind.CLUSTER_NAME,
                     "cluster name mismatch: %s belongs to '%s', %s to '%s'"
                             .formatted(name(ours), ours.cluster(), name(theirs), theirs.cluster()));
         }
-        Verdict identity = checkNode(ours, theirs, expected, connected, isAlive);
+        Rejection identity = checkNode(ours, theirs, expected, connected, isAlive);
         if (identity == null) {
             identity = checkStorage(ours.identity(), theirs);
         }
@@ -77,12 +77,12 @@ final class HandshakeCheck {
     }
 
     /** Each node must support the feature level of the other's log [U1]. */
-    private static @Nullable Verdict checkLevel(Handshake newer, Handshake older) {
+    private static @Nullable Rejection checkLevel(Handshake newer, Handshake older) {
         int level = newer.identity().level();
         int known = older.identity().knownLevel();
         return level <= known
                 ? null
-                : new Verdict(
+                : new Rejection(
                         Refusal.Kind.VERSION,
                         "the cluster of %s is at feature level %s, but %s supports at most %s: upgrade %s"
                                 .formatted(
@@ -94,19 +94,19 @@ final class HandshakeCheck {
     }
 
     /** An address may lead back to this node, unless it is configured for another node ID. */
-    static @Nullable Verdict checkSelf(Handshake ours, @Nullable NodeId expected) {
+    static @Nullable Rejection checkSelf(Handshake ours, @Nullable NodeId expected) {
         return expected == null || expected.equals(ours.node().id()) ? null : unexpected(ours, ours, expected);
     }
 
     /** The verdict when the peer limit is reached. */
-    static Verdict tooMany(Handshake ours, Handshake theirs) {
-        return new Verdict(
+    static Rejection tooMany(Handshake ours, Handshake theirs) {
+        return new Rejection(
                 Refusal.Kind.TOO_MANY_NODES,
                 "%s knows %s other nodes, all connected, voters or configured, and has no room for %s; stop the nodes that are not needed"
                         .formatted(name(ours), PeerUpdate.MAX_PEERS, name(theirs)));
     }
 
-    private static @Nullable Verdict checkNode(
+    private static @Nullable Rejection checkNode(
             Handshake ours,
             Handshake theirs,
             @Nullable NodeId expected,
@@ -115,7 +115,7 @@ final class HandshakeCheck {
         LocalIdentity local = ours.identity();
         LocalIdentity remote = theirs.identity();
         if (local.cluster() != null && remote.cluster() != null && !local.cluster().equals(remote.cluster())) {
-            return new Verdict(
+            return new Rejection(
                     Refusal.Kind.CLUSTER_ID,
                     "cluster ID mismatch: %s belongs to %s%s, %s to %s%s. If one of the two clusters is obsolete, stop its node, set its data directory aside, and start it: it joins the other cluster as a learner"
                             .formatted(
@@ -128,7 +128,7 @@ final class HandshakeCheck {
         }
         NodeId node = theirs.node().id();
         if (node.equals(ours.node().id())) {
-            return new Verdict(
+            return new Rejection(
                     Refusal.Kind.DUPLICATE_NODE_ID,
                     "two nodes are called %s: one at %s, the other at %s; give one of them another node.id"
                             .formatted(node, address(ours), address(theirs)));
@@ -140,7 +140,7 @@ final class HandshakeCheck {
                 && !connected.instance().equals(theirs.instance())
                 // otherwise the peer has restarted
                 && (isAlive || !connected.identity().storage().equals(remote.storage()))) {
-            return new Verdict(
+            return new Rejection(
                     Refusal.Kind.DUPLICATE_NODE_ID,
                     "two nodes are called %s: one at %s is connected to %s, the other is at %s"
                             .formatted(node, address(connected), name(ours), address(theirs)));
@@ -148,8 +148,8 @@ final class HandshakeCheck {
         return null;
     }
 
-    private static Verdict unexpected(Handshake ours, Handshake theirs, NodeId expected) {
-        return new Verdict(
+    private static Rejection unexpected(Handshake ours, Handshake theirs, NodeId expected) {
+        return new Rejection(
                 Refusal.Kind.UNEXPECTED_NODE_ID,
                 "%s expects %s at the address of %s; correct its peers setting"
                         .formatted(name(ours), expected, name(theirs)));
@@ -159,10 +159,10 @@ final class HandshakeCheck {
      * A known node ID with a different storage ID has lost its data [M4]. A cluster that supports membership changes
      * admits it as a learner [M2].
      */
-    private static @Nullable Verdict checkStorage(LocalIdentity local, Handshake theirs) {
+    private static @Nullable Rejection checkStorage(LocalIdentity local, Handshake theirs) {
         LocalIdentity remote = theirs.identity();
         if (local.removed().contains(theirs.member()) && remote.knownLevel() >= FeatureLevel.MEMBERS) {
-            return new Verdict(Refusal.Kind.REMOVED, Refusal.removed(name(theirs)));
+            return new Rejection(Refusal.Kind.REMOVED, Refusal.removed(name(theirs)));
         }
         if (Math.max(local.level(), remote.level()) >= FeatureLevel.MEMBERS) {
             return null;
@@ -170,7 +170,7 @@ final class HandshakeCheck {
         for (Member voter : local.voters()) {
             if (voter.node().equals(theirs.node().id())
                     && !voter.storage().equals(theirs.identity().storage())) {
-                return new Verdict(
+                return new Rejection(
                         Refusal.Kind.UNKNOWN_STORAGE,
                         "%s has storage ID %s, but the cluster knows it as a voter with %s: its data directory was lost or replaced; start it on the original one"
                                 .formatted(name(theirs), theirs.identity().storage(), voter.storage()));

@@ -32,14 +32,14 @@ import org.slf4j.LoggerFactory;
 final class Mesh {
     private static final Logger LOG = LoggerFactory.getLogger(Mesh.class);
     private static final int MAX_PENDING = 256;
-    static final int MOST_PENDING_EACH = 32; // per address, with TLS, whose handshakes are expensive
+    static final int MAX_PENDING_PER_ADDRESS = 32; // per address, with TLS, whose handshakes are expensive
 
-    private final Local local;
+    private final LocalEndpoint local;
     private final TransportListener listener;
     private final Dialers dialers;
-    private final Refusals refusals;
-    private final Consumer<Neighbour> bulkAttempt;
-    private final ConcurrentNavigableMap<NodeId, Neighbour> neighbours = new ConcurrentSkipListMap<>();
+    private final RefusalReporter refusals;
+    private final Consumer<PeerState> bulkAttempt;
+    private final ConcurrentNavigableMap<NodeId, PeerState> peers = new ConcurrentSkipListMap<>();
     private final Set<Connection> pending = new HashSet<>();
     private long decisions;
     private long lastTickNanos = System.nanoTime();
@@ -51,15 +51,15 @@ final class Mesh {
      * @param bulkAttempt starts one attempt to open a snapshot connection; calls {@link #bulkFailed} if it fails early
      */
     Mesh(
-            Local local,
+            LocalEndpoint local,
             RandomGenerator random,
             TransportListener listener,
             Consumer<Dialer> attempt,
-            Consumer<Neighbour> bulkAttempt) {
+            Consumer<PeerState> bulkAttempt) {
         this.local = local;
         this.listener = listener;
         this.bulkAttempt = bulkAttempt;
-        this.refusals = new Refusals(listener::refused, System::nanoTime);
+        this.refusals = new RefusalReporter(listener::refused, System::nanoTime);
         this.dialers = new Dialers(local, random, node -> connection(node) != null, attempt);
     }
 
@@ -71,7 +71,7 @@ final class Mesh {
         return local.timing();
     }
 
-    Security security() {
+    SecurityPolicy security() {
         return local.security();
     }
 
@@ -86,25 +86,25 @@ final class Mesh {
     /** The open connection to a node, or null. Thread-safe. */
     @Nullable
     Connection connection(NodeId node) {
-        Neighbour neighbour = neighbours.get(node);
+        PeerState neighbour = peers.get(node);
         return neighbour == null ? null : neighbour.open();
     }
 
     @Nullable
-    Neighbour neighbour(NodeId node) {
-        return neighbours.get(node);
+    PeerState peer(NodeId node) {
+        return peers.get(node);
     }
 
     /** All peers, sorted by node ID. Thread-safe. */
-    Iterable<Neighbour> neighbours() {
-        return neighbours.values();
+    Iterable<PeerState> peers() {
+        return peers.values();
     }
 
     /** The number of connections in any stage. */
     int connections() {
         int open =
-                (int) neighbours.values().stream().filter(n -> n.open() != null).count();
-        int bulk = neighbours.values().stream()
+                (int) peers.values().stream().filter(n -> n.open() != null).count();
+        int bulk = peers.values().stream()
                 .mapToInt(neighbour -> neighbour.bulk().count())
                 .sum();
         return open + bulk + pending.size();
@@ -112,62 +112,62 @@ final class Mesh {
 
     /** Sends a message. Thread-safe. */
     boolean send(NodeId to, Message message) {
-        Neighbour neighbour = neighbours.get(to);
+        PeerState neighbour = peers.get(to);
         Connection open = neighbour == null ? null : neighbour.open();
         if (neighbour == null || open == null) {
             return false;
         }
-        Bulk bulk = neighbour.bulk();
+        SnapshotConnections bulk = neighbour.bulk();
         if (message instanceof SnapshotAck) { // reply on the connection that carries the chunks
-            Connection theirs = bulk.theirs();
+            Connection theirs = bulk.inbound();
             return (theirs == null ? open : theirs).send(message);
         }
         if (message instanceof SnapshotChunk) {
-            Connection ours = bulk.oursAtOnce();
+            Connection ours = bulk.outboundIfNoneQueued();
             if (ours != null) {
                 return ours.send(message);
             }
-            if (bulk.ours() != null || bulk.isWanted()) {
+            if (bulk.outbound() != null || bulk.isWanted()) {
                 return sendWhenOpen(neighbour, message);
             }
         }
         return open.send(message);
     }
 
-    private boolean sendWhenOpen(Neighbour neighbour, Message chunk) {
+    private boolean sendWhenOpen(PeerState neighbour, Message chunk) {
         try {
             neighbour.bulk().queued();
-            local.loop().execute(() -> arrived(neighbour, chunk));
+            local.loop().execute(() -> sendQueuedChunk(neighbour, chunk));
             return true;
         } catch (RejectedExecutionException e) { // the transport is closed
             return false;
         }
     }
 
-    private void arrived(Neighbour neighbour, Message chunk) {
-        Bulk bulk = neighbour.bulk();
+    private void sendQueuedChunk(PeerState neighbour, Message chunk) {
+        SnapshotConnections bulk = neighbour.bulk();
         Connection open = neighbour.open();
-        Connection ours = bulk.ours();
+        Connection ours = bulk.outbound();
         if (ours != null) {
             ours.send(chunk);
         } else if (open != null && !bulk.isWanted()) {
             open.send(chunk);
-        } else if (open != null && bulk.await(chunk)) {
+        } else if (open != null && bulk.buffer(chunk)) {
             bulkAttempt.accept(neighbour);
         }
-        bulk.arrived();
+        bulk.dequeued();
     }
 
     /**
      * Opens a snapshot connection after its handshake. Requires an open primary connection to the same peer instance.
      */
     void agreedOnBulk(Connection connection) {
-        Neighbour neighbour = neighbours.get(connection.node());
+        PeerState neighbour = peers.get(connection.node());
         Connection open = neighbour == null ? null : neighbour.open();
-        Neighbour dialed = connection.bulkTo();
+        PeerState dialed = connection.snapshotPeer();
         if (neighbour == null
                 || open == null
-                || !open.sameStart(connection)
+                || !open.sameInstance(connection)
                 || (dialed != null && dialed != neighbour)) {
             connection.close("snapshot connection without a primary connection");
             return;
@@ -175,20 +175,20 @@ final class Mesh {
         pending.remove(connection);
         connection.openBulk(neighbour);
         if (dialed != null) {
-            neighbour.bulk().openedByUs(connection);
+            neighbour.bulk().outboundOpened(connection);
             LOG.info("peer={} bulk=open", neighbour.id());
         } else {
-            neighbour.bulk().openedByThem(connection);
+            neighbour.bulk().inboundOpened(connection);
         }
     }
 
     /** Records that a peer accepts snapshot chunks only on the primary connection. */
-    void hasNoBulk(Neighbour neighbour) {
-        neighbour.bulk().useless();
+    void bulkUnsupported(PeerState neighbour) {
+        neighbour.bulk().unsupported();
     }
 
     /** Handles a failure to open a snapshot connection: chunks use the primary connection until the next attempt. */
-    void bulkFailed(Neighbour neighbour) {
+    void bulkFailed(PeerState neighbour) {
         Connection open = neighbour.open();
         for (Message chunk : neighbour.bulk().failed(System.nanoTime() + timing().handshakeNanos())) {
             if (open != null) {
@@ -199,22 +199,22 @@ final class Mesh {
 
     /** The handshake of the open connection to a node, or null. */
     @Nullable
-    Handshake connectedAs(NodeId node) {
+    Handshake handshakeOf(NodeId node) {
         Connection open = connection(node);
-        return open == null ? null : open.theirs();
+        return open == null ? null : open.remoteHandshake();
     }
 
     /** Whether data was received from a node recently. A live node sends heartbeats. */
-    boolean hears(NodeId node) {
-        Neighbour neighbour = neighbours.get(node);
+    boolean isAlive(NodeId node) {
+        PeerState neighbour = peers.get(node);
         return neighbour != null && neighbour.traffic().silentNanos(System.nanoTime()) < timing().updateNanos();
     }
 
     /**
      * Registers a connection that is starting its handshake. Returns false if too many inbound handshakes are pending.
      */
-    boolean began(Connection connection) {
-        if (closed || (connection.isAccepted() && (pending.size() >= MAX_PENDING || isThrottled(connection)))) {
+    boolean admit(Connection connection) {
+        if (closed || (connection.isInbound() && (pending.size() >= MAX_PENDING || isThrottled(connection)))) {
             return false;
         }
         pending.add(connection);
@@ -231,17 +231,17 @@ final class Mesh {
             return false;
         }
         boolean tooManyPending = pending.stream()
-                        .filter(other -> other.isAccepted() && address.equals(other.remoteAddress()))
+                        .filter(other -> other.isInbound() && address.equals(other.remoteAddress()))
                         .count()
-                >= MOST_PENDING_EACH;
+                >= MAX_PENDING_PER_ADDRESS;
         return tooManyPending
-                || (!security().callers().admits(address, System.nanoTime())
-                        && neighbours.values().stream()
-                                .map(Neighbour::open)
+                || (!security().throttle().admits(address, System.nanoTime())
+                        && peers.values().stream()
+                                .map(PeerState::open)
                                 .noneMatch(open -> open != null && address.equals(open.remoteAddress())));
     }
 
-    void metSelf(Dialer dialer, Member self) {
+    void connectedToSelf(Dialer dialer, Member self) {
         met(dialer, self, true);
     }
 
@@ -253,11 +253,11 @@ final class Mesh {
         Dialer dialer = connection.dialer();
         if (dialer != null) {
             met(dialer, connection.member(), false);
-            Neighbour neighbour = neighbour(connection);
+            PeerState neighbour = peer(connection);
             if (local.decidesFor(neighbour.id())) {
                 decide(neighbour, connection, 0);
-            } else if (Pairing.asks(connection, neighbour.open())) {
-                connection.ask(neighbour.decisionSeen(connection.theirs().instance()));
+            } else if (ConnectionArbiter.shouldRequest(connection, neighbour.open())) {
+                connection.requestSelection(neighbour.decisionSeen(connection.remoteHandshake().instance()));
             } else {
                 connection.close("connected already");
             }
@@ -267,16 +267,16 @@ final class Mesh {
 
     /** Handles READY: a request from the lower ID, or the decision of the higher one. */
     void ready(Connection connection, long decision) {
-        Neighbour neighbour = neighbour(connection);
+        PeerState neighbour = peer(connection);
         if (local.decidesFor(neighbour.id())) {
             decide(neighbour, connection, decision);
             return;
         }
-        if (Pairing.obey(connection, neighbour.open(), decision) == Pairing.Fate.CLOSE) {
+        if (ConnectionArbiter.accept(connection, neighbour.open(), decision) == ConnectionArbiter.Action.CLOSE) {
             connection.close("superseded by a later decision");
             return;
         }
-        neighbour.sawDecision(connection.theirs().instance(), decision);
+        neighbour.sawDecision(connection.remoteHandshake().instance(), decision);
         open(neighbour, connection, decision);
     }
 
@@ -284,27 +284,27 @@ final class Mesh {
      * Whether there is room for a peer. Known nodes, voters and configured peers always fit. For any other, evicts the
      * disconnected peer that has been silent longest, if necessary.
      */
-    boolean hasPlaceFor(NodeId node) {
-        if (neighbours.containsKey(node) || neighbours.size() < PeerUpdate.MAX_PEERS || dialers.keeps(node)) {
+    boolean makeRoomFor(NodeId node) {
+        if (peers.containsKey(node) || peers.size() < PeerUpdate.MAX_PEERS || dialers.isPermanent(node)) {
             return true;
         }
         long now = System.nanoTime();
-        Neighbour oldest = neighbours.values().stream()
-                .filter(known -> known.open() == null && known.held() == null && !dialers.keeps(known.id()))
+        PeerState oldest = peers.values().stream()
+                .filter(known -> known.open() == null && known.held() == null && !dialers.isPermanent(known.id()))
                 .max(Comparator.comparingLong(known -> known.traffic().silentNanos(now)))
                 .orElse(null);
         if (oldest == null) {
             return false;
         }
         LOG.debug("peer={} state=forgotten", oldest.id());
-        neighbours.remove(oldest.id());
+        peers.remove(oldest.id());
         dialers.forget(oldest.id());
         return true;
     }
 
-    private Neighbour neighbour(Connection connection) {
+    private PeerState peer(Connection connection) {
         NodeInfo info = reachable(connection);
-        Neighbour neighbour = neighbours.computeIfAbsent(info.id(), id -> new Neighbour(info));
+        PeerState neighbour = peers.computeIfAbsent(info.id(), id -> new PeerState(info));
         if (!neighbour.info().equals(info)) {
             LOG.info("peer={} state=moved from={} to={}", info.id(), neighbour.info(), info);
             neighbour.moved(info); // [M6]
@@ -312,16 +312,16 @@ final class Mesh {
         return neighbour;
     }
 
-    private void decide(Neighbour neighbour, Connection connection, long seen) {
-        boolean underWay = Pairing.underWay(pending, neighbour);
-        switch (Pairing.decide(connection, neighbour.open(), seen, underWay)) {
+    private void decide(PeerState neighbour, Connection connection, long seen) {
+        boolean underWay = ConnectionArbiter.isDialing(pending, neighbour);
+        switch (ConnectionArbiter.decide(connection, neighbour.open(), seen, underWay)) {
             case OPEN -> open(neighbour, connection, ++decisions);
             case HOLD -> hold(neighbour, connection);
             case CLOSE -> connection.close("connected already");
         }
     }
 
-    private static void hold(Neighbour neighbour, Connection connection) {
+    private static void hold(PeerState neighbour, Connection connection) {
         Connection previous = neighbour.held();
         if (previous != null && previous != connection) {
             previous.close("replaced by a newer connection from the peer");
@@ -331,7 +331,7 @@ final class Mesh {
 
     /** Decides again on the connections that were held for an outbound attempt. */
     private void reconsider() {
-        for (Neighbour neighbour : neighbours.values()) {
+        for (PeerState neighbour : peers.values()) {
             Connection held = neighbour.held();
             if (held != null) {
                 neighbour.setHeld(null);
@@ -342,11 +342,11 @@ final class Mesh {
         }
     }
 
-    private void open(Neighbour neighbour, Connection connection, long decision) {
+    private void open(PeerState neighbour, Connection connection, long decision) {
         Connection previous = neighbour.open();
         if (previous != null) {
             neighbour.setOpen(null);
-            neighbour.bulk().end();
+            neighbour.bulk().closeAll();
             previous.close("replaced by a newer connection");
             notifyListener(previous, false);
         }
@@ -356,7 +356,7 @@ final class Mesh {
         notifyListener(connection, true);
         dialers.learn(neighbour.info());
         dialers.opened(neighbour.id());
-        updated(new PeerUpdate(connection.theirs().peers()));
+        onPeerUpdate(new PeerUpdate(connection.remoteHandshake().peers()));
         gossip();
     }
 
@@ -365,17 +365,17 @@ final class Mesh {
     }
 
     /** Learns the addresses of a peer's peers. The address of a directly connected node takes precedence. */
-    void updated(PeerUpdate update) {
+    void onPeerUpdate(PeerUpdate update) {
         for (NodeInfo info : update.peers()) {
-            Neighbour known = neighbours.get(info.id());
+            PeerState known = peers.get(info.id());
             if (info.id().equals(local.node()) || (known != null && known.open() != null)) {
                 continue;
             }
             if (known == null) {
-                if (!hasPlaceFor(info.id())) {
+                if (!makeRoomFor(info.id())) {
                     continue;
                 }
-                neighbours.put(info.id(), new Neighbour(info));
+                peers.put(info.id(), new PeerState(info));
             } else {
                 known.moved(info); // [M6]
             }
@@ -390,16 +390,16 @@ final class Mesh {
     /** Called when a connection has closed or could not be established. */
     void closed(Connection connection) {
         pending.remove(connection);
-        Neighbour dialed = connection.bulkTo();
+        PeerState dialed = connection.snapshotPeer();
         if (dialed != null && !connection.wasOpened()) {
             bulkFailed(dialed);
         }
-        Neighbour lost = null;
-        for (Neighbour neighbour : neighbours.values()) {
+        PeerState lost = null;
+        for (PeerState neighbour : peers.values()) {
             neighbour.bulk().closed(connection);
             if (neighbour.open() == connection) {
                 neighbour.setOpen(null);
-                neighbour.bulk().end();
+                neighbour.bulk().closeAll();
                 lost = neighbour;
             }
             if (neighbour.held() == connection) {
@@ -418,9 +418,9 @@ final class Mesh {
 
     /** Disconnects peers whose certificates no longer chain to a trusted authority. Must not run on the I/O thread. */
     void checkCertificates(NodeTls tls) {
-        for (Neighbour neighbour : neighbours.values()) {
+        for (PeerState neighbour : peers.values()) {
             for (Connection connection : neighbour.connections()) {
-                Door.Proof proof = connection.proof();
+                TlsDetector.PeerCertificates proof = connection.peerCertificates();
                 if (proof != null && !tls.stillAccepts(proof.chain())) {
                     LOG.info(
                             "peer={} state=asked_again: its certificate authority is no longer trusted",
@@ -437,7 +437,7 @@ final class Mesh {
         // After a pause of this process, read the pending data before declaring peers silent.
         boolean stalled = now - lastTickNanos > timing().silenceNanos() / 2;
         lastTickNanos = now;
-        for (Neighbour neighbour : neighbours.values()) {
+        for (PeerState neighbour : peers.values()) {
             Connection open = neighbour.open();
             if (open != null && !stalled && now - open.lastReadNanos() > timing().silenceNanos()) {
                 LOG.info("peer={} state=silent", neighbour.id());
@@ -447,7 +447,7 @@ final class Mesh {
                 neighbour.bulk().tick(now, timing().bulkIdleNanos());
             }
         }
-        boolean full = dialers.allMet() && neighbours.values().stream().allMatch(n -> n.open() != null);
+        boolean full = dialers.allVerified() && peers.values().stream().allMatch(n -> n.open() != null);
         if (!full && now - lastUpdateNanos >= timing().updateNanos()) {
             gossip();
         } else {
@@ -473,7 +473,7 @@ final class Mesh {
     }
 
     void reconnect() {
-        refusals.forget();
+        refusals.clear();
         List.copyOf(pending).forEach(connection -> connection.close("reconnect"));
         forEachOpen(open -> open.close("reconnect"));
         dialers.restart();
@@ -488,19 +488,19 @@ final class Mesh {
 
     private void met(Dialer dialer, Member member, boolean self) {
         PeerAddress address = dialer.configured();
-        if (dialer.met(member, self) && address != null) {
+        if (dialer.onHandshake(member, self) && address != null) {
             listener.resolved(address, member);
         }
     }
 
     private void notifyListener(Connection connection, boolean connected) {
-        Handshake theirs = connection.theirs();
+        Handshake theirs = connection.remoteHandshake();
         LOG.info(
                 "peer={} address={} connected={} tls={}",
                 theirs.member(),
                 theirs.node(),
                 connected,
-                connection.proof() != null);
+                connection.peerCertificates() != null);
         if (connected) {
             NodeInfo info = reachable(connection);
             listener.connected(new Peer(
@@ -515,21 +515,21 @@ final class Mesh {
 
     /** A peer's advertised address, or the connection's remote host if it advertises a wildcard address. */
     static NodeInfo reachable(Connection connection) {
-        NodeInfo info = connection.theirs().node();
+        NodeInfo info = connection.remoteHandshake().node();
         boolean wildcard = info.host().equals("0.0.0.0") || info.host().equals("::");
         return wildcard ? new NodeInfo(info.id(), connection.remoteHost(), info.port()) : info;
     }
 
     private List<NodeInfo> connectedPeers() {
-        return neighbours.values().stream()
+        return peers.values().stream()
                 .filter(neighbour -> neighbour.open() != null)
-                .map(Neighbour::info)
+                .map(PeerState::info)
                 .limit(PeerUpdate.MAX_PEERS)
                 .toList();
     }
 
     private void forEachOpen(Consumer<Connection> action) {
-        for (Neighbour neighbour : neighbours.values()) {
+        for (PeerState neighbour : peers.values()) {
             Connection open = neighbour.open();
             if (open != null) {
                 action.accept(open);

@@ -62,9 +62,9 @@ final class NettyTransport implements Transport {
     private final Timing timing;
     private @Nullable Running running; // guarded by this
     private boolean closed; // guarded by this
-    private @Nullable OwnedLoop manualLoop; // set before anything starts, or never
+    private @Nullable ManualLoop manualLoop; // set before anything starts, or never
     private volatile @Nullable Mesh mesh;
-    private volatile @Nullable Security security;
+    private volatile @Nullable SecurityPolicy security;
 
     NettyTransport(TransportOptions options, TransportListener listener) {
         this(options, listener, NioSocketChannel::new, Thread::new);
@@ -87,7 +87,7 @@ final class NettyTransport implements Transport {
         this.timing = Timing.of(options.electionTimeoutNanos());
     }
 
-    private record Running(EventLoop loop, Thread thread, Lookup lookup, Workers workers, Channel server, int port) {}
+    private record Running(EventLoop loop, Thread thread, HostResolver lookup, WorkerPool workers, Channel server, int port) {}
 
     @Override
     public synchronized void start() throws IOException {
@@ -107,7 +107,7 @@ final class NettyTransport implements Transport {
     @Override
     public synchronized IoLoop startOnCurrentThread() throws IOException {
         Thread caller = Thread.currentThread();
-        OwnedLoop loop = new OwnedLoop(caller);
+        ManualLoop loop = new ManualLoop(caller);
         manualLoop = loop;
         start(loop.netty(), () -> caller);
         return loop;
@@ -118,10 +118,10 @@ final class NettyTransport implements Transport {
             throw new IllegalStateException("the transport of " + options.node() + " has already been started or closed");
         }
         InetSocketAddress address = new InetSocketAddress(listenAddress(), options.port());
-        Workers workers = new Workers(options.node().value(), "tls", TLS_THREADS, threads);
+        WorkerPool workers = new WorkerPool(options.node().value(), "tls", TLS_THREADS, threads);
         NodeTls tls =
                 options.tls().isOn() ? NodeTls.open(options.node(), options.host(), options.tls(), workers) : null;
-        Lookup lookup = new Lookup(options.node().value(), threads);
+        HostResolver lookup = new HostResolver(options.node().value(), threads);
         ChannelFuture bound = await(server(loop).bind(address));
         Running started = new Running(
                 loop,
@@ -141,9 +141,9 @@ final class NettyTransport implements Transport {
                     bound.cause());
         }
         running = started;
-        Security policy = Security.of(options, tls);
+        SecurityPolicy policy = SecurityPolicy.of(options, tls);
         security = policy;
-        Local local = new Local(options, started.port(), UUID.randomUUID(), timing, loop, policy);
+        LocalEndpoint local = new LocalEndpoint(options, started.port(), UUID.randomUUID(), timing, loop, policy);
         Mesh created = new Mesh(
                 local,
                 new SplittableRandom(),
@@ -196,7 +196,7 @@ final class NettyTransport implements Transport {
 
     /** Waits for a future. A caller that owns the loop must run it, or the future would never complete. */
     private <F extends Future<?>> F await(F future) {
-        OwnedLoop manual = manualLoop;
+        ManualLoop manual = manualLoop;
         if (manual == null) {
             future.awaitUninterruptibly();
         } else {
@@ -244,7 +244,7 @@ final class NettyTransport implements Transport {
 
     private void dial(Running run, Dialer dialer) {
         run.lookup()
-                .find(dialer.host(), dialer.port())
+                .resolve(dialer.host(), dialer.port())
                 .whenComplete((address, failure) -> run.loop().execute(() -> {
                     if (failure == null) {
                         connect(run, address, new PipelineInitializer(dialer, null), dialer::ended);
@@ -293,7 +293,7 @@ final class NettyTransport implements Transport {
     }
 
     /** Dials the address of the primary connection or, if that is inbound, the peer's advertised address. */
-    private void dialBulk(Running run, Neighbour neighbour) {
+    private void dialBulk(Running run, PeerState neighbour) {
         Connection open = neighbour.open();
         Dialer dialer = open == null ? null : open.dialer();
         String host = dialer == null ? neighbour.info().host() : dialer.host();
@@ -305,7 +305,7 @@ final class NettyTransport implements Transport {
             }
         };
         run.lookup()
-                .find(host, port)
+                .resolve(host, port)
                 .whenComplete((address, failure) -> run.loop().execute(() -> {
                     if (failure == null) {
                         connect(run, address, new PipelineInitializer(null, neighbour), failed);
@@ -348,9 +348,9 @@ final class NettyTransport implements Transport {
     /** Builds a connection's pipeline. */
     private final class PipelineInitializer extends ChannelInitializer<Channel> {
         private final @Nullable Dialer dialer;
-        private final @Nullable Neighbour bulkTo;
+        private final @Nullable PeerState bulkTo;
 
-        PipelineInitializer(@Nullable Dialer dialer, @Nullable Neighbour bulkTo) {
+        PipelineInitializer(@Nullable Dialer dialer, @Nullable PeerState bulkTo) {
             this.dialer = dialer;
             this.bulkTo = bulkTo;
         }
@@ -362,23 +362,23 @@ final class NettyTransport implements Transport {
                 throw new IllegalStateException("a connection was opened before the mesh was created");
             }
             FrameDecoder decoder = new FrameDecoder();
-            Door detector = detector(owner.security());
+            TlsDetector detector = detector(owner.security());
             channel.pipeline()
                     .addLast(
                             detector,
                             decoder,
-                            new Connection(owner, channel, decoder, dialer, bulkTo, detector.callsWithTls()));
+                            new Connection(owner, channel, decoder, dialer, bulkTo, detector.isTlsClient()));
         }
 
-        private Door detector(Security policy) {
+        private TlsDetector detector(SecurityPolicy policy) {
             if (dialer != null) {
-                return policy.calling(dialer.takesTls());
+                return policy.outbound(dialer.nextAttemptUsesTls());
             }
             if (bulkTo != null) { // use TLS only if the primary connection does
                 Connection open = bulkTo.open();
-                return policy.calling(open != null && open.proof() != null);
+                return policy.outbound(open != null && open.peerCertificates() != null);
             }
-            return policy.accepting();
+            return policy.inbound();
         }
     }
 
@@ -410,7 +410,7 @@ final class NettyTransport implements Transport {
         List<PeerStatus> peers = new ArrayList<>();
         Mesh current = mesh;
         if (current != null) {
-            current.neighbours().forEach(neighbour -> peers.add(neighbour.status()));
+            current.peers().forEach(neighbour -> peers.add(neighbour.status()));
         }
         return peers;
     }
@@ -427,22 +427,22 @@ final class NettyTransport implements Transport {
 
     @Override
     public String refusedCredentials() {
-        Security current = security;
+        SecurityPolicy current = security;
         NodeTls tls = current == null ? null : current.tls();
         return tls == null ? "" : tls.refusal();
     }
 
     @Override
     public long failedHandshakes() {
-        Security current = security;
-        return current == null ? 0 : current.callers().failures();
+        SecurityPolicy current = security;
+        return current == null ? 0 : current.throttle().failures();
     }
 
     /** For tests. */
     @Nullable
-    Neighbour neighbour(NodeId node) {
+    PeerState neighbour(NodeId node) {
         Mesh current = mesh;
-        return current == null ? null : current.neighbour(node);
+        return current == null ? null : current.peer(node);
     }
 
     /** The number of TCP connections in any stage. For tests. */
@@ -495,9 +495,9 @@ final class NettyTransport implements Transport {
 
     private void shutdown(Running run) {
         await(run.server().close()); // if left to the loop's shutdown, the port occasionally stayed open
-        OwnedLoop manual = manualLoop;
+        ManualLoop manual = manualLoop;
         if (manual != null) {
-            manual.end();
+            manual.shutdown();
             run.lookup().close();
             run.workers().close();
             return;
@@ -505,7 +505,7 @@ final class NettyTransport implements Transport {
         run.loop().shutdownGracefully(0, CLOSE_SECONDS / 2, TimeUnit.SECONDS);
         run.lookup().close();
         run.workers().close();
-        if (!Threads.ended(run.thread(), CLOSE_SECONDS)) {
+        if (!Threads.join(run.thread(), CLOSE_SECONDS)) {
             LOG.warn("thread {} has not ended within {} s", run.thread().getName(), CLOSE_SECONDS);
         }
     }

@@ -35,7 +35,7 @@ final class Threads {
     }
 
     /** Waits for a thread to end, and returns whether it did. */
-    static boolean ended(Thread thread, int seconds) {
+    static boolean join(Thread thread, int seconds) {
         return uninterruptibly(seconds * 10, () -> {
             thread.join(100);
             return !thread.isAlive();

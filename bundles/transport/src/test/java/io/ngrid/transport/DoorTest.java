@@ -103,26 +103,26 @@ class DoorTest {
     @Test
     void oneAddressHasAFewHandshakesAtATime() throws Exception {
         Mate a = start("node-1");
-        for (int i = 0; i < Mesh.MOST_PENDING_EACH; i++) {
+        for (int i = 0; i < Mesh.MAX_PENDING_PER_ADDRESS; i++) {
             call(a);
         }
-        await().atMost(SOON).until(() -> a.transport.connections() == Mesh.MOST_PENDING_EACH);
+        await().atMost(SOON).until(() -> a.transport.connections() == Mesh.MAX_PENDING_PER_ADDRESS);
         assertThat(isEnded(call(a))).isTrue();
-        assertThat(a.transport.connections()).isEqualTo(Mesh.MOST_PENDING_EACH);
+        assertThat(a.transport.connections()).isEqualTo(Mesh.MAX_PENDING_PER_ADDRESS);
     }
 
     @Test
     void anAddressWithFailuresIsLetInOnceASecondUntilItSucceeds() throws Exception {
-        Callers callers = new Callers();
+        HandshakeThrottle callers = new HandshakeThrottle();
         InetAddress one = InetAddress.getByName("192.0.2.1");
         long now = 5;
-        for (int i = 0; i < Callers.FREE_FAILURES; i++) {
+        for (int i = 0; i < HandshakeThrottle.FAILURES_BEFORE_THROTTLING; i++) {
             assertThat(callers.admits(one, now)).isTrue();
             callers.failed(one, true, now);
         }
         assertThat(callers.admits(one, now)).isFalse();
         assertThat(callers.admits(InetAddress.getByName("192.0.2.2"), now)).isTrue();
-        now += Callers.PAUSE_NANOS;
+        now += HandshakeThrottle.PAUSE_NANOS;
         assertThat(callers.admits(one, now)).isTrue();
         assertThat(callers.admits(one, now)).isFalse();
         callers.succeeded(one);
@@ -131,17 +131,17 @@ class DoorTest {
             callers.failed(one, false, now); // late, and not refused
         }
         assertThat(callers.admits(one, now)).isTrue();
-        assertThat(callers.failures()).isEqualTo(Callers.FREE_FAILURES + 10);
+        assertThat(callers.failures()).isEqualTo(HandshakeThrottle.FAILURES_BEFORE_THROTTLING + 10);
     }
 
     @Test
     void aBoundedNumberOfAddressesIsRemembered() throws Exception {
-        Callers callers = new Callers();
+        HandshakeThrottle callers = new HandshakeThrottle();
         InetAddress first = InetAddress.getByName("192.0.2.1");
-        for (int i = 0; i < Callers.FREE_FAILURES; i++) {
+        for (int i = 0; i < HandshakeThrottle.FAILURES_BEFORE_THROTTLING; i++) {
             callers.failed(first, true, 0);
         }
-        for (int i = 0; i < Callers.MOST_ADDRESSES - 1; i++) {
+        for (int i = 0; i < HandshakeThrottle.MAX_ADDRESSES - 1; i++) {
             callers.failed(InetAddress.getByAddress(new byte[] {10, 0, (byte) (i >> 8), (byte) i}), true, 0);
         }
         assertThat(callers.admits(first, 0)).isFalse();

@@ -32,7 +32,7 @@ class MeshTest {
         List<Thread> closers =
                 mates.stream().map(mate -> new Thread(mate::close)).toList();
         closers.forEach(Thread::start);
-        closers.forEach(closer -> Threads.ended(closer, 120));
+        closers.forEach(closer -> Threads.join(closer, 120));
     }
 
     private static ClientRequest numbered(int number) {

@@ -12,11 +12,11 @@ class OwnedLoopTest {
     private static final long FOR_EVER = TimeUnit.HOURS.toNanos(1);
     private static final long MOMENT = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final OwnedLoop loop = new OwnedLoop(Thread.currentThread());
+    private final ManualLoop loop = new ManualLoop(Thread.currentThread());
 
     @AfterEach
     void end() {
-        loop.end();
+        loop.shutdown();
         loop.wake(); // late, as other threads may be
     }
 

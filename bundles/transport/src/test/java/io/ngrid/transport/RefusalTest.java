@@ -85,7 +85,7 @@ class RefusalTest {
                 second.send(StubPeer.handshake("node-2", 1));
                 Refused refused = second.read(Refused.class);
                 assertThat(refused.kind()).isEqualTo(Refusal.Kind.TOO_MANY_NODES);
-                assertThat(refused.sentence()).contains("node-9", "node-2", "256");
+                assertThat(refused.reason()).contains("node-9", "node-2", "256");
             }
             await().atMost(SOON).until(() -> a.refused.size() == 1);
         }
@@ -222,7 +222,7 @@ class RefusalTest {
             Refused refused = stub.read(Refused.class);
             assertThat(refused.kind()).isEqualTo(Refusal.Kind.VERSION);
             assertThat(refused.node()).isEqualTo(a.id);
-            assertThat(refused.sentence()).contains("1 to 1", "2 to 3", "upgrade node-1");
+            assertThat(refused.reason()).contains("1 to 1", "2 to 3", "upgrade node-1");
         }
         await().atMost(SOON).until(() -> a.refused.size() == 1);
     }
@@ -264,7 +264,7 @@ class RefusalTest {
     void theSameRefusalIsToldAgainAfterAMinuteOrWhenItChanges() {
         List<Refusal> told = new ArrayList<>();
         long[] now = {0};
-        Refusals refusals = new Refusals(told::add, () -> now[0]);
+        RefusalReporter refusals = new RefusalReporter(told::add, () -> now[0]);
         Refusal one = new Refusal(Refusal.Kind.MAGIC, "127.0.0.1:5000", null, null, List.of(), "no");
         Refusal samefromAnotherPort = new Refusal(Refusal.Kind.MAGIC, "127.0.0.1:5001", null, null, List.of(), "no");
         Refusal changed = new Refusal(Refusal.Kind.VERSION, "127.0.0.1:5001", null, null, List.of(), "no");
@@ -277,7 +277,7 @@ class RefusalTest {
         now[0] += TimeUnit.SECONDS.toNanos(60);
         refusals.refused("x", changed);
         assertThat(told).hasSize(3);
-        refusals.forget();
+        refusals.clear();
         refusals.refused("x", changed);
         assertThat(told).hasSize(4);
     }
@@ -286,7 +286,7 @@ class RefusalTest {
     void whoeverSpeaksNonsenseOrChangesHisNameFillsNoLog() {
         List<Refusal> told = new ArrayList<>();
         long[] now = {0};
-        Refusals refusals = new Refusals(told::add, () -> now[0]);
+        RefusalReporter refusals = new RefusalReporter(told::add, () -> now[0]);
         for (int i = 0; i < 1_000; i++) {
             refusals.refused("x", refusal(Refusal.Kind.MAGIC, "nonsense " + i));
         }
@@ -294,10 +294,10 @@ class RefusalTest {
         for (int i = 0; i < 1_000; i++) {
             refusals.refused("x", refusal(Refusal.Kind.CLUSTER_NAME, "another cluster, " + i));
         }
-        assertThat(told).hasSize(Refusals.MOST);
+        assertThat(told).hasSize(RefusalReporter.MAX_PER_MINUTE);
         now[0] = TimeUnit.SECONDS.toNanos(60);
         refusals.refused("x", refusal(Refusal.Kind.CLUSTER_NAME, "an honest one"));
-        assertThat(told).hasSize(Refusals.MOST + 1);
+        assertThat(told).hasSize(RefusalReporter.MAX_PER_MINUTE + 1);
     }
 
     private static Refusal refusal(Refusal.Kind kind, String message) {
@@ -309,7 +309,7 @@ class RefusalTest {
     void twoNodesOfOneIdAreToldOnceAMinute() {
         List<String> told = new ArrayList<>();
         long[] now = {0};
-        Refusals refusals = new Refusals(refusal -> told.add(refusal.message()), () -> now[0]);
+        RefusalReporter refusals = new RefusalReporter(refusal -> told.add(refusal.message()), () -> now[0]);
         String[] pairs = {
             "one at a:1, the other at b:2; x", "one at b:2, the other at a:1; x", "one at a:1, the other at c:3; x"
         };

@@ -52,10 +52,10 @@ class TlsTest {
     }
 
     private static boolean isProtected(Mate a, Mate b) {
-        Neighbour neighbour = a.transport.neighbour(b.id);
+        PeerState neighbour = a.transport.neighbour(b.id);
         return neighbour != null
                 && !neighbour.connections().isEmpty()
-                && neighbour.connections().stream().allMatch(connection -> connection.proof() != null);
+                && neighbour.connections().stream().allMatch(connection -> connection.peerCertificates() != null);
     }
 
     private static void awaitConnected(Mate a, Mate b) {
@@ -182,7 +182,7 @@ class TlsTest {
             assertThat(refused.node()).isEqualTo(new NodeId("-"));
             assertThat(refused.cluster()).isNull();
             assertThat(refused.voters()).isEmpty();
-            assertThat(refused.sentence()).contains("only connections with TLS", "tls.certificate");
+            assertThat(refused.reason()).contains("only connections with TLS", "tls.certificate");
         }
         await().atMost(SOON).until(() -> a.refused.size() == 1);
         assertThat(a.transport.failedHandshakes()).isEqualTo(1);
@@ -307,11 +307,11 @@ class TlsTest {
     }
 
     private static boolean isOfNewAuthority(Mate a, Mate b) throws IOException {
-        Neighbour neighbour = a.transport.neighbour(b.id);
+        PeerState neighbour = a.transport.neighbour(b.id);
         Connection open = neighbour == null ? null : neighbour.open();
         return open != null
-                && open.proof() != null
-                && !open.proof().certificate().getIssuerX500Principal().equals(Certificates.authority());
+                && open.peerCertificates() != null
+                && !open.peerCertificates().certificate().getIssuerX500Principal().equals(Certificates.authority());
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class CertificateAuthority implements CertificateGenerator {
         Path home = directory.resolve(AUTHORITY);
         createDirectory(directory);
         try (Keytool keytool = new Keytool()) {
-            TlsFiles.Own authority;
+            TlsFiles.KeyEntry authority;
             if (Files.exists(home.resolve(KEY))) {
                 Path certificate = home.resolve(CERTIFICATE);
                 authority = TlsFiles.read(new Tls(
@@ -68,20 +68,20 @@ public final class CertificateAuthority implements CertificateGenerator {
                                 TlsVerify.ADDRESS,
                                 List.of(),
                                 List.of()))
-                        .own();
+                        .keyEntry();
                 keytool.add(AUTHORITY, authority);
                 lines.add("Authority: " + home + ", reused");
             } else {
                 // A unique name, so that messages can distinguish two authorities during a rotation.
                 String name = "NGrid authority " + Integer.toHexString(new SecureRandom().nextInt());
-                keytool.makeAuthority(AUTHORITY, name, Validity.fromNow(AUTHORITY_DAYS));
+                keytool.generateAuthority(AUTHORITY, name, Validity.fromNow(AUTHORITY_DAYS));
                 authority = keytool.get(AUTHORITY);
                 write(home, authority, null);
                 lines.add("Authority: " + home + ". Anyone with its key.pem can add nodes: keep it off the nodes");
             }
             for (CertificateSubject subject : subjects) {
                 keytool.issue(AUTHORITY, "node-" + subject.name(), subject, validity);
-                TlsFiles.Own own = keytool.get("node-" + subject.name());
+                TlsFiles.KeyEntry own = keytool.get("node-" + subject.name());
                 Path files = directory.resolve(subject.directory());
                 write(files, own, authority.chain().get(0));
                 lines.add("Node " + subject.name() + ": " + files + ", for " + String.join(", ", subject.hosts())
@@ -91,7 +91,7 @@ public final class CertificateAuthority implements CertificateGenerator {
         return lines;
     }
 
-    private static void write(Path directory, TlsFiles.Own own, @Nullable X509Certificate trusted)
+    private static void write(Path directory, TlsFiles.KeyEntry own, @Nullable X509Certificate trusted)
             throws IOException, GeneralSecurityException {
         createDirectory(directory);
         write(directory.resolve(KEY), Pem.of(own.key()));

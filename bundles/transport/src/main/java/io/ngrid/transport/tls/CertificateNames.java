@@ -25,7 +25,7 @@ final class CertificateNames {
 
     private CertificateNames() {}
 
-    static boolean namesHost(X509Certificate certificate, String host) {
+    static boolean matchesHost(X509Certificate certificate, String host) {
         byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
         if (address != null) {
             return alternatives(certificate, IP).stream()
@@ -47,7 +47,7 @@ final class CertificateNames {
         }
     }
 
-    static boolean namesNode(X509Certificate certificate, String node) {
+    static boolean matchesNode(X509Certificate certificate, String node) {
         try {
             return new LdapName(certificate.getSubjectX500Principal().getName())
                     .getRdns().stream()

@@ -25,20 +25,20 @@ final class Credentials {
             new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, 32, 1);
 
     private final Tls settings;
-    private final TlsFiles.Own own;
+    private final TlsFiles.KeyEntry own;
     private final Set<X509Certificate> trusted;
     private final CertificatePath path;
-    private final PeerTrust trust;
+    private final PeerTrustManager trust;
     private final SSLContext context;
 
-    private Credentials(Tls settings, TlsFiles.Own own, Set<X509Certificate> trusted) throws GeneralSecurityException {
+    private Credentials(Tls settings, TlsFiles.KeyEntry own, Set<X509Certificate> trusted) throws GeneralSecurityException {
         this.settings = settings;
         this.own = own;
         this.trusted = trusted;
         this.path = CertificatePath.of(own.chain(), trusted);
-        this.trust = new PeerTrust(trusted, String.valueOf(settings.trusted()));
+        this.trust = new PeerTrustManager(trusted, String.valueOf(settings.trusted()));
         this.context = SSLContext.getInstance("TLS");
-        context.init(new KeyManager[] {new OneKey(own)}, new TrustManager[] {trust}, null);
+        context.init(new KeyManager[] {new SingleKeyManager(own)}, new TrustManager[] {trust}, null);
     }
 
     /**
@@ -47,7 +47,7 @@ final class Credentials {
      * @throws IOException if the files do not match or cannot be used; the message names the setting and the file
      */
     static Credentials of(TlsFiles files, Tls settings) throws IOException {
-        TlsFiles.Own own = files.own();
+        TlsFiles.KeyEntry own = files.keyEntry();
         Set<X509Certificate> trusted = files.trusted();
         try {
             if (!keyMatchesCertificate(own)) {
@@ -79,7 +79,7 @@ final class Credentials {
         }
     }
 
-    private static boolean keyMatchesCertificate(TlsFiles.Own own) throws GeneralSecurityException {
+    private static boolean keyMatchesCertificate(TlsFiles.KeyEntry own) throws GeneralSecurityException {
         String algorithm = switch (own.key().getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
             case "EC" -> "SHA256withECDSA";

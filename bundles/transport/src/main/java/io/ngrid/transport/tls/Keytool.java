@@ -51,7 +51,7 @@ final class Keytool implements AutoCloseable {
         }
     }
 
-    void makeAuthority(String alias, String name, Validity validity) throws IOException {
+    void generateAuthority(String alias, String name, Validity validity) throws IOException {
         generate(alias, name, validity, List.of("-ext", "bc:c=ca:true", "-ext", "ku:c=keyCertSign,cRLSign"));
     }
 
@@ -127,7 +127,7 @@ final class Keytool implements AutoCloseable {
         }
     }
 
-    void add(String alias, TlsFiles.Own own) throws IOException, GeneralSecurityException {
+    void add(String alias, TlsFiles.KeyEntry own) throws IOException, GeneralSecurityException {
         KeyStore keys = Files.exists(store) ? load() : Credentials.emptyStore();
         keys.setKeyEntry(alias, own.key(), password.toCharArray(), own.chain().toArray(new Certificate[0]));
         try (OutputStream out = Files.newOutputStream(store)) {
@@ -135,9 +135,9 @@ final class Keytool implements AutoCloseable {
         }
     }
 
-    TlsFiles.Own get(String alias) throws IOException, GeneralSecurityException {
+    TlsFiles.KeyEntry get(String alias) throws IOException, GeneralSecurityException {
         KeyStore keys = load();
-        return new TlsFiles.Own(
+        return new TlsFiles.KeyEntry(
                 (PrivateKey) keys.getKey(alias, password.toCharArray()),
                 Arrays.stream(keys.getCertificateChain(alias))
                         .map(X509Certificate.class::cast)

@@ -142,7 +142,7 @@ public final class NodeTls {
 
     private static @Nullable String handshakeFailure(Credentials own) {
         try {
-            Rehearsal.run(own);
+            TlsSelfTest.run(own);
             return null;
         } catch (SSLException e) {
             return String.valueOf(e.getMessage());
@@ -214,11 +214,11 @@ public final class NodeTls {
     public @Nullable String mismatch(X509Certificate certificate, @Nullable String host, @Nullable NodeId id) {
         String name = "the certificate " + CertificateNames.subject(certificate);
         if (settings.verify() == TlsVerify.NODE_ID) {
-            return id == null || CertificateNames.namesNode(certificate, id.value())
+            return id == null || CertificateNames.matchesNode(certificate, id.value())
                     ? null
                     : name + " does not belong to " + id + ": its common name (CN) must be the node ID";
         }
-        return host == null || CertificateNames.namesHost(certificate, host)
+        return host == null || CertificateNames.matchesHost(certificate, host)
                 ? null
                 : name + " is for " + CertificateNames.hosts(certificate) + ", and not for " + host
                         + ": it must list the node's host and every address under which peers refer to it";
@@ -226,20 +226,20 @@ public final class NodeTls {
 
     /** Explains a TLS failure in one sentence, or returns null if the peer simply disconnected. */
     public @Nullable String reason(Throwable failure) {
-        if (PeerTrust.cause(failure, NotSslRecordException.class) != null) {
+        if (PeerTrustManager.cause(failure, NotSslRecordException.class) != null) {
             return "the peer responds without TLS: set tls.certificate on that node too";
         }
-        CertificateException refused = PeerTrust.cause(failure, CertificateException.class);
+        CertificateException refused = PeerTrustManager.cause(failure, CertificateException.class);
         if (refused != null) {
             return String.valueOf(refused.getMessage());
         }
-        SSLException cause = PeerTrust.cause(failure, SSLHandshakeException.class);
+        SSLException cause = PeerTrustManager.cause(failure, SSLHandshakeException.class);
         if (cause == null) {
-            cause = PeerTrust.cause(failure, SSLException.class);
+            cause = PeerTrustManager.cause(failure, SSLException.class);
         }
         String text = cause == null ? "" : String.valueOf(cause.getMessage());
         String alert = text.replaceFirst("^(\\(\\w+\\) )?Received fatal alert: ", "");
-        if (cause == null || text.contains("closed") || PeerTrust.cause(failure, BadPaddingException.class) != null) {
+        if (cause == null || text.contains("closed") || PeerTrustManager.cause(failure, BadPaddingException.class) != null) {
             return null; // the JDK throws BadPaddingException when a client aborts the handshake
         }
         if (text.contains("Empty client certificate chain") || text.contains("no client certificate")) {

@@ -32,7 +32,7 @@ final class TlsFiles {
     }
 
     /** A private key and its certificate chain. */
-    record Own(PrivateKey key, List<X509Certificate> chain) {}
+    record KeyEntry(PrivateKey key, List<X509Certificate> chain) {}
 
     static TlsFiles read(Tls settings) throws IOException {
         TlsFiles files = new TlsFiles(settings);
@@ -93,13 +93,13 @@ final class TlsFiles {
                         && (!owner.equals("root") || user.equals("root")));
     }
 
-    Own own() throws IOException {
+    KeyEntry keyEntry() throws IOException {
         Path certificate = Objects.requireNonNull(settings.certificate());
         List<X509Certificate> chain = certificates("tls.certificate", certificate, true);
         Path file = settings.key() == null ? certificate : settings.key();
         String setting = settings.key() == null ? "tls.certificate" : "tls.key";
         PrivateKey key = parse(setting, file, () -> key(file, chain.get(0)));
-        return new Own(key, chain);
+        return new KeyEntry(key, chain);
     }
 
     Set<X509Certificate> trusted() throws IOException {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param node the rejecting node
  * @param cluster its cluster, or null
  * @param voters node IDs of the voters of its cluster
- * @param sentence a human-readable reason
+ * @param reason a human-readable reason
  */
 public record Refused(
-        Refusal.Kind kind, NodeId node, @Nullable ClusterId cluster, List<NodeId> voters, String sentence)
+        Refusal.Kind kind, NodeId node, @Nullable ClusterId cluster, List<NodeId> voters, String reason)
         implements Frame {}

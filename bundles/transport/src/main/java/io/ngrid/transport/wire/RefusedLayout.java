@@ -12,7 +12,7 @@ final class RefusedLayout implements Layout<Refused> {
                 .node(value.node())
                 .clusterOrNone(value.cluster())
                 .nodes(value.voters())
-                .string(value.sentence());
+                .string(value.reason());
     }
 
     @Override

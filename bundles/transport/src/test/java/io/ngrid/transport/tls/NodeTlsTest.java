@@ -75,7 +75,7 @@ class NodeTlsTest {
     @Test
     void pkcs12FilesWithTheirPasswordInAFile() throws Exception {
         Tls pem = Certificates.tls(Certificates.HOME, "node-1");
-        TlsFiles.Own own = TlsFiles.read(pem).own();
+        TlsFiles.KeyEntry own = TlsFiles.read(pem).keyEntry();
         Path store = files.resolve("node.p12");
         Path trusted = files.resolve("trusted.p12");
         Path password = Files.writeString(files.resolve("password"), SECRET + "\n");
@@ -153,12 +153,12 @@ class NodeTlsTest {
     @Test
     void namesOfHosts() throws IOException {
         X509Certificate elsewhere = certificate(Certificates.HOME, "elsewhere");
-        assertThat(CertificateNames.namesHost(elsewhere, "192.0.2.1")).isTrue();
-        assertThat(CertificateNames.namesHost(elsewhere, "DB.example.")).isTrue();
-        assertThat(CertificateNames.namesHost(elsewhere, "192.0.2.2")).isFalse();
-        assertThat(CertificateNames.namesHost(elsewhere, "example")).isFalse();
-        assertThat(CertificateNames.namesHost(elsewhere, "elsewhere")).isFalse();
-        assertThat(CertificateNames.namesNode(elsewhere, "elsewhere")).isTrue();
+        assertThat(CertificateNames.matchesHost(elsewhere, "192.0.2.1")).isTrue();
+        assertThat(CertificateNames.matchesHost(elsewhere, "DB.example.")).isTrue();
+        assertThat(CertificateNames.matchesHost(elsewhere, "192.0.2.2")).isFalse();
+        assertThat(CertificateNames.matchesHost(elsewhere, "example")).isFalse();
+        assertThat(CertificateNames.matchesHost(elsewhere, "elsewhere")).isFalse();
+        assertThat(CertificateNames.matchesNode(elsewhere, "elsewhere")).isTrue();
     }
 
     @Test

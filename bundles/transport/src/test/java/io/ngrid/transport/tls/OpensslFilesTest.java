@@ -86,7 +86,7 @@ class OpensslFilesTest {
     })
     void acceptsCommonFormats(String certificate, String key, String trusted, String password) throws Exception {
         Credentials credentials = load(settings(certificate, key, trusted, password));
-        Rehearsal.run(credentials);
+        TlsSelfTest.run(credentials);
         assertThat(credentials.stillAccepts(chain("renewed.crt"))).isTrue();
         assertThat(credentials.stillAccepts(chain("of-old-ca.crt"))).isFalse();
     }
@@ -95,8 +95,8 @@ class OpensslFilesTest {
     @CsvSource({"node.p12", "legacy.p12", "empty.p12", "legacy-empty.p12"})
     void aKeyStoreDoesNotMakeTheIssuersOfItsKeyTrusted(String store) throws Exception {
         Tls settings = settings("node.p12", null, store, "password");
-        Rehearsal.run(load(settings));
-        PeerTrust trust = new PeerTrust(TlsFiles.read(settings).trusted(), store);
+        TlsSelfTest.run(load(settings));
+        PeerTrustManager trust = new PeerTrustManager(TlsFiles.read(settings).trusted(), store);
         assertThatThrownBy(
                         () -> trust.checkClientTrusted(chain("renewed.crt").toArray(X509Certificate[]::new), "UNKNOWN"))
                 .hasMessageContainingAll(store, "openssl pkcs12");
@@ -130,7 +130,7 @@ class OpensslFilesTest {
     @CsvSource({"JKS,", "PKCS12, password"})
     void storeWithTrustedEntriesDoesNotTrustTheIssuerOfItsKey(String type, String password) throws Exception {
         Tls settings = settings("ec.crt ca.crt", "ec.key", "ca.crt", password);
-        TlsFiles.Own own = TlsFiles.read(settings).own();
+        TlsFiles.KeyEntry own = TlsFiles.read(settings).keyEntry();
         KeyStore store = KeyStore.getInstance(type);
         store.load(null, null);
         store.setKeyEntry("key", own.key(), "secret".toCharArray(), own.chain().toArray(new X509Certificate[0]));
@@ -153,7 +153,7 @@ class OpensslFilesTest {
     @Test
     void bothEndsNameAnExpiredIntermediate() throws IOException {
         Tls settings = settings("chain.crt", "ec.key", "ca.crt", null);
-        assertThatThrownBy(() -> Rehearsal.run(load(settings))).hasMessageContainingAll("CN=mid", "has expired (2021");
+        assertThatThrownBy(() -> TlsSelfTest.run(load(settings))).hasMessageContainingAll("CN=mid", "has expired (2021");
         assertThat(open(settings).reason(new SSLHandshakeException("Received fatal alert: certificate_unknown")))
                 .contains("CN=mid", "has expired (2021");
     }

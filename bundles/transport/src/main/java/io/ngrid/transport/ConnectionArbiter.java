@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * ID holds the inbound connection until its own attempt succeeds or fails, and prefers its own. An open connection is
  * replaced only if the peer has restarted or has lost it.
  */
-final class Pairing {
+final class ConnectionArbiter {
     /** What to do with a connection. */
-    enum Fate {
+    enum Action {
         /** Use it, and close any other open connection. */
         OPEN,
         /** Hold it until this node's own attempt has finished. */
@@ -22,7 +22,7 @@ final class Pairing {
         CLOSE
     }
 
-    private Pairing() {}
+    private ConnectionArbiter() {}
 
     /**
      * Decides, on the node with the higher ID.
@@ -32,13 +32,13 @@ final class Pairing {
      * @param seen for an inbound candidate, the highest decision that the peer had seen when it made the request
      * @param underWay whether an outbound connection to that peer is in its handshake
      */
-    static Fate decide(Connection candidate, @Nullable Connection open, long seen, boolean underWay) {
+    static Action decide(Connection candidate, @Nullable Connection open, long seen, boolean underWay) {
         boolean outbound = candidate.dialer() != null;
-        if (open != null && open.sameStart(candidate)) {
+        if (open != null && open.sameInstance(candidate)) {
             // A peer that saw the decision for the open connection but requests another has lost the first.
-            return !outbound && seen >= open.decision() ? Fate.OPEN : Fate.CLOSE;
+            return !outbound && seen >= open.decision() ? Action.OPEN : Action.CLOSE;
         }
-        return !outbound && underWay && open == null ? Fate.HOLD : Fate.OPEN;
+        return !outbound && underWay && open == null ? Action.HOLD : Action.OPEN;
     }
 
     /**
@@ -48,22 +48,22 @@ final class Pairing {
      * @param open the open connection to the peer, or null
      * @param decision the decision number
      */
-    static Fate obey(Connection candidate, @Nullable Connection open, long decision) {
+    static Action accept(Connection candidate, @Nullable Connection open, long decision) {
         boolean stale = open != null
-                && open.theirs().instance().equals(candidate.theirs().instance())
+                && open.remoteHandshake().instance().equals(candidate.remoteHandshake().instance())
                 && open.decision() > decision;
-        return stale ? Fate.CLOSE : Fate.OPEN;
+        return stale ? Action.CLOSE : Action.OPEN;
     }
 
     /**
      * Whether the lower ID should request its outbound connection: only if it has no open one to that peer instance.
      */
-    static boolean asks(Connection candidate, @Nullable Connection open) {
-        return open == null || !open.sameStart(candidate);
+    static boolean shouldRequest(Connection candidate, @Nullable Connection open) {
+        return open == null || !open.sameInstance(candidate);
     }
 
     /** Whether an outbound connection that appears to lead to a peer is in its handshake. */
-    static boolean underWay(Iterable<Connection> pending, Neighbour neighbour) {
+    static boolean isDialing(Iterable<Connection> pending, PeerState neighbour) {
         Predicate<Dialer> leadsToPeer = dialer -> neighbour.id().equals(dialer.node())
                 || dialer.leadsTo(neighbour.info().host(), neighbour.info().port());
         for (Connection connection : pending) {

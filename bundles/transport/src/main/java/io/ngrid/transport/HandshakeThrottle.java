@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.LongAdder;
  * Rate-limits addresses whose TLS handshakes are rejected. After a few consecutive rejections, an address is allowed
  * one connection per second until a handshake succeeds. Tracks a bounded number of addresses. I/O thread only.
  */
-final class Callers {
-    static final int FREE_FAILURES = 3;
+final class HandshakeThrottle {
+    static final int FAILURES_BEFORE_THROTTLING = 3;
     static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    static final int MOST_ADDRESSES = 1024;
+    static final int MAX_ADDRESSES = 1024;
 
     private final Map<InetAddress, Failures> failing = new LinkedHashMap<>();
     private final LongAdder failures = new LongAdder();
@@ -27,7 +27,7 @@ final class Callers {
     /** Whether a connection from an address may start its handshake now. */
     boolean admits(InetAddress address, long nowNanos) {
         Failures known = failing.get(address);
-        if (known == null || known.count < FREE_FAILURES) {
+        if (known == null || known.count < FAILURES_BEFORE_THROTTLING) {
             return true;
         }
         if (nowNanos - known.pauseEndNanos < 0) {
@@ -50,7 +50,7 @@ final class Callers {
         known.count++;
         known.pauseEndNanos = nowNanos + PAUSE_NANOS;
         failing.put(address, known); // moves it to the end of the eviction order
-        if (failing.size() > MOST_ADDRESSES) {
+        if (failing.size() > MAX_ADDRESSES) {
             Iterator<InetAddress> oldest = failing.keySet().iterator();
             oldest.next();
             oldest.remove();

@@ -10,12 +10,12 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /** Always presents the node's only certificate, so that a peer that does not trust its issuer can report that. */
-final class OneKey extends X509ExtendedKeyManager {
+final class SingleKeyManager extends X509ExtendedKeyManager {
     private static final String ALIAS = "node";
 
-    private final TlsFiles.Own own;
+    private final TlsFiles.KeyEntry own;
 
-    OneKey(TlsFiles.Own own) {
+    SingleKeyManager(TlsFiles.KeyEntry own) {
         this.own = own;
     }
 

@@ -3,7 +3,7 @@ package io.ngrid.transport;
 import java.util.concurrent.atomic.LongAdder;
 
 /** A peer's counters since startup, across all its connections. */
-final class Traffic {
+final class TrafficStats {
     final LongAdder bytesIn = new LongAdder();
     final LongAdder bytesOut = new LongAdder();
     final LongAdder framesIn = new LongAdder();

@@ -17,7 +17,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps the JDK's trust manager to explain in one sentence why a certificate is rejected. */
-final class PeerTrust extends X509ExtendedTrustManager {
+final class PeerTrustManager extends X509ExtendedTrustManager {
     private static final String ANY_KEY = "UNKNOWN"; // the auth type that the JDK passes in TLS 1.3
 
     private static final String NO_PATH = "PKIX path building failed";
@@ -25,7 +25,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager delegate;
     private final String advice;
 
-    PeerTrust(Set<X509Certificate> authorities, String file) throws GeneralSecurityException {
+    PeerTrustManager(Set<X509Certificate> authorities, String file) throws GeneralSecurityException {
         advice = authorities.stream().anyMatch(trusted -> trusted.getBasicConstraints() >= 0)
                 ? ""
                 : "; " + file

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a known peer. Written by the I/O thread; any thread may read its address, connection and counters. */
-final class Neighbour {
+final class PeerState {
     private final NodeId id;
-    private final Traffic traffic = new Traffic();
-    private final Bulk bulk = new Bulk();
+    private final TrafficStats traffic = new TrafficStats();
+    private final SnapshotConnections bulk = new SnapshotConnections();
     private volatile NodeInfo info;
     private volatile @Nullable Connection open;
 
@@ -21,7 +21,7 @@ final class Neighbour {
     private @Nullable UUID decidingInstance;
     private long decisionSeen;
 
-    Neighbour(NodeInfo info) {
+    PeerState(NodeInfo info) {
         this.id = info.id();
         this.info = info;
     }
@@ -39,11 +39,11 @@ final class Neighbour {
         info = to;
     }
 
-    Traffic traffic() {
+    TrafficStats traffic() {
         return traffic;
     }
 
-    Bulk bulk() {
+    SnapshotConnections bulk() {
         return bulk;
     }
 
@@ -59,7 +59,7 @@ final class Neighbour {
 
     /** All open connections, including those for snapshots. */
     List<Connection> connections() {
-        return Stream.of(open, bulk.ours(), bulk.theirs())
+        return Stream.of(open, bulk.outbound(), bulk.inbound())
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -96,7 +96,7 @@ final class Neighbour {
                 traffic.framesOut.sum(),
                 Math.max(0, traffic.connections.sum() - 1),
                 traffic.lastReceivedNanos(),
-                connection != null && connection.proof() != null,
-                connection == null ? "" : connection.theirs().identity().version());
+                connection != null && connection.peerCertificates() != null,
+                connection == null ? "" : connection.remoteHandshake().identity().version());
     }
 }

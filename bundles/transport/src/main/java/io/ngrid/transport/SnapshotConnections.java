@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  *   open    -> none     broken or idle
  * </pre>
  */
-final class Bulk {
+final class SnapshotConnections {
     private static final int MAX_BUFFERED_CHUNKS = 64;
 
-    private volatile @Nullable Connection ours;
-    private volatile @Nullable Connection theirs;
-    private volatile boolean useless;
+    private volatile @Nullable Connection outbound;
+    private volatile @Nullable Connection inbound;
+    private volatile boolean unsupported;
     private volatile boolean paused;
     private final AtomicInteger queued = new AtomicInteger();
     private final List<Message> waiting = new ArrayList<>();
@@ -33,16 +33,16 @@ final class Bulk {
 
     /** The open connection on which this node sends chunks, or null. */
     @Nullable
-    Connection ours() {
-        return ours;
+    Connection outbound() {
+        return outbound;
     }
 
     /**
-     * Like {@link #ours}, but null while a chunk is queued for the I/O thread, so that later chunks cannot overtake it.
+     * Like {@link #outbound}, but null while a chunk is queued for the I/O thread, so that later chunks cannot overtake it.
      */
     @Nullable
-    Connection oursAtOnce() {
-        return queued.get() == 0 ? ours : null;
+    Connection outboundIfNoneQueued() {
+        return queued.get() == 0 ? outbound : null;
     }
 
     /** Records that a chunk was queued for the I/O thread. */
@@ -51,27 +51,27 @@ final class Bulk {
     }
 
     /** Records that the I/O thread has handled a queued chunk. */
-    void arrived() {
+    void dequeued() {
         queued.decrementAndGet();
     }
 
     /** The open connection on which this node receives and acknowledges chunks, or null. */
     @Nullable
-    Connection theirs() {
-        return theirs;
+    Connection inbound() {
+        return inbound;
     }
 
     /** Whether chunks should wait for a dedicated connection. */
     boolean isWanted() {
-        return !useless && !paused;
+        return !unsupported && !paused;
     }
 
     /**
      * Buffers a chunk until the connection is open, and returns whether the caller must open it. Only one attempt runs
-     * at a time. It always ends with {@link #openedByUs} or {@link #failed}, even if the primary connection closes
+     * at a time. It always ends with {@link #outboundOpened} or {@link #failed}, even if the primary connection closes
      * meanwhile.
      */
-    boolean await(Message chunk) {
+    boolean buffer(Message chunk) {
         if (waiting.size() < MAX_BUFFERED_CHUNKS) { // otherwise it is dropped and later resent
             waiting.add(chunk);
         }
@@ -80,16 +80,16 @@ final class Bulk {
         return first;
     }
 
-    void openedByUs(Connection connection) {
+    void outboundOpened(Connection connection) {
         opening = false;
         waiting.forEach(connection::send);
         waiting.clear();
-        ours = connection; // set last, so that direct sends follow the buffered chunks
+        outbound = connection; // set last, so that direct sends follow the buffered chunks
     }
 
-    void openedByThem(Connection connection) {
-        Connection previous = theirs;
-        theirs = connection;
+    void inboundOpened(Connection connection) {
+        Connection previous = inbound;
+        inbound = connection;
         if (previous != null) {
             previous.close("replaced by a new snapshot connection");
         }
@@ -106,25 +106,25 @@ final class Bulk {
     }
 
     /** Records that the peer does not support snapshot connections. */
-    void useless() {
-        useless = true;
+    void unsupported() {
+        unsupported = true;
     }
 
     void closed(Connection connection) {
-        if (ours == connection) {
-            ours = null;
+        if (outbound == connection) {
+            outbound = null;
         }
-        if (theirs == connection) {
-            theirs = null;
+        if (inbound == connection) {
+            inbound = null;
         }
     }
 
     /** Closes both connections because the primary connection has closed. */
-    void end() {
+    void closeAll() {
         waiting.clear();
-        useless = false;
+        unsupported = false;
         paused = false;
-        for (Connection connection : new @Nullable Connection[] {ours, theirs}) {
+        for (Connection connection : new @Nullable Connection[] {outbound, inbound}) {
             if (connection != null) {
                 closed(connection);
                 connection.close("the primary connection has closed");
@@ -134,19 +134,19 @@ final class Bulk {
 
     void tick(long nowNanos, long idleNanos) {
         paused &= nowNanos - pauseEndNanos < 0;
-        Connection open = ours;
+        Connection open = outbound;
         if (open != null && nowNanos - open.lastReadNanos() > idleNanos) {
             open.close("idle");
         }
     }
 
     int count() {
-        return (ours == null ? 0 : 1) + (theirs == null ? 0 : 1);
+        return (outbound == null ? 0 : 1) + (inbound == null ? 0 : 1);
     }
 
     long outboundBytes() {
-        Connection out = ours;
-        Connection in = theirs;
+        Connection out = outbound;
+        Connection in = inbound;
         return (out == null ? 0 : out.outboundBytes()) + (in == null ? 0 : in.outboundBytes());
     }
 }

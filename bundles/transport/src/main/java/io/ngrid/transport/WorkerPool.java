@@ -10,14 +10,14 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** A small pool for work that would block the I/O thread. Idle threads end. */
-final class Workers implements Executor {
+final class WorkerPool implements Executor {
     private static final int IDLE_SECONDS = 5;
 
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final ThreadPoolExecutor executor;
     private final ShortageLog shortages;
 
-    Workers(String node, String role, int maxThreads, ThreadFactory factory) {
+    WorkerPool(String node, String role, int maxThreads, ThreadFactory factory) {
         shortages = new ShortageLog(node);
         executor = new ThreadPoolExecutor(
                 maxThreads, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
@@ -51,6 +51,6 @@ final class Workers implements Executor {
         executor.shutdownNow();
         Threads.uninterruptibly(10, () -> executor.awaitTermination(100, TimeUnit.MILLISECONDS));
         // the executor reports termination just before its threads end
-        threads.forEach(thread -> Threads.ended(thread, 1));
+        threads.forEach(thread -> Threads.join(thread, 1));
     }
 }

@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
  * Resolves host names off the I/O thread, so that an unresponsive name server cannot delay heartbeats [H14]. Literal
  * addresses need no thread.
  */
-final class Lookup {
+final class HostResolver {
     private static final int THREADS = 4; // a hung lookup occupies one; each dialer has at most one lookup in flight
 
-    private final Workers workers;
+    private final WorkerPool workers;
 
-    Lookup(String node, ThreadFactory threads) {
-        workers = new Workers(node, "lookup", THREADS, threads);
+    HostResolver(String node, ThreadFactory threads) {
+        workers = new WorkerPool(node, "lookup", THREADS, threads);
     }
 
     /** Resolves a host. Fails with {@link RejectedExecutionException} if no thread is available. */
-    CompletableFuture<InetSocketAddress> find(String host, int port) {
+    CompletableFuture<InetSocketAddress> resolve(String host, int port) {
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
         CompletableFuture<InetSocketAddress> found = new CompletableFuture<>();
         if (literal != null) {

@@ -7,49 +7,49 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies a peer's certificate against the address that was dialed and the identity that the peer claims. */
-final class Identification {
-    private final Security security;
+final class PeerVerifier {
+    private final SecurityPolicy security;
     private final @Nullable Dialer dialer;
-    private final @Nullable Neighbour snapshotPeer;
-    private volatile Door.@Nullable Proof proof;
+    private final @Nullable PeerState snapshotPeer;
+    private volatile TlsDetector.@Nullable PeerCertificates peerCertificates;
 
-    Identification(Security security, @Nullable Dialer dialer, @Nullable Neighbour snapshotPeer) {
+    PeerVerifier(SecurityPolicy security, @Nullable Dialer dialer, @Nullable PeerState snapshotPeer) {
         this.security = security;
         this.dialer = dialer;
         this.snapshotPeer = snapshotPeer;
     }
 
     /** The peer's certificate chain, or null without TLS. */
-    Door.@Nullable Proof proof() {
-        return proof;
+    TlsDetector.@Nullable PeerCertificates peerCertificates() {
+        return peerCertificates;
     }
 
     /** Records the peer's certificate. Returns an error if it does not match the dialed node, otherwise null. */
     @Nullable
-    String shown(Door.Proof certificate) {
-        proof = certificate;
+    String verifyDialed(TlsDetector.PeerCertificates certificate) {
+        peerCertificates = certificate;
         if (dialer != null) {
-            return mismatch(dialer.host(), dialer.wanted());
+            return mismatch(dialer.host(), dialer.requiredNode());
         }
         return snapshotPeer == null ? null : mismatch(null, snapshotPeer.id());
     }
 
     /** Returns an error if the certificate does not match the claimed identity, otherwise null. */
     @Nullable
-    String told(NodeInfo node) {
+    String verifyClaimed(NodeInfo node) {
         return mismatch(node.host(), node.id());
     }
 
     private @Nullable String mismatch(@Nullable String host, @Nullable NodeId id) {
         NodeTls tls = security.tls();
-        Door.Proof known = proof;
+        TlsDetector.PeerCertificates known = peerCertificates;
         return tls == null || known == null ? null : tls.mismatch(known.certificate(), host, id);
     }
 
     /** Records that an inbound peer has authenticated. */
     void succeeded(@Nullable InetAddress remote) {
-        if (remote != null && proof != null) {
-            security.callers().succeeded(remote);
+        if (remote != null && peerCertificates != null) {
+            security.throttle().succeeded(remote);
         }
     }
 
@@ -64,7 +64,7 @@ final class Identification {
         if (dialer != null) {
             dialer.tlsFailed();
         } else if (remote != null && security.tls() != null) {
-            security.callers().failed(remote, isRefused, System.nanoTime());
+            security.throttle().failed(remote, isRefused, System.nanoTime());
         }
     }
 }

@@ -11,17 +11,17 @@ import java.util.function.BooleanSupplier;
  * because after Netty's own wake-up the next select also returns immediately, which wastes system calls and an
  * iteration.
  */
-final class OwnedLoop implements Transport.IoLoop {
+final class ManualLoop implements Transport.IoLoop {
     private static final int NO_WAIT = -1;
     private static final long STEP_NANOS = 1_000_000;
     private static final int SHUTDOWN_SECONDS = 5;
 
-    private final KnownSelector selector = new KnownSelector();
+    private final CapturingSelectorProvider selector = new CapturingSelectorProvider();
     private final ManualIoEventLoop netty;
     private volatile boolean woken;
     private boolean terminated; // guarded by this
 
-    OwnedLoop(Thread owner) {
+    ManualLoop(Thread owner) {
         netty = new ManualIoEventLoop(owner, NioIoHandler.newFactory(selector)) {
             @Override
             protected boolean canBlock() {
@@ -56,7 +56,7 @@ final class OwnedLoop implements Transport.IoLoop {
         }
     }
 
-    void end() {
+    void shutdown() {
         synchronized (this) {
             terminated = true;
         }

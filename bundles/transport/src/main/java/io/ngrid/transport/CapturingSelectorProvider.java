@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Delegates to the platform's provider and remembers the last selector opened, because Netty hides its selector and may
  * replace it.
  */
-final class KnownSelector extends SelectorProvider {
+final class CapturingSelectorProvider extends SelectorProvider {
     private final SelectorProvider platform = SelectorProvider.provider();
     private volatile @Nullable Selector current;
 

@@ -16,15 +16,15 @@ import java.util.function.LongSupplier;
  * Reports rejected handshakes, with deduplication and a rate limit so that a peer cannot flood the log. An identical
  * refusal is reported at most once a minute. I/O thread only.
  */
-final class Refusals {
+final class RefusalReporter {
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
-    static final int MOST = 256;
+    static final int MAX_PER_MINUTE = 256;
 
     private final Consumer<Refusal> listener;
     private final LongSupplier clock;
     private final Map<Key, Long> reported = new LinkedHashMap<>();
 
-    Refusals(Consumer<Refusal> listener, LongSupplier clock) {
+    RefusalReporter(Consumer<Refusal> listener, LongSupplier clock) {
         this.listener = listener;
         this.clock = clock;
     }
@@ -65,10 +65,10 @@ final class Refusals {
         }
         reported.remove(key); // moves it to the end of the eviction order
         Iterator<Long> oldest = reported.values().iterator();
-        if (reported.size() == MOST && now - oldest.next() < REPEAT_NANOS) {
+        if (reported.size() == MAX_PER_MINUTE && now - oldest.next() < REPEAT_NANOS) {
             return;
         }
-        if (reported.size() == MOST) {
+        if (reported.size() == MAX_PER_MINUTE) {
             oldest.remove();
         }
         reported.put(key, now);
@@ -76,7 +76,7 @@ final class Refusals {
     }
 
     /** Clears the history, so that every refusal is reported again. */
-    void forget() {
+    void clear() {
         reported.clear();
     }
 }

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The first handler in a connection's pipeline. Detects whether the peer speaks TLS and installs the TLS handler.
- * Reports the result to the {@link Connection} as a {@link Proof} or {@link Failure} event.
+ * Reports the result to the {@link Connection} as a {@link PeerCertificates} or {@link Failure} event.
  */
-final class Door extends ChannelInboundHandlerAdapter {
+final class TlsDetector extends ChannelInboundHandlerAdapter {
     /**
      * The first byte of a TLS connection. A plaintext connection starts with 0, because its first frame is smaller than
      * 16 MiB.
@@ -36,7 +36,7 @@ final class Door extends ChannelInboundHandlerAdapter {
      *
      * @param chain its certificate, followed by the issuers
      */
-    record Proof(List<X509Certificate> chain) {
+    record PeerCertificates(List<X509Certificate> chain) {
         X509Certificate certificate() {
             return chain.get(0);
         }
@@ -45,30 +45,30 @@ final class Door extends ChannelInboundHandlerAdapter {
     /**
      * TLS could not be established.
      *
-     * @param sentence the reason, or null if the peer simply disconnected
+     * @param reason the reason, or null if the peer simply disconnected
      * @param isPlain whether the connection carries plaintext frames, so that the reason can be sent
      */
-    record Failure(@Nullable String sentence, boolean isPlain) {}
+    record Failure(@Nullable String reason, boolean isPlain) {}
 
-    private Door(@Nullable NodeTls tls, boolean plainAllowed, boolean client) {
+    private TlsDetector(@Nullable NodeTls tls, boolean plainAllowed, boolean client) {
         this.tls = tls;
         this.plainAllowed = plainAllowed;
         this.client = client;
     }
 
-    /** Whether this is an outbound TLS connection, which waits for {@link Proof}. */
-    boolean callsWithTls() {
+    /** Whether this is an outbound TLS connection, which waits for {@link PeerCertificates}. */
+    boolean isTlsClient() {
         return client && tls != null;
     }
 
     /** For an inbound connection. */
-    static Door accepting(@Nullable NodeTls tls, boolean plainAllowed) {
-        return new Door(tls, plainAllowed, false);
+    static TlsDetector inbound(@Nullable NodeTls tls, boolean plainAllowed) {
+        return new TlsDetector(tls, plainAllowed, false);
     }
 
     /** For an outbound connection; plaintext if {@code tls} is null. */
-    static Door calling(@Nullable NodeTls tls) {
-        return new Door(tls, tls == null, true);
+    static TlsDetector outbound(@Nullable NodeTls tls) {
+        return new TlsDetector(tls, tls == null, true);
     }
 
     @Override
@@ -117,7 +117,7 @@ final class Door extends ChannelInboundHandlerAdapter {
         if (!(event instanceof SslHandshakeCompletionEvent completion) || handler == null || tls == null) {
             context.fireUserEventTriggered(event);
         } else if (completion.isSuccess()) {
-            context.fireUserEventTriggered(new Proof(chain(handler)));
+            context.fireUserEventTriggered(new PeerCertificates(chain(handler)));
         } else {
             fail(context, tls.reason(completion.cause()), completion.cause() instanceof NotSslRecordException);
         }

@@ -14,16 +14,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * The write queue of one connection, bounded in bytes. Any thread may offer frames, and the I/O thread writes all
  * queued frames with a single flush.
  */
-final class Outbound {
+final class OutboundQueue {
     private final Channel channel;
-    private final Traffic traffic;
+    private final TrafficStats traffic;
     private final int maxBytes;
     private final Queue<ByteBuf> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean draining = new AtomicBoolean();
     private final AtomicLong queuedBytes = new AtomicLong();
     private long lastSentNanos = System.nanoTime(); // I/O thread only
 
-    Outbound(Channel channel, Traffic traffic, int maxBytes) {
+    OutboundQueue(Channel channel, TrafficStats traffic, int maxBytes) {
         this.channel = channel;
         this.traffic = traffic;
         this.maxBytes = maxBytes;
@@ -40,7 +40,7 @@ final class Outbound {
     }
 
     /** Whether the queue is full. Lets callers skip encoding a frame that would be rejected. */
-    boolean full() {
+    boolean isFull() {
         return queuedBytes.get() >= maxBytes;
     }
 

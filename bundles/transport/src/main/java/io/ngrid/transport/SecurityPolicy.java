@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tls this node's TLS credentials, or null if it has none
  * @param plainAllowed whether plaintext connections are allowed
- * @param callers throttles addresses that fail to authenticate
+ * @param throttle throttles addresses that fail to authenticate
  */
-record Security(@Nullable NodeTls tls, boolean plainAllowed, Callers callers) {
-    static Security of(TransportOptions options, @Nullable NodeTls tls) {
-        return new Security(tls, tls == null || options.insecure(), new Callers());
+record SecurityPolicy(@Nullable NodeTls tls, boolean plainAllowed, HandshakeThrottle throttle) {
+    static SecurityPolicy of(TransportOptions options, @Nullable NodeTls tls) {
+        return new SecurityPolicy(tls, tls == null || options.insecure(), new HandshakeThrottle());
     }
 
     /** The handshake timeout. */
@@ -24,11 +24,11 @@ record Security(@Nullable NodeTls tls, boolean plainAllowed, Callers callers) {
     /**
      * For an outbound connection. While a cluster migrates to TLS, an address where TLS failed is dialed in plaintext.
      */
-    Door calling(boolean withTls) {
-        return Door.calling(withTls || !plainAllowed ? tls : null);
+    TlsDetector outbound(boolean withTls) {
+        return TlsDetector.outbound(withTls || !plainAllowed ? tls : null);
     }
 
-    Door accepting() {
-        return Door.accepting(tls, plainAllowed);
+    TlsDetector inbound() {
+        return TlsDetector.inbound(tls, plainAllowed);
     }
 }

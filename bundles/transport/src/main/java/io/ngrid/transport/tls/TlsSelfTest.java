@@ -9,19 +9,19 @@ import javax.net.ssl.SSLException;
  * An in-memory TLS handshake of a node with itself. It tests whether a peer with the same settings would accept the
  * certificate, and warms up the JDK's TLS, whose slow first use would otherwise delay heartbeats.
  */
-final class Rehearsal {
+final class TlsSelfTest {
     private static final int MAX_STEPS = 100;
 
     private final SSLEngine client;
     private final SSLEngine server;
 
-    private Rehearsal(Credentials credentials) {
+    private TlsSelfTest(Credentials credentials) {
         client = credentials.engine(true);
         server = credentials.engine(false);
     }
 
     static void run(Credentials credentials) throws SSLException {
-        new Rehearsal(credentials).run();
+        new TlsSelfTest(credentials).run();
     }
 
     private void run() throws SSLException {
