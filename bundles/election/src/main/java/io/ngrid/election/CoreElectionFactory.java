@@ -7,7 +7,7 @@ import io.ngrid.spi.election.ElectionOptions;
 import java.util.random.RandomGenerator;
 import org.osgi.service.component.annotations.Component;
 
-/** Makes {@link ElectionCore}s. */
+/** Creates {@link ElectionCore} instances. */
 @Component(service = ElectionFactory.class)
 public final class CoreElectionFactory implements ElectionFactory {
     @Override

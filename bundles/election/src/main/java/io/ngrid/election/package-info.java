@@ -1,4 +1,4 @@
-/** Makes the election core available to a node. */
+/** Provides the election core as a service. */
 @NullMarked
 package io.ngrid.election;
 

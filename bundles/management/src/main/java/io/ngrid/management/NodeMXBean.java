@@ -56,12 +56,11 @@ public interface NodeMXBean {
     @Description(value = "Reachable voters that are not degraded, including this node.", unit = "nodes")
     int getVotersHeard();
 
-    @Description(
-            value = "Number of reachable voters that can fail before writes are rejected.",
-            unit = "nodes")
+    @Description(value = "Number of reachable voters that can fail before writes are rejected.", unit = "nodes")
     int getFailuresTolerated();
 
-    @Description("A membership problem that needs an operator, with the commands that resolve it; empty if there is" + " none.")
+    @Description("A membership problem that needs an operator, with the commands that resolve it; empty if there is"
+            + " none.")
     String getMembershipWarning();
 
     @Description(value = "Peers with an open connection.", unit = "nodes")
@@ -103,7 +102,8 @@ public interface NodeMXBean {
     @Description(value = "Size of the data directory.", unit = "bytes")
     long getDiskBytes();
 
-    @Description("Describes a full or slow disk, snapshot transfers, or catch-up progress with the estimated time" + " left; otherwise empty.")
+    @Description("Describes a full or slow disk, snapshot transfers, or catch-up progress with the estimated time"
+            + " left; otherwise empty.")
     String getStorageNote();
 
     @Description(value = "Memory used by all maps: keys and values, plus 128 bytes per entry.", unit = "bytes")
@@ -136,7 +136,8 @@ public interface NodeMXBean {
     @Description("Operations that this node has accepted as leader and not yet answered.")
     long getPendingProposals();
 
-    @Description("Running hash of the state at AppliedIndex, as 16 hexadecimal digits; identical on all nodes at the" + " same index. Empty until there is a state.")
+    @Description("Running hash of the state at AppliedIndex, as 16 hexadecimal digits; identical on all nodes at the"
+            + " same index. Empty until there is a state.")
     String getStateHash();
 
     @Description("Highest index at which a majority of voters is known to have the same state as this node.")
@@ -145,41 +146,43 @@ public interface NodeMXBean {
     @Description("Feature level of the cluster. Nodes whose version does not support it are rejected.")
     int getFeatureLevel();
 
-    @Description("Maximum cluster downtime that counts toward delays and TTLs if this node is elected" + " (downtime.max).")
+    @Description(
+            "Maximum cluster downtime that counts toward delays and TTLs if this node is elected" + " (downtime.max).")
     long getDowntimeMaxMillis();
 
     @Description(value = "Time since startup.", unit = "milliseconds")
     long getUptimeMillis();
 
     @Description(
-            value = "Verifies all files of the node without changing them. Returns one tab-separated line per file" + " (file, content, records, bytes, verdict, note), then 'verify: OK ...' or 'verify: CORRUPT ...'.",
+            value =
+                    "Verifies all files of the node without changing them. Returns one tab-separated line per file"
+                            + " (file, content, records, bytes, verdict, note), then 'verify: OK ...' or 'verify: CORRUPT ...'.",
             reads = true)
     String[] verify();
 
     @Description("Progress of the running 'backup' operation; empty if none is running.")
     String getBackupProgress();
 
-    @Description(
-            "Writes a point-in-time backup of all queues and maps to a new directory on the node's machine," + " while the cluster is running. Returns a summary.")
+    @Description("Writes a point-in-time backup of all queues and maps to a new directory on the node's machine,"
+            + " while the cluster is running. Returns a summary.")
     String backup(String directory);
 
-    @Description(
-            "Transfers leadership to the given node or, if that is empty, to the ready voter with the highest" + " ID; no call fails. Returns the new leader. Leader only.")
+    @Description("Transfers leadership to the given node or, if that is empty, to the ready voter with the highest"
+            + " ID; no call fails. Returns the new leader. Leader only.")
     String transferLeadership(String nodeId);
 
-    @Description(
-            "Immediately raises the feature level to the highest that all nodes support, without waiting for" + " upgrade.settle. No node can be downgraded afterwards. Leader only.")
+    @Description("Immediately raises the feature level to the highest that all nodes support, without waiting for"
+            + " upgrade.settle. No node can be downgraded afterwards. Leader only.")
     String upgrade();
 
-    @Description(
-            "Promotes a learner that has caught up to a voter, replacing the node's lost storage if it had one." + " Leader only.")
+    @Description("Promotes a learner that has caught up to a voter, replacing the node's lost storage if it had one."
+            + " Leader only.")
     String promote(String nodeId);
 
-    @Description(
-            "Removes a node from the cluster. Calls on that node fail afterwards. Leader only.")
+    @Description("Removes a node from the cluster. Calls on that node fail afterwards. Leader only.")
     String remove(String nodeId);
 
-    @Description(
-            "Sets the number of disks that must hold a write before it is acknowledged: majority, or 1 to the" + " number of voters. Leader only.")
+    @Description("Sets the number of disks that must hold a write before it is acknowledged: majority, or 1 to the"
+            + " number of voters. Leader only.")
     String changeReplicationQuorum(String quorum);
 }

@@ -15,14 +15,15 @@ public interface PeerMXBean {
     @Description("Whether the open connection is protected by TLS.")
     boolean isTls();
 
-    @Description(
-            "NGrid version of the peer; unknown if it reports none, as releases before 1.0.0 do; empty if it is" + " not connected.")
+    @Description("NGrid version of the peer; unknown if it reports none, as releases before 1.0.0 do; empty if it is"
+            + " not connected.")
     String getVersion();
 
     @Description("Whether the peer is a voter.")
     boolean isVoter();
 
-    @Description("Membership role of the peer with its current storage: voter, learner, leaving or removed; empty if" + " unknown.")
+    @Description("Membership role of the peer with its current storage: voter, learner, leaving or removed; empty if"
+            + " unknown.")
     String getMemberRole();
 
     @Description("Random ID of the peer's data directory; empty if it has never connected.")
@@ -31,7 +32,9 @@ public interface PeerMXBean {
     @Description("Disk health reported by the peer: 'fine', 'full or slow' or 'damaged'; empty if unknown.")
     String getDisk();
 
-    @Description(value = "On the leader, the highest index that the peer has acknowledged; otherwise -1.", unit = "index")
+    @Description(
+            value = "On the leader, the highest index that the peer has acknowledged; otherwise -1.",
+            unit = "index")
     long getMatchIndex();
 
     @Description(value = "On the leader, the peer's lag in entries; otherwise -1.", unit = "entries")

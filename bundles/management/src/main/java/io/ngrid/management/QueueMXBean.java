@@ -33,9 +33,7 @@ public interface QueueMXBean {
     @Description(value = "Elements that can be taken now; the same as Size.", unit = "elements")
     long getReady();
 
-    @Description(
-            value = "Elements delivered to a consumer but not yet acknowledged or released.",
-            unit = "elements")
+    @Description(value = "Elements delivered to a consumer but not yet acknowledged or released.", unit = "elements")
     long getInFlight();
 
     @Description(value = "Elements whose delay has not elapsed.", unit = "elements")
@@ -82,17 +80,19 @@ public interface QueueMXBean {
     @Nullable
     String peekText();
 
-    @Description(value = "Skips offset elements and returns up to max (1 to 10,000) in queue order, without removing them.", reads = true)
+    @Description(
+            value = "Skips offset elements and returns up to max (1 to 10,000) in queue order, without removing them.",
+            reads = true)
     List<String> browse(long offset, int max);
 
-    @Description(
-            "Moves up to max dead letters back to their original positions, oldest first, while the queue has" + " room. Returns the number moved.")
+    @Description("Moves up to max dead letters back to their original positions, oldest first, while the queue has"
+            + " room. Returns the number moved.")
     long redrive(long max);
 
     @Description("Removes all elements.")
     void purge();
 
-    @Description(
-            "Deletes this queue on all nodes. A non-empty queue is deleted only with force, and its elements" + " and dead letters are lost.")
+    @Description("Deletes this queue on all nodes. A non-empty queue is deleted only with force, and its elements"
+            + " and dead letters are lost.")
     void delete(boolean force);
 }

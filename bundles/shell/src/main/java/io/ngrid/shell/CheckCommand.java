@@ -13,8 +13,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "ngrid",
         name = "check",
-        description =
-                "Runs health checks and prints an OK or FAIL line for each; fails if any check fails")
+        description = "Runs health checks and prints an OK or FAIL line for each; fails if any check fails")
 public final class CheckCommand extends NodeCommand {
     @Override
     void run(NodeView node, PrintStream out) {

@@ -8,10 +8,7 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
 @Service
-@Command(
-        scope = "ngrid",
-        name = "log-verify",
-        description = "Verifies all files of this node without changing them")
+@Command(scope = "ngrid", name = "log-verify", description = "Verifies all files of this node without changing them")
 public final class LogVerifyCommand extends NodeCommand {
     @Option(name = "--no-format", description = "Print without borders and headers, for scripts")
     private boolean noFormat;

@@ -13,9 +13,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "ngrid",
         name = "map-set",
-        description =
-                "Changes the settings of a map on all nodes: the TTL at any time, codecs and classes only while"
-                        + " it is empty")
+        description = "Changes the settings of a map on all nodes: the TTL at any time, codecs and classes only while"
+                + " it is empty")
 public final class MapSetCommand extends MapSettingsCommand {
     @Argument(index = 0, name = "map", required = true, description = "Name of the map")
     @Completion(MapNameCompleter.class)

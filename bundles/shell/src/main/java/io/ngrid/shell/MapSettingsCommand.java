@@ -19,9 +19,7 @@ abstract class MapSettingsCommand extends NodeCommand {
     @Option(name = "--value-classes", description = "For value codec kryo: class names, separated by commas")
     private @Nullable String valueClasses;
 
-    @Option(
-            name = "--ttl",
-            description = "Default time to live of entries, such as 1h; none for no expiry")
+    @Option(name = "--ttl", description = "Default time to live of entries, such as 1h; none for no expiry")
     private @Nullable String ttl;
 
     /** Applies the given options. Other settings are unchanged. */

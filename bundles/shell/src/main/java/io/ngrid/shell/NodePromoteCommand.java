@@ -12,8 +12,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "ngrid",
         name = "node-promote",
-        description =
-                "Promotes a learner to a voter, replacing the node's lost storage if it had one (leader only)")
+        description = "Promotes a learner to a voter, replacing the node's lost storage if it had one (leader only)")
 public final class NodePromoteCommand extends NodeCommand {
     @Argument(index = 0, name = "node", required = true, description = "ID of the node")
     @Completion(ConnectedPeerCompleter.class)

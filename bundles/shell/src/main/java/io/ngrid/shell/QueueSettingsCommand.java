@@ -39,8 +39,7 @@ abstract class QueueSettingsCommand extends NodeCommand {
 
     @Option(
             name = "--max-deliveries",
-            description =
-                    "Number of deliveries after which a released element becomes a dead letter; 0 for no limit")
+            description = "Number of deliveries after which a released element becomes a dead letter; 0 for no limit")
     private @Nullable Integer maxDeliveries;
 
     @Option(name = "--dead-letters", description = "Name of the dead letter queue")

@@ -244,7 +244,9 @@ final class Tables {
 
     private static Object maxDeliveries(DeliverySettings settings) {
         Integer maxDeliveries = settings.maxDeliveries();
-        return maxDeliveries == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : maxDeliveries == 0 ? "-" : maxDeliveries;
+        return maxDeliveries == null
+                ? DeliverySettings.DEFAULT_MAX_DELIVERIES
+                : maxDeliveries == 0 ? "-" : maxDeliveries;
     }
 
     private static Object dashIfNull(@Nullable Object setting) {

@@ -52,7 +52,8 @@ public final class TlsInitCommand implements Action {
     @Argument(
             index = 1,
             name = "nodes",
-            description = "The nodes, as in node-1@10.0.0.1; defaults to the host and peers in this node's configuration",
+            description =
+                    "The nodes, as in node-1@10.0.0.1; defaults to the host and peers in this node's configuration",
             multiValued = true)
     private @Nullable List<String> nodes;
 

@@ -15,8 +15,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class UpgradeCommand extends NodeCommand {
     @Option(
             name = "--without-absent",
-            description =
-                    "Do not wait for disconnected nodes; they are rejected if they return with an older version")
+            description = "Do not wait for disconnected nodes; they are rejected if they return with an older version")
     private boolean withoutAbsent;
 
     @Override

@@ -134,7 +134,8 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
 
     /** Whether both connections lead to the same run of the same node, with the same storage. */
     boolean sameInstance(Connection other) {
-        return remoteHandshake().instance().equals(other.remoteHandshake().instance()) && member().equals(other.member());
+        return remoteHandshake().instance().equals(other.remoteHandshake().instance())
+                && member().equals(other.member());
     }
 
     /** The number of the decision that opened this connection. */
@@ -163,7 +164,8 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             return;
         }
         deadline = channel.eventLoop()
-                .schedule(this::onHandshakeTimeout, mesh.security().handshakeNanos(mesh.timing()), TimeUnit.NANOSECONDS);
+                .schedule(
+                        this::onHandshakeTimeout, mesh.security().handshakeNanos(mesh.timing()), TimeUnit.NANOSECONDS);
         if (!awaitsTls) {
             sendHandshake();
         }
@@ -416,7 +418,10 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
     }
 
     void close(String reason) {
-        LOG.debug("closing connection to {}: {}", remoteHandshake == null ? channel.remoteAddress() : remoteHandshake.node(), reason);
+        LOG.debug(
+                "closing connection to {}: {}",
+                remoteHandshake == null ? channel.remoteAddress() : remoteHandshake.node(),
+                reason);
         stage = Stage.CLOSED;
         channel.close();
     }
@@ -479,7 +484,10 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         if (dialer != null) {
             return "to " + dialer.address();
         }
-        return "from " + (remoteHandshake == null ? remoteHost() : remoteHandshake.node().id().value());
+        return "from "
+                + (remoteHandshake == null
+                        ? remoteHost()
+                        : remoteHandshake.node().id().value());
     }
 
     private String address() {
@@ -487,7 +495,8 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             return dialer.address();
         }
         if (remoteHandshake != null) {
-            return Dialer.address(remoteHandshake.node().host(), remoteHandshake.node().port());
+            return Dialer.address(
+                    remoteHandshake.node().host(), remoteHandshake.node().port());
         }
         return channel.remoteAddress() instanceof InetSocketAddress remote
                 ? Dialer.address(remoteHost(), remote.getPort())

@@ -50,7 +50,9 @@ final class ConnectionArbiter {
      */
     static Action accept(Connection candidate, @Nullable Connection open, long decision) {
         boolean stale = open != null
-                && open.remoteHandshake().instance().equals(candidate.remoteHandshake().instance())
+                && open.remoteHandshake()
+                        .instance()
+                        .equals(candidate.remoteHandshake().instance())
                 && open.decision() > decision;
         return stale ? Action.CLOSE : Action.OPEN;
     }

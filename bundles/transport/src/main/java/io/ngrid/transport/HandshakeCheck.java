@@ -114,7 +114,9 @@ final class HandshakeCheck {
             boolean isAlive) {
         LocalIdentity local = ours.identity();
         LocalIdentity remote = theirs.identity();
-        if (local.cluster() != null && remote.cluster() != null && !local.cluster().equals(remote.cluster())) {
+        if (local.cluster() != null
+                && remote.cluster() != null
+                && !local.cluster().equals(remote.cluster())) {
             return new Rejection(
                     Refusal.Kind.CLUSTER_ID,
                     "cluster ID mismatch: %s belongs to %s%s, %s to %s%s. If one of the two clusters is obsolete, stop its node, set its data directory aside, and start it: it joins the other cluster as a learner"

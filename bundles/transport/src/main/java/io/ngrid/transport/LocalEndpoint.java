@@ -20,7 +20,8 @@ import java.util.UUID;
  * @param loop the I/O thread
  * @param security the TLS policy
  */
-record LocalEndpoint(TransportOptions options, int port, UUID instance, Timing timing, EventLoop loop, SecurityPolicy security) {
+record LocalEndpoint(
+        TransportOptions options, int port, UUID instance, Timing timing, EventLoop loop, SecurityPolicy security) {
     NodeId node() {
         return options.node();
     }

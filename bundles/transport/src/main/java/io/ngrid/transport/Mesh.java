@@ -102,8 +102,7 @@ final class Mesh {
 
     /** The number of connections in any stage. */
     int connections() {
-        int open =
-                (int) peers.values().stream().filter(n -> n.open() != null).count();
+        int open = (int) peers.values().stream().filter(n -> n.open() != null).count();
         int bulk = peers.values().stream()
                 .mapToInt(neighbour -> neighbour.bulk().count())
                 .sum();
@@ -257,7 +256,8 @@ final class Mesh {
             if (local.decidesFor(neighbour.id())) {
                 decide(neighbour, connection, 0);
             } else if (ConnectionArbiter.shouldRequest(connection, neighbour.open())) {
-                connection.requestSelection(neighbour.decisionSeen(connection.remoteHandshake().instance()));
+                connection.requestSelection(
+                        neighbour.decisionSeen(connection.remoteHandshake().instance()));
             } else {
                 connection.close("connected already");
             }

@@ -87,7 +87,8 @@ final class NettyTransport implements Transport {
         this.timing = Timing.of(options.electionTimeoutNanos());
     }
 
-    private record Running(EventLoop loop, Thread thread, HostResolver lookup, WorkerPool workers, Channel server, int port) {}
+    private record Running(
+            EventLoop loop, Thread thread, HostResolver lookup, WorkerPool workers, Channel server, int port) {}
 
     @Override
     public synchronized void start() throws IOException {
@@ -115,7 +116,8 @@ final class NettyTransport implements Transport {
 
     private void start(EventLoop loop, Supplier<Thread> thread) throws IOException {
         if (running != null || closed) {
-            throw new IllegalStateException("the transport of " + options.node() + " has already been started or closed");
+            throw new IllegalStateException(
+                    "the transport of " + options.node() + " has already been started or closed");
         }
         InetSocketAddress address = new InetSocketAddress(listenAddress(), options.port());
         WorkerPool workers = new WorkerPool(options.node().value(), "tls", TLS_THREADS, threads);

@@ -97,6 +97,8 @@ final class PeerState {
                 Math.max(0, traffic.connections.sum() - 1),
                 traffic.lastReceivedNanos(),
                 connection != null && connection.peerCertificates() != null,
-                connection == null ? "" : connection.remoteHandshake().identity().version());
+                connection == null
+                        ? ""
+                        : connection.remoteHandshake().identity().version());
     }
 }

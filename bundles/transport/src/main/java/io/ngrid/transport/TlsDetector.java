@@ -99,7 +99,10 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
             context.pipeline().fireChannelRead(message);
         } else if (speaksTls) {
             bytes.release();
-            fail(context, "the peer connects with TLS, but this node has no certificate: set tls.certificate on this node too", true);
+            fail(
+                    context,
+                    "the peer connects with TLS, but this node has no certificate: set tls.certificate on this node too",
+                    true);
         } else if (plainAllowed) {
             context.fireChannelRead(message);
         } else {

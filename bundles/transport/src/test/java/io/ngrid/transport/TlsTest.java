@@ -311,7 +311,10 @@ class TlsTest {
         Connection open = neighbour == null ? null : neighbour.open();
         return open != null
                 && open.peerCertificates() != null
-                && !open.peerCertificates().certificate().getIssuerX500Principal().equals(Certificates.authority());
+                && !open.peerCertificates()
+                        .certificate()
+                        .getIssuerX500Principal()
+                        .equals(Certificates.authority());
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.election.Vote;
 import org.jspecify.annotations.Nullable;
 
-/** The promise of this node [E1]: the highest epoch seen, and the one vote given in it. Never goes back. */
+/** This node's highest epoch and its single vote in that epoch [E1]. Never moves backwards. */
 final class Ballot {
     private Vote vote;
 
@@ -20,8 +20,8 @@ final class Ballot {
         return vote.epoch();
     }
 
-    /** Whether a vote may still go to a candidate in an epoch, as far as promises decide. */
-    boolean isFreeFor(long epoch, Member candidate) {
+    /** Whether this node's earlier votes still allow a vote for a candidate in an epoch. */
+    boolean canVoteFor(long epoch, Member candidate) {
         if (epoch != vote.epoch()) {
             return epoch > vote.epoch();
         }
@@ -29,18 +29,18 @@ final class Ballot {
     }
 
     /**
-     * Promises; the caller makes it durable before anything that depends on it.
+     * Records an epoch and vote. The caller must persist them before doing anything that depends on them.
      *
-     * @return whether that is new
+     * @return whether they changed
      */
-    boolean promise(long epoch, @Nullable Member votedFor) {
-        Vote promised = Vote.of(epoch, votedFor);
-        boolean allowed = epoch > vote.epoch() || epoch == vote.epoch() && !vote.isContradictedBy(promised);
+    boolean update(long epoch, @Nullable Member votedFor) {
+        Vote next = Vote.of(epoch, votedFor);
+        boolean allowed = epoch > vote.epoch() || epoch == vote.epoch() && !vote.isContradictedBy(next);
         if (!allowed) {
-            throw new IllegalStateException("[E1] promise " + vote + " cannot become " + promised);
+            throw new IllegalStateException("[E1] vote " + vote + " cannot become " + next);
         }
-        boolean isNew = !promised.equals(vote);
-        vote = promised;
+        boolean isNew = !next.equals(vote);
+        vote = next;
         return isNew;
     }
 }

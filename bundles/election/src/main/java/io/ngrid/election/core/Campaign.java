@@ -16,241 +16,245 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands for election: first asks for pre-votes, then, in an epoch of its own, for votes. When the leader hands over [E6] it
- * stays its follower while it asks for pre-votes: without E of them nothing has happened.
+ * Campaigns for leadership: requests pre-votes, then votes in a new epoch. During a leadership transfer [E6] the node
+ * remains a follower while it requests pre-votes, so nothing changes if it gets fewer than E.
  */
 final class Campaign {
     private static final Logger LOG = LoggerFactory.getLogger(Campaign.class);
 
-    private final State state;
-    private final CandidacyPolicy standing;
-    private final Fetching fetching;
-    private final Leading leading;
+    private final ElectionState state;
+    private final CandidacyPolicy policy;
+    private final LogFetcher fetcher;
+    private final LeaderRole leaderRole;
     private @Nullable Candidacy latest;
-    private @Nullable Candidacy successor;
-    private @Nullable LeadershipTransfer obeyed;
+    private @Nullable Candidacy transferCandidacy;
+    private @Nullable LeadershipTransfer lastTransfer;
     private long attempts;
-    private long askedIn;
-    private List<Member> heardWhenAsked = List.of();
+    private long requestEvent;
+    private List<Member> liveAtRequest = List.of();
     private long elections;
 
-    Campaign(State state, CandidacyPolicy standing, Leading leading) {
+    Campaign(ElectionState state, CandidacyPolicy policy, LeaderRole leaderRole) {
         this.state = state;
-        this.standing = standing;
-        this.fetching = new Fetching(state, standing);
-        this.leading = leading;
+        this.policy = policy;
+        this.fetcher = new LogFetcher(state, policy);
+        this.leaderRole = leaderRole;
     }
 
-    /** Stands if it is time to, and gives up what took too long. */
-    void elapse() {
-        Candidacy asking = asking();
-        if (asking != null && state.event() != askedIn) {
-            asking.ownVoteIsDurable(state.now()); // before the event after the promise
+    /** Starts a campaign when one is due, and abandons one that has timed out. */
+    void tick() {
+        Candidacy current = current();
+        if (current != null && state.event() != requestEvent) {
+            current.onOwnVotePersisted(state.now()); // the vote is persisted before the next event
         }
-        if (asking != null
-                && (state.isPast(asking.deadlineNanos())
-                        || asking.isHopeless(mayAnswer(asking), state.configuration()))) {
-            giveUp();
+        if (current != null
+                && (state.isPast(current.deadlineNanos())
+                        || current.cannotWin(possibleResponders(current), state.configuration()))) {
+            abandon();
         }
-        fetching.elapse();
-        if (!mayStand()) {
-            standing.rest(state.standsAside());
-        } else if (state.role() == Role.FOLLOWER && !fetching.isUnderWay()) {
+        fetcher.tick();
+        if (!mayCampaign()) {
+            policy.reset(state.standsAside());
+        } else if (state.role() == Role.FOLLOWER && !fetcher.isInFlight()) {
             choose();
         }
     }
 
-    /** A voter may be silent while its disk is at work on its vote: it counts as long as it is connected. */
-    private Set<Member> mayAnswer(Candidacy asking) {
-        Set<Member> voters = new HashSet<>(heard());
-        if (!asking.preVote()) {
-            state.hearing.connected().stream().filter(heardWhenAsked::contains).forEach(voters::add);
+    /** A voter may be silent while it persists its vote, so it counts for as long as it is connected. */
+    private Set<Member> possibleResponders(Candidacy current) {
+        Set<Member> voters = new HashSet<>(liveMembers());
+        if (!current.preVote()) {
+            state.peers.connected().stream().filter(liveAtRequest::contains).forEach(voters::add);
         }
         return voters;
     }
 
-    private List<Member> heard() {
-        return state.heard().stream().map(Hearing.Voter::member).toList();
+    private List<Member> liveMembers() {
+        return state.liveVoters().stream().map(PeerLiveness.Voter::member).toList();
     }
 
     private void choose() {
         CandidacyPolicy.Choice choice =
-                standing.choose(state.configuration(), state.heard(), state.last(), leavesItToOthers(), state.now());
+                policy.choose(state.configuration(), state.liveVoters(), state.last(), defersToOthers(), state.now());
         if (choice.fetchesFrom() != null) {
-            fetching.begin(choice.fetchesFrom());
-        } else if (choice.stands()) {
+            fetcher.begin(choice.fetchesFrom());
+        } else if (choice.campaigns()) {
             state.become(Role.CANDIDATE);
-            askFor(true, false);
+            startRound(true, false);
         }
     }
 
-    /** When {@link #elapse} may have something to do, or the given time if that is earlier. */
-    long next(long otherwise) {
-        Candidacy asking = asking();
-        if (asking != null) {
-            return Times.earlier(otherwise, asking.deadlineNanos());
+    /** The next deadline for {@link #tick}, or the given time if that is earlier. */
+    long nextDeadline(long limitNanos) {
+        Candidacy current = current();
+        if (current != null) {
+            return Deadlines.earlier(limitNanos, current.deadlineNanos());
         }
-        if (fetching.isUnderWay()) {
-            return fetching.next(otherwise);
+        if (fetcher.isInFlight()) {
+            return fetcher.nextDeadline(limitNanos);
         }
-        return mayStand() ? Times.earlier(otherwise, standing.nextNanos(state.now())) : otherwise;
+        return mayCampaign() ? Deadlines.earlier(limitNanos, policy.nextNanos(state.now())) : limitNanos;
     }
 
-    private boolean mayStand() {
+    private boolean mayCampaign() {
         return !state.isDegraded() && state.isVoter() && state.hasLostLeader();
     }
 
-    private @Nullable Candidacy asking() {
+    private @Nullable Candidacy current() {
         if (state.role() == Role.CANDIDATE) {
             return latest;
         }
-        boolean stillFollows = successor != null
-                && successor.epoch() == state.ballot.epoch() + 1
+        boolean stillFollows = transferCandidacy != null
+                && transferCandidacy.epoch() == state.ballot.epoch() + 1
                 && state.role() == Role.FOLLOWER
-                && state.watch.leader() != null
+                && state.leaderTracker.leader() != null
                 && !state.isDegraded();
-        return stillFollows ? successor : null;
+        return stillFollows ? transferCandidacy : null;
     }
 
-    private void askFor(boolean preVote, boolean handOver) {
+    private void startRound(boolean preVote, boolean handOver) {
         long epoch = state.ballot.epoch() + (preVote ? 1 : 0);
-        long patience = preVote ? state.timeoutNanos / (handOver ? 2 : 1) : standing.varied(state.patienceNanos());
-        Candidacy next = new Candidacy(preVote, handOver, epoch, ++attempts, state.now(), patience, state.self);
-        askedIn = state.event();
-        heardWhenAsked = heard();
+        long timeout = preVote ? state.timeoutNanos / (handOver ? 2 : 1) : policy.withJitter(state.voteTimeoutNanos());
+        Candidacy next = new Candidacy(preVote, handOver, epoch, ++attempts, state.now(), timeout, state.self);
+        requestEvent = state.event();
+        liveAtRequest = liveMembers();
         if (preVote && handOver) {
-            successor = next;
+            transferCandidacy = next;
         } else {
             latest = next;
         }
-        state.hearing.connected().forEach(this::ask);
+        state.peers.connected().forEach(this::sendRequest);
         proceed();
     }
 
-    /** [E6] Obeyed once, by a follower of that leader in that epoch; nobody else answers. */
-    void transferred(Member from, LeadershipTransfer transfer) {
+    /**
+     * [E6] Handles a transfer request once, and only as a follower of that leader in that epoch. Other nodes ignore it.
+     */
+    void onTransferRequest(Member from, LeadershipTransfer transfer) {
         boolean follows = state.role() == Role.FOLLOWER
                 && transfer.epoch() == state.ballot.epoch()
-                && state.watch.isLeader(from.node())
+                && state.leaderTracker.isLeader(from.node())
                 && state.isVoter()
                 && !state.isDegraded();
-        boolean isNew = obeyed == null || obeyed.epoch() != transfer.epoch() || obeyed.attempt() < transfer.attempt();
+        boolean isNew = lastTransfer == null
+                || lastTransfer.epoch() != transfer.epoch()
+                || lastTransfer.attempt() < transfer.attempt();
         if (follows && isNew && state.isClosing()) {
-            obeyed = transfer;
+            lastTransfer = transfer;
             state.send(from.node(), new LeadershipTransfer(transfer.epoch(), transfer.attempt(), true));
         } else if (follows && isNew) {
-            obeyed = transfer;
+            lastTransfer = transfer;
             LOG.info(
-                    "node={} is handed the leadership by={} epoch={}",
+                    "node={} received a leadership transfer by={} epoch={}",
                     state.self.node(),
                     from.node(),
                     transfer.epoch());
-            askFor(true, true);
+            startRound(true, true);
         }
     }
 
-    /** Asks a voter that has not answered yet, also again: the first request may be lost. */
-    void ask(Member peer) {
-        Candidacy asking = asking();
-        if (asking != null && state.configuration().isVoter(peer) && !asking.isAnsweredBy(peer)) {
+    /** Sends the request to a voter that has not responded yet. Called repeatedly, because requests can be lost. */
+    void sendRequest(Member peer) {
+        Candidacy current = current();
+        if (current != null && state.configuration().isVoter(peer) && !current.hasResponseFrom(peer)) {
             state.send(
                     peer.node(),
                     new ElectionRequest(
-                            asking.preVote(), asking.epoch(), state.last(), asking.attempt(), asking.handOver()));
+                            current.preVote(), current.epoch(), state.last(), current.attempt(), current.transfer()));
         }
     }
 
-    void answered(Member from, ElectionResponse response) {
-        Candidacy asking = asking();
-        if (asking != null
-                && asking.isAnsweredIn(response)
+    void onResponse(Member from, ElectionResponse response) {
+        Candidacy current = current();
+        if (current != null
+                && current.matches(response)
                 && state.configuration().isVoter(from)) {
-            asking.count(from, response.granted());
+            current.count(from, response.granted());
             proceed();
         }
     }
 
     private void proceed() {
-        Candidacy asking = Objects.requireNonNull(asking());
-        if (asking.isWon(state.configuration())) {
-            if (asking.preVote()) {
+        Candidacy current = Objects.requireNonNull(current());
+        if (current.isWon(state.configuration())) {
+            if (current.preVote()) {
                 elections++;
-                successor = null;
+                transferCandidacy = null;
                 state.become(Role.CANDIDATE);
-                LOG.info("node={} role=CANDIDATE epoch={} log={}", state.self.node(), asking.epoch(), state.last());
-                state.promise(asking.epoch(), state.self); // [E3] only now the epoch rises
-                state.tellFollow();
-                askFor(false, asking.handOver());
+                LOG.info("node={} role=CANDIDATE epoch={} log={}", state.self.node(), current.epoch(), state.last());
+                state.updateVote(current.epoch(), state.self); // [E3] the epoch increases only now
+                state.emitFollow();
+                startRound(false, current.transfer());
             } else {
-                leading.begin();
+                leaderRole.begin();
             }
         }
     }
 
-    private void giveUp() {
-        NodeId leader = state.watch.leader();
-        if (successor != null && state.role() == Role.FOLLOWER && leader != null) {
-            successor = null;
-            LeadershipTransfer asked = Objects.requireNonNull(obeyed);
-            state.send(leader, new LeadershipTransfer(asked.epoch(), asked.attempt(), true));
+    private void abandon() {
+        NodeId leader = state.leaderTracker.leader();
+        if (transferCandidacy != null && state.role() == Role.FOLLOWER && leader != null) {
+            transferCandidacy = null;
+            LeadershipTransfer request = Objects.requireNonNull(lastTransfer);
+            state.send(leader, new LeadershipTransfer(request.epoch(), request.attempt(), true));
             return;
         }
         state.become(Role.FOLLOWER);
-        standing.failed(state.now());
+        policy.failed(state.now());
     }
 
-    /** Those who were asked may be no voters any more. */
-    void configured() {
-        if (asking() != null) {
-            giveUp();
+    /** Abandons the campaign after a configuration change, because the voters may have changed. */
+    void onConfigurationChanged() {
+        if (current() != null) {
+            abandon();
         }
     }
 
     void votedForAnother() {
-        fetching.drop();
-        standing.votedForAnother(state.now());
+        fetcher.abandon();
+        policy.votedForAnother(state.now());
     }
 
-    /** [E4] Two that ask for pre-votes would go on to split the votes: the lower one leaves it to the higher. */
-    void preVoted(NodeId candidate) {
+    /** [E4] Two concurrent pre-candidates would split the vote, so the lower ID yields to the higher. */
+    void onPreVoteGranted(NodeId candidate) {
         boolean yields = state.role() == Role.CANDIDATE
                 && Objects.requireNonNull(latest).preVote()
                 && candidate.compareTo(state.self.node()) > 0
-                && !standing.hasItsTurn();
+                && !policy.fallbackExpired();
         if (yields) {
             state.become(Role.FOLLOWER);
-            standing.votedForAnother(state.now());
+            policy.votedForAnother(state.now());
         }
     }
 
-    void fetched(Member from, LogEntries answer) {
-        fetching.answered(from, answer);
+    void onFetchResponse(Member from, LogEntries answer) {
+        fetcher.onResponse(from, answer);
     }
 
     void fetchEnded(long number, boolean taken) {
-        fetching.ended(number, taken);
+        fetcher.ended(number, taken);
     }
 
     void disconnected(Member peer) {
-        fetching.disconnected(peer);
+        fetcher.disconnected(peer);
     }
 
-    /** Whether this voter leaves it to others to stand [E4], or would if the leader were lost [E6]. */
+    /** Whether this voter leaves campaigning to others [E4], or would if the leader were lost [E6]. */
     boolean forfeits() {
-        return mayStand() ? leavesItToOthers() : standsAside();
+        return mayCampaign() ? defersToOthers() : standsAside();
     }
 
-    private boolean leavesItToOthers() {
-        return standing.forfeits() || state.leavesItToOneWithSpace();
+    private boolean defersToOthers() {
+        return policy.forfeits() || state.defersToHealthierVoter();
     }
 
-    /** Whether it tells its leader to hand over to others. What is known of its disk says more than that [D3]. */
+    /** Whether to ask the leader to prefer other successors. A disk problem takes precedence in heartbeats [D3]. */
     private boolean standsAside() {
         return state.standsAside() && !state.isFull() && state.hasLeader();
     }
 
-    /** Whether a leader should rather hand over to others [D3], [E6]. */
-    boolean looksFull() {
+    /** Whether a leader should prefer other transfer targets [D3], [E6]. */
+    boolean reportsFull() {
         return state.isFull() || standsAside();
     }
 

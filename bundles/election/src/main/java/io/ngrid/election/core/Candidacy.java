@@ -6,35 +6,35 @@ import io.ngrid.spi.message.ElectionResponse;
 import java.util.HashSet;
 import java.util.Set;
 
-/** One round of asking: for pre-votes [E3], or for votes in an epoch that is promised already [E1]. */
+/** One round of requests: for pre-votes [E3], or for votes in an epoch in which this node has voted for itself [E1]. */
 final class Candidacy {
     private final boolean preVote;
     private final long epoch;
-    private final boolean handOver;
+    private final boolean transfer;
     private final long attempt;
-    private final long begunNanos;
-    private final long patienceNanos;
+    private final long startNanos;
+    private final long timeoutNanos;
     private long deadlineNanos;
     private boolean isOwnVoteDurable;
     private final Set<Member> granted = new HashSet<>();
-    private final Set<Member> refused = new HashSet<>();
+    private final Set<Member> rejected = new HashSet<>();
 
-    /** Begins to ask; the candidate's own vote is given. */
+    /** Starts the round with the candidate's own vote. */
     Candidacy(
             boolean preVote,
-            boolean handOver,
+            boolean transfer,
             long epoch,
             long attempt,
-            long begunNanos,
-            long patienceNanos,
+            long startNanos,
+            long timeoutNanos,
             Member self) {
         this.preVote = preVote;
-        this.handOver = handOver;
+        this.transfer = transfer;
         this.epoch = epoch;
         this.attempt = attempt;
-        this.begunNanos = begunNanos;
-        this.patienceNanos = patienceNanos;
-        this.deadlineNanos = begunNanos + patienceNanos;
+        this.startNanos = startNanos;
+        this.timeoutNanos = timeoutNanos;
+        this.deadlineNanos = startNanos + timeoutNanos;
         this.isOwnVoteDurable = preVote;
         granted.add(self);
     }
@@ -43,9 +43,9 @@ final class Candidacy {
         return preVote;
     }
 
-    /** Whether the leader has asked for it [E6]. */
-    boolean handOver() {
-        return handOver;
+    /** Whether this round is part of a leadership transfer [E6]. */
+    boolean transfer() {
+        return transfer;
     }
 
     long epoch() {
@@ -60,27 +60,30 @@ final class Candidacy {
         return deadlineNanos;
     }
 
-    /** Only now others are asked for votes. They need time for their disks too, perhaps as much as this node has needed. */
-    void ownVoteIsDurable(long nowNanos) {
+    /**
+     * Restarts the timeout, because the requests are sent only now. It is extended by a multiple of this node's own
+     * fsync time, since the voters' disks may be just as slow.
+     */
+    void onOwnVotePersisted(long nowNanos) {
         if (!isOwnVoteDurable) {
             isOwnVoteDurable = true;
-            deadlineNanos = nowNanos + patienceNanos + Math.min(2 * (nowNanos - begunNanos), 8 * patienceNanos);
+            deadlineNanos = nowNanos + timeoutNanos + Math.min(2 * (nowNanos - startNanos), 8 * timeoutNanos);
         }
     }
 
-    boolean isAnsweredBy(Member voter) {
-        return granted.contains(voter) || refused.contains(voter);
+    boolean hasResponseFrom(Member voter) {
+        return granted.contains(voter) || rejected.contains(voter);
     }
 
-    /** Whether an answer belongs to this round and not to an earlier one. */
-    boolean isAnsweredIn(ElectionResponse response) {
+    /** Whether a response belongs to this round rather than an earlier one. */
+    boolean matches(ElectionResponse response) {
         return response.preVote() == preVote && response.requestEpoch() == epoch && response.attempt() == attempt;
     }
 
-    /** Counts an answer of a voter of the candidate's configuration; the first one counts. */
+    /** Counts a response from a voter of the candidate's configuration. Duplicates are ignored. */
     void count(Member voter, boolean grants) {
-        if (!isAnsweredBy(voter)) {
-            (grants ? granted : refused).add(voter);
+        if (!hasResponseFrom(voter)) {
+            (grants ? granted : rejected).add(voter);
         }
     }
 
@@ -88,9 +91,9 @@ final class Candidacy {
         return configuration.canElect(granted::contains);
     }
 
-    /** Whether it cannot be won even if all those grant it who can be asked and have not answered yet. */
-    boolean isHopeless(Set<Member> asked, Configuration configuration) {
+    /** Whether the round is lost even if all reachable voters that have not responded grant their votes. */
+    boolean cannotWin(Set<Member> reachable, Configuration configuration) {
         return !configuration.canElect(
-                voter -> granted.contains(voter) || asked.contains(voter) && !refused.contains(voter));
+                voter -> granted.contains(voter) || reachable.contains(voter) && !rejected.contains(voter));
     }
 }

@@ -11,21 +11,22 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this voter, which has lost its leader, shall stand [E4].
+ * Decides whether a voter that has lost its leader should campaign [E4].
  *
- * <p>The highest ID among E voters who have lost the leader and hear each other stands at once, when it has fetched what
- * it lacks of the best log among them; the others wait for it, for a random 1 to 2 election time-outs at most. A voter
- * does not wait for one that cannot win: one that forfeits, because what it lacks is too much or could not be fetched, or
- * that does not itself hear E. It waits a heartbeat for one that goes before it, or knows more, but has not lost the
- * leader yet, or does not hear it or E yet, so that a few milliseconds do not decide who leads.
+ * <p>Among E mutually reachable voters that have lost the leader, the highest ID campaigns as soon as it has fetched
+ * its missing entries from the best log among them. The others wait for it until a fallback timer expires, after a
+ * random 1 to 2 election timeouts. A voter does not wait for one that cannot win: one that forfeits because its fetch
+ * was too large or failed, or one that reaches fewer than E voters. It waits one heartbeat for a voter with a higher ID
+ * or a better log that has not yet lost the leader, or does not yet reach it or E voters, so that a few milliseconds do
+ * not decide the election.
  */
 final class CandidacyPolicy {
-    private static final int FETCHES = 2;
+    private static final int MAX_FAILED_FETCHES = 2;
 
-    /** What to do now; at most one of the two. */
-    record Choice(boolean stands, @Nullable NodeId fetchesFrom) {
+    /** The next action: campaign, fetch, or neither. */
+    record Choice(boolean campaigns, @Nullable NodeId fetchesFrom) {
         static final Choice WAIT = new Choice(false, null);
-        static final Choice STAND = new Choice(true, null);
+        static final Choice CAMPAIGN = new Choice(true, null);
     }
 
     private final Member self;
@@ -33,21 +34,21 @@ final class CandidacyPolicy {
     private final long timeoutNanos;
     private final RandomGenerator random;
 
-    /** Since this start it has not had to decide yet, and others may know that it must not [M8]. */
+    /** True until the first decision after startup, if peers may know that this node was rolled back [M8]. */
     private boolean awaitsOthers;
 
     private boolean leaderless;
     private long fallbackNanos;
-    /** Fewer than E are heard: nobody could stand, and the fallback timer begins anew when they are. */
-    private boolean alone;
+    /** Fewer than E voters are reachable, so no node can win. The fallback timer restarts when that changes. */
+    private boolean belowQuorum;
 
     private long notBeforeNanos;
     private boolean chosen;
     private long chosenNanos;
     private boolean forfeits;
     private int failedFetches;
-    /** The fallback timer has run out: this voter may stand whatever its ID. */
-    private boolean hasItsTurn;
+    /** The fallback timer has expired, so this voter may campaign regardless of its ID. */
+    private boolean fallbackExpired;
 
     CandidacyPolicy(ElectionOptions options, RandomGenerator random) {
         this.self = options.self();
@@ -58,65 +59,66 @@ final class CandidacyPolicy {
     }
 
     /**
-     * The leader is there, or this node may not stand: time-outs begin anew when it is lost again.
+     * Resets the policy while there is a leader or this node may not campaign. The timers restart when the leader is
+     * lost.
      *
-     * @param aside whether it leaves it to others then, until its fallback timer has run out
+     * @param aside whether it should then defer to others until its fallback timer expires
      */
-    void rest(boolean aside) {
+    void reset(boolean aside) {
         leaderless = false;
         chosen = false;
-        hasItsTurn = false;
-        tryAgain();
+        fallbackExpired = false;
+        clearForfeit();
         forfeits = aside;
     }
 
-    /** A vote was given away: its winner has time to show itself. */
+    /** Gives the candidate that this node voted for time to win and announce itself. */
     void votedForAnother(long nowNanos) {
         pause(nowNanos + timeoutNanos / 2, nowNanos);
     }
 
-    /** A candidacy came to nothing: not again at once, and not in step with another candidate. */
+    /** Backs off after a failed campaign, with jitter so that candidates do not retry in lockstep. */
     void failed(long nowNanos) {
-        pause(nowNanos + heartbeatNanos + upTo(heartbeatNanos), nowNanos);
+        pause(nowNanos + heartbeatNanos + randomUpTo(heartbeatNanos), nowNanos);
     }
 
     private void pause(long notBefore, long nowNanos) {
         begin(nowNanos);
         notBeforeNanos = notBefore;
         chosen = false;
-        hasItsTurn = false;
-        if (Times.isReached(fallbackNanos, nowNanos)) {
+        fallbackExpired = false;
+        if (Deadlines.isReached(fallbackNanos, nowNanos)) {
             fallbackNanos = fallback(nowNanos);
         }
     }
 
-    /** What this voter lacked is in its log. */
+    /** Records a successful fetch. */
     void fetched() {
         failedFetches = 0;
     }
 
     void fetchFailed() {
-        if (++failedFetches >= FETCHES) {
+        if (++failedFetches >= MAX_FAILED_FETCHES) {
             forfeit();
         }
     }
 
-    /** Leaves it to the next ID until the fallback timer has run out. */
+    /** Defers to the next lower ID until the fallback timer expires. */
     void forfeit() {
         forfeits = true;
-        hasItsTurn = false;
+        fallbackExpired = false;
     }
 
     boolean forfeits() {
         return forfeits;
     }
 
-    /** Whether it stands because its fallback timer has run out, not by its ID. */
-    boolean hasItsTurn() {
-        return hasItsTurn;
+    /** Whether this voter campaigns because its fallback timer expired, rather than because of its ID. */
+    boolean fallbackExpired() {
+        return fallbackExpired;
     }
 
-    private void tryAgain() {
+    private void clearForfeit() {
         forfeits = false;
         failedFetches = 0;
     }
@@ -124,116 +126,122 @@ final class CandidacyPolicy {
     private void begin(long nowNanos) {
         if (!leaderless) {
             leaderless = true;
-            alone = false;
+            belowQuorum = false;
             notBeforeNanos = nowNanos;
             fallbackNanos = fallback(nowNanos);
         }
     }
 
     private long fallback(long nowNanos) {
-        return nowNanos + timeoutNanos + upTo(timeoutNanos);
+        return nowNanos + timeoutNanos + randomUpTo(timeoutNanos);
     }
 
-    /** A time that has grown is made longer by up to a quarter, so that candidates do not stay in step. */
-    long varied(long nanos) {
-        return nanos <= timeoutNanos ? nanos : nanos + upTo(nanos / 4);
+    /** Adds up to 25% jitter to an increased timeout, so that candidates do not stay in lockstep. */
+    long withJitter(long nanos) {
+        return nanos <= timeoutNanos ? nanos : nanos + randomUpTo(nanos / 4);
     }
 
-    private long upTo(long boundNanos) {
+    private long randomUpTo(long boundNanos) {
         return random.nextLong(boundNanos) + 1;
     }
 
     /**
-     * Asked only while this voter has lost its leader, and fetches nothing.
+     * Called only while this voter has no leader and no fetch in flight.
      *
-     * @param leavesIt whether it leaves it to others, until its fallback timer has run out
+     * @param defers whether it defers to others until its fallback timer expires
      */
     Choice choose(
-            Configuration configuration, List<Hearing.Voter> heard, LogPosition last, boolean leavesIt, long nowNanos) {
+            Configuration configuration,
+            List<PeerLiveness.Voter> live,
+            LogPosition last,
+            boolean defers,
+            long nowNanos) {
         begin(nowNanos);
         if (awaitsOthers && configuration.canElect(self::equals)) {
             notBeforeNanos = nowNanos + timeoutNanos;
         }
         awaitsOthers = false;
-        boolean wasAlone = alone;
-        alone = !areEnough(configuration, heard);
-        if (wasAlone && !alone) {
+        boolean wasBelowQuorum = belowQuorum;
+        belowQuorum = !formQuorum(configuration, live);
+        if (wasBelowQuorum && !belowQuorum) {
             fallbackNanos = fallback(nowNanos);
-        } else if (Times.isReached(fallbackNanos, nowNanos)) {
+        } else if (Deadlines.isReached(fallbackNanos, nowNanos)) {
             fallbackNanos = fallback(nowNanos);
-            hasItsTurn = true;
-            tryAgain();
+            fallbackExpired = true;
+            clearForfeit();
         }
-        List<Hearing.Voter> lost = heard.stream()
-                .filter(v -> v.shown().lostLeader() && v.hears(self.node()))
+        List<PeerLiveness.Voter> lost = live.stream()
+                .filter(v -> v.heartbeat().lostLeader() && v.reaches(self.node()))
                 .toList();
-        boolean quorum = areEnough(configuration, lost);
-        if (!quorum || leavesIt || !isHighest(configuration, lost)) {
+        boolean quorum = formQuorum(configuration, lost);
+        if (!quorum || defers || !isHighest(configuration, lost)) {
             chosen = false;
         } else if (!chosen) {
             chosen = true;
             chosenNanos = nowNanos;
         }
-        if (!Times.isReached(notBeforeNanos, nowNanos)) {
+        if (!Deadlines.isReached(notBeforeNanos, nowNanos)) {
             return Choice.WAIT;
         }
-        if (hasItsTurn && mayWin(configuration, heard, last)) {
-            return Choice.STAND;
+        if (fallbackExpired && mayWin(configuration, live, last)) {
+            return Choice.CAMPAIGN;
         }
         if (chosen
-                && (Times.isReached(chosenNanos + heartbeatNanos, nowNanos) || !isBetterOneComing(heard, lost, last))) {
-            return standOrFetch(lost, last);
+                && (Deadlines.isReached(chosenNanos + heartbeatNanos, nowNanos)
+                        || !expectsBetterCandidate(live, lost, last))) {
+            return campaignOrFetch(lost, last);
         }
-        if (hasItsTurn && quorum) {
-            return standOrFetch(lost, last);
+        if (fallbackExpired && quorum) {
+            return campaignOrFetch(lost, last);
         }
-        hasItsTurn = false;
+        fallbackExpired = false;
         return Choice.WAIT;
     }
 
-    /** When {@link #choose} may change its mind without an event. */
+    /** When the result of {@link #choose} may change without an event. */
     long nextNanos(long nowNanos) {
-        long next = chosen ? Times.earlier(fallbackNanos, chosenNanos + heartbeatNanos) : fallbackNanos;
-        return Times.isReached(notBeforeNanos, nowNanos) ? next : notBeforeNanos;
+        long next = chosen ? Deadlines.earlier(fallbackNanos, chosenNanos + heartbeatNanos) : fallbackNanos;
+        return Deadlines.isReached(notBeforeNanos, nowNanos) ? next : notBeforeNanos;
     }
 
-    /** Whether this voter and others are enough to elect a leader. */
-    private boolean areEnough(Configuration configuration, List<Hearing.Voter> others) {
+    /** Whether this voter and the given others form an election quorum. */
+    private boolean formQuorum(Configuration configuration, List<PeerLiveness.Voter> others) {
         return configuration.canElect(voter -> voter.equals(self)
                 || others.stream().anyMatch(other -> other.member().equals(voter)));
     }
 
-    private boolean isHighest(Configuration configuration, List<Hearing.Voter> lost) {
+    private boolean isHighest(Configuration configuration, List<PeerLiveness.Voter> lost) {
         return lost.stream()
-                .noneMatch(v -> goesBefore(v)
-                        && configuration.canElect(voter -> voter.equals(v.member()) || v.hears(voter.node())));
+                .noneMatch(v -> hasPriority(v)
+                        && configuration.canElect(voter -> voter.equals(v.member()) || v.reaches(voter.node())));
     }
 
-    private static Choice standOrFetch(List<Hearing.Voter> lost, LogPosition last) {
+    private static Choice campaignOrFetch(List<PeerLiveness.Voter> lost, LogPosition last) {
         return lost.stream()
-                .filter(v -> v.shown().last().compareTo(last) > 0)
-                .max(Comparator.comparing(v -> v.shown().last()))
+                .filter(v -> v.heartbeat().last().compareTo(last) > 0)
+                .max(Comparator.comparing(v -> v.heartbeat().last()))
                 .map(best -> new Choice(false, best.node()))
-                .orElse(Choice.STAND);
+                .orElse(Choice.CAMPAIGN);
     }
 
-    /** Of those that have lost the leader the highest is chosen, and the best log fetched from: another may join them yet. */
-    private boolean isBetterOneComing(List<Hearing.Voter> heard, List<Hearing.Voter> lost, LogPosition last) {
-        return heard.stream()
-                .filter(v -> v.shown().healthy())
-                .anyMatch(v ->
-                        goesBefore(v) || !lost.contains(v) && v.shown().last().compareTo(last) > 0);
+    /** Whether a voter with a higher ID or a better log may still join those that have lost the leader. */
+    private boolean expectsBetterCandidate(
+            List<PeerLiveness.Voter> live, List<PeerLiveness.Voter> lost, LogPosition last) {
+        return live.stream()
+                .filter(v -> v.heartbeat().healthy())
+                .anyMatch(v -> hasPriority(v)
+                        || !lost.contains(v) && v.heartbeat().last().compareTo(last) > 0);
     }
 
-    private boolean goesBefore(Hearing.Voter voter) {
-        return !voter.shown().forfeits() && voter.node().compareTo(self.node()) > 0;
+    private boolean hasPriority(PeerLiveness.Voter voter) {
+        return !voter.heartbeat().forfeits() && voter.node().compareTo(self.node()) > 0;
     }
 
-    private boolean mayWin(Configuration configuration, List<Hearing.Voter> heard, LogPosition last) {
-        return areEnough(
+    private boolean mayWin(Configuration configuration, List<PeerLiveness.Voter> live, LogPosition last) {
+        return formQuorum(
                 configuration,
-                heard.stream()
-                        .filter(v -> v.shown().last().compareTo(last) <= 0)
+                live.stream()
+                        .filter(v -> v.heartbeat().last().compareTo(last) <= 0)
                         .toList());
     }
 }

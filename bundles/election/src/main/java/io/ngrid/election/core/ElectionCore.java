@@ -18,67 +18,70 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The election core: records what an event tells, then looks at the clock, once and in the same way for every event.
- * Roles and promises are in {@link State}.
+ * The election state machine. Records each event, then evaluates the timers in the same way for every event. Roles and
+ * votes are in {@link ElectionState}.
  */
 public final class ElectionCore implements Election {
-    private final State state;
-    private final Rounds rounds;
-    private final Leading leading;
+    private final ElectionState state;
+    private final HeartbeatRounds rounds;
+    private final LeaderRole leaderRole;
     private final Campaign campaign;
-    private final Voting voting;
-    private final HandOver handOver;
-    private final Heartbeats heartbeats;
+    private final VoteHandler voteHandler;
+    private final TransferCoordinator transfers;
+    private final HeartbeatSender heartbeats;
     private long nextTickNanos;
 
     /**
      * Starts as a follower without a leader.
      *
-     * @param options what it starts from
-     * @param random random numbers
+     * @param options the initial state and settings
+     * @param random the source of randomness
      * @param nowNanos monotonic time
-     * @throws IllegalStateException if the log is ahead of the promised epoch
+     * @throws IllegalStateException if the log's last epoch is higher than the persisted one
      */
     public ElectionCore(ElectionOptions options, RandomGenerator random, long nowNanos) {
-        state = new State(options, nowNanos);
-        rounds = new Rounds(options.electionTimeoutNanos());
-        leading = new Leading(state, rounds);
-        campaign = new Campaign(state, new CandidacyPolicy(options, random), leading);
-        voting = new Voting(state, campaign);
-        handOver = new HandOver(state, leading, options.handbackDelayNanos());
-        heartbeats = new Heartbeats(state, rounds, campaign);
+        state = new ElectionState(options, nowNanos);
+        rounds = new HeartbeatRounds(options.electionTimeoutNanos());
+        leaderRole = new LeaderRole(state, rounds);
+        campaign = new Campaign(state, new CandidacyPolicy(options, random), leaderRole);
+        voteHandler = new VoteHandler(state, campaign);
+        transfers = new TransferCoordinator(state, leaderRole, options.handbackDelayNanos());
+        heartbeats = new HeartbeatSender(state, rounds, campaign);
         nextTickNanos = nowNanos;
     }
 
     @Override
     public List<ElectionEffect> handle(ElectionEvent event, long nowNanos) {
         state.begin(nowNanos);
-        if (dispatch(event) || Times.isReached(nextTickNanos, nowNanos)) {
-            elapse();
+        if (dispatch(event) || Deadlines.isReached(nextTickNanos, nowNanos)) {
+            tick();
             nextTickNanos = nextTick();
         }
         return state.effects();
     }
 
-    /** Whether more changed than can wait for the next tick; replication is frequent, and mostly changes nothing here. */
+    /**
+     * Returns whether the timers must be evaluated now. Replication events are frequent and usually can wait for the
+     * next tick.
+     */
     private boolean dispatch(ElectionEvent event) {
         if (event instanceof ElectionEvent.LogChanged log) {
-            state.logEndsAt(log.last());
+            state.setLastPosition(log.last());
             heartbeats.logChanged(log.commitIndex(), log.releaseIndex());
-            return state.watch.leader() == null;
+            return state.leaderTracker.leader() == null;
         }
         if (event instanceof ElectionEvent.StateHashed hashed) {
             heartbeats.stateHashed(hashed.hash());
             return false;
         }
         if (event instanceof ElectionEvent.LeaderSeen heard) {
-            return leaderHeard(heard.from().node(), heard.epoch());
+            return leaderSeen(heard.from().node(), heard.epoch());
         }
         if (event instanceof ElectionEvent.EpochSeen seen) {
             return epochSeen(seen.epoch());
         }
         if (event instanceof ElectionEvent.RoundRequested) {
-            heartbeats.roundWanted();
+            heartbeats.startRound();
             return false;
         }
         if (event instanceof ElectionEvent.Received received) {
@@ -89,19 +92,19 @@ public final class ElectionCore implements Election {
             disconnected(disconnected.peer());
         } else if (event instanceof ElectionEvent.Configured configured) {
             state.configure(configured.configuration());
-            campaign.configured();
+            campaign.onConfigurationChanged();
         } else if (event instanceof ElectionEvent.FetchEnded ended) {
             campaign.fetchEnded(ended.number(), ended.appended());
-        } else if (event instanceof ElectionEvent.CaughtUp has) {
-            handOver.hasEverything(has.voter());
+        } else if (event instanceof ElectionEvent.CaughtUp caughtUp) {
+            transfers.onCaughtUp(caughtUp.voter());
         } else if (event instanceof ElectionEvent.TransferRequested asked) {
-            handOver.asked(asked.to());
+            transfers.onRequested(asked.to());
         } else if (event instanceof ElectionEvent.Closing) {
-            handOver.closing();
+            transfers.closing();
         } else if (event instanceof ElectionEvent.DiskChanged disk) {
             state.diskChanged(disk.full(), disk.hangs());
         } else if (event instanceof ElectionEvent.Degraded failed) {
-            state.logEndsAt(failed.last());
+            state.setLastPosition(failed.last());
             degraded();
         }
         return true;
@@ -111,111 +114,112 @@ public final class ElectionCore implements Election {
         if (message instanceof Heartbeat heartbeat) {
             heartbeat(from, heartbeat);
         } else if (message instanceof ElectionRequest request) {
-            voting.answer(from, request);
+            voteHandler.onRequest(from, request);
         } else if (message instanceof ElectionResponse response) {
             epochSeen(response.epoch());
-            campaign.answered(from, response);
+            campaign.onResponse(from, response);
         } else if (message instanceof LogEntries entries) {
-            campaign.fetched(from, entries);
+            campaign.onFetchResponse(from, entries);
         } else if (message instanceof LeadershipTransfer transfer) {
             if (transfer.declined()) {
-                handOver.declined(from, transfer);
+                transfers.declined(from, transfer);
             } else {
-                campaign.transferred(from, transfer);
+                campaign.onTransferRequest(from, transfer);
             }
         } else {
-            throw new IllegalStateException("not a message of elections: " + message.getClass());
+            throw new IllegalStateException("not an election message: " + message.getClass());
         }
     }
 
     private void heartbeat(Member from, Heartbeat heartbeat) {
-        state.hearing.heard(from, heartbeat, state.now());
+        state.peers.onHeartbeat(from, heartbeat, state.now());
         if (from.node().equals(heartbeat.leader())) {
-            leaderHeard(from.node(), heartbeat.epoch());
-            if (state.watch.isLeader(from.node())) {
-                heartbeats.leaderBeat();
+            leaderSeen(from.node(), heartbeat.epoch());
+            if (state.leaderTracker.isLeader(from.node())) {
+                heartbeats.onLeaderHeartbeat();
             }
         } else {
-            if (state.watch.isLeader(from.node()) && heartbeat.epoch() >= state.ballot.epoch()) {
-                state.watch.lose(); // it says itself that it leads no more, and never will again in this epoch
+            if (state.leaderTracker.isLeader(from.node()) && heartbeat.epoch() >= state.ballot.epoch()) {
+                state.leaderTracker.lose(); // it has stepped down, and cannot lead this epoch again
             }
             epochSeen(heartbeat.epoch());
         }
-        leading.heard(from, heartbeat);
+        leaderRole.onHeartbeat(from, heartbeat);
         if (heartbeat.replyRequested()) {
-            state.tellFollow();
-            heartbeats.beat(from, false);
+            state.emitFollow();
+            heartbeats.send(from, false);
         }
     }
 
-    private boolean leaderHeard(NodeId leader, long epoch) {
+    private boolean leaderSeen(NodeId leader, long epoch) {
         if (epoch < state.ballot.epoch()) {
-            return false; // it learns of the higher epoch from our heartbeats
+            return false; // it will learn the higher epoch from our heartbeats
         }
-        boolean isNew = epoch > state.ballot.epoch() || !state.watch.isLeader(leader);
+        boolean isNew = epoch > state.ballot.epoch() || !state.leaderTracker.isLeader(leader);
         if (epoch > state.ballot.epoch()) {
-            state.promise(epoch, null);
+            state.updateVote(epoch, null);
         }
-        state.leads(leader);
+        state.setLeader(leader);
         return isNew;
     }
 
     /**
-     * A higher epoch without a leader. Whoever follows a live leader stays with it: a node that went ahead alone must not
-     * drag others away. The leader itself gives way, else that node could never follow it; the next epoch unites them.
+     * Handles an epoch seen without a leader. A follower of a live leader ignores it, so that a node that advanced
+     * alone cannot disrupt the others. The leader steps down, because that node could otherwise never follow it; the
+     * next epoch reunites them.
      */
     private boolean epochSeen(long epoch) {
         boolean adopts = epoch > state.ballot.epoch() && (state.role() == Role.LEADER || !state.hasLeader());
         if (adopts) {
-            state.promise(epoch, null);
+            state.updateVote(epoch, null);
         }
         return adopts;
     }
 
     private void connected(Member peer) {
-        state.hearing.connected(peer);
-        state.watch.connected(peer.node());
-        heartbeats.beat(peer, false);
-        campaign.ask(peer);
+        state.peers.connected(peer);
+        state.leaderTracker.connected(peer.node());
+        heartbeats.send(peer, false);
+        campaign.sendRequest(peer);
     }
 
     private void disconnected(Member peer) {
-        state.hearing.disconnected(peer);
-        state.watch.disconnected(peer.node(), state.now());
+        state.peers.disconnected(peer);
+        state.leaderTracker.disconnected(peer.node(), state.now());
         campaign.disconnected(peer);
     }
 
     private void degraded() {
         state.degrade(); // [D1]
         if (state.role() != Role.FOLLOWER) {
-            state.resign();
+            state.stepDown();
         }
     }
 
-    private void elapse() {
-        leading.elapse();
+    private void tick() {
+        leaderRole.tick();
         if (!state.hasLeader()) {
-            state.watch.lose();
+            state.leaderTracker.lose();
         }
-        state.tellFollow();
-        campaign.elapse();
-        leading.elapse(); // a cluster of one leads by now
-        handOver.elapse();
-        heartbeats.elapse();
+        state.emitFollow();
+        campaign.tick();
+        leaderRole.tick(); // a single-node cluster has just elected itself
+        transfers.tick();
+        heartbeats.tick();
     }
 
     private long nextTick() {
-        long next = state.hearing.nextSilence(state.now(), heartbeats.nextNanos());
+        long next = state.peers.nextTimeout(state.now(), heartbeats.nextNanos());
         if (state.role() == Role.LEADER) {
-            return handOver.next(leading.next(next));
+            return transfers.nextDeadline(leaderRole.nextDeadline(next));
         }
-        if (state.watch.leader() != null) {
-            return Times.earlier(campaign.next(next), state.watch.lostAtNanos());
+        if (state.leaderTracker.leader() != null) {
+            return Deadlines.earlier(campaign.nextDeadline(next), state.leaderTracker.lostAtNanos());
         }
-        if (!state.isPast(state.trustedNanos())) {
-            next = Times.earlier(next, state.trustedNanos());
+        if (!state.isPast(state.startupGraceEndNanos())) {
+            next = Deadlines.earlier(next, state.startupGraceEndNanos());
         }
-        return campaign.next(next);
+        return campaign.nextDeadline(next);
     }
 
     @Override
@@ -233,10 +237,10 @@ public final class ElectionCore implements Election {
         return new ElectionView(
                 state.role(),
                 state.ballot.epoch(),
-                state.watch.leader(),
-                state.hears(),
+                state.leaderTracker.leader(),
+                state.liveVoterIds(),
                 campaign.elections(),
                 state.leaderChanges(),
-                Reason.of(state));
+                NoLeaderReason.of(state));
     }
 }

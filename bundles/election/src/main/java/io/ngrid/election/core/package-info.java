@@ -1,7 +1,7 @@
 /**
- * Who leads: a pure function of state, event and time.
+ * Leader election as a deterministic function of state, event and time.
  *
- * <p>Numbers such as [E6] are the rules of docs/protocol.md.
+ * <p>Tags such as [E6] refer to the rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.election.core;

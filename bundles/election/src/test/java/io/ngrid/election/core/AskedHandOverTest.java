@@ -178,7 +178,7 @@ class AskedHandOverTest {
         cluster.transfer(3, 1);
 
         assertThat(leadsSoon(cluster, 1, A_FEW_ROUND_TRIPS)).isTrue();
-        cluster.run(HandOver.ASIDE_NANOS - TIMEOUT);
+        cluster.run(TransferCoordinator.STAND_ASIDE_NANOS - TIMEOUT);
         assertThat(cluster.settledLeader())
                 .as("neither node-3 nor node-2 gets it")
                 .isEqualTo(1);

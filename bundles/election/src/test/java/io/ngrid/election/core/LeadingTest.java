@@ -192,7 +192,9 @@ class LeadingTest {
         for (int i = 0; i < 3; i++) {
             long round = node.core.nextRound();
             List<ElectionEffect> effects = node.handle(new ElectionEvent.RoundRequested());
-            assertThat(sent(effects, Heartbeat.class)).hasSize(2).allMatch(h -> h.round() == round && h.replyRequested());
+            assertThat(sent(effects, Heartbeat.class))
+                    .hasSize(2)
+                    .allMatch(h -> h.round() == round && h.replyRequested());
         }
     }
 
@@ -274,15 +276,15 @@ class LeadingTest {
 
     @Test
     void aHundredThousandRoundsAreRememberedInBounds() {
-        Rounds rounds = new Rounds(TIMEOUT);
-        rounds.lead();
+        HeartbeatRounds rounds = new HeartbeatRounds(TIMEOUT);
+        rounds.startEpoch();
         for (int i = 0; i < 100_000; i++) {
             rounds.begin(i * MS / 10);
         }
 
         assertThat(rounds.remembered()).isBetween(2, 66);
         assertThat(rounds.echo(member(1), 100_000)).isTrue();
-        assertThat(rounds.isHeard(member(1), 9_999 * MS)).isTrue();
+        assertThat(rounds.isActive(member(1), 9_999 * MS)).isTrue();
     }
 
     @Test
@@ -298,7 +300,7 @@ class LeadingTest {
 
     @Test
     void illegalChangesOfRoleAreRefused() {
-        State state = new State(
+        ElectionState state = new ElectionState(
                 new ElectionOptions(
                         member(1),
                         new Vote(1, null),

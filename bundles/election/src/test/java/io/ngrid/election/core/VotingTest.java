@@ -298,11 +298,11 @@ class VotingTest {
     void H24_promisesNeverGoBack() {
         Ballot ballot = new Ballot(Vote.of(5, member(1)));
 
-        assertThatThrownBy(() -> ballot.promise(4, null)).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> ballot.promise(5, member(2))).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> ballot.promise(5, null)).isInstanceOf(IllegalStateException.class);
-        assertThat(ballot.promise(5, member(1))).isFalse();
-        assertThat(ballot.promise(6, null)).isTrue();
+        assertThatThrownBy(() -> ballot.update(4, null)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> ballot.update(5, member(2))).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> ballot.update(5, null)).isInstanceOf(IllegalStateException.class);
+        assertThat(ballot.update(5, member(1))).isFalse();
+        assertThat(ballot.update(6, null)).isTrue();
     }
 
     @Test

@@ -74,7 +74,8 @@ final class NodeBeans implements AutoCloseable {
         NodeStatus status = view.status();
         String node = "node=" + status.node();
         Set<String> current = new HashSet<>();
-        ensureRegistered(current, "type=Node," + node, NodeMXBean.class, () -> new NodeBean(view, refusedFiles, listeners));
+        ensureRegistered(
+                current, "type=Node," + node, NodeMXBean.class, () -> new NodeBean(view, refusedFiles, listeners));
         notifications.update(status);
         for (NodeStatus.PeerView peer : status.peers()) {
             String name = "type=Peer," + node + ",peer=" + peer.node();

@@ -66,7 +66,8 @@ final class NodeNotifications {
 
     /** Compares a status with the previous one. Not thread-safe. */
     void update(NodeStatus now) {
-        NodeStatus old = previous; previous = now;
+        NodeStatus old = previous;
+        previous = now;
         if (old == null) {
             return;
         }
@@ -83,7 +84,8 @@ final class NodeNotifications {
                     now.quorums().heard() + " of " + now.voters().size() + " voters are reachable");
         }
         for (NodeStatus.PeerView peer : now.peers()) {
-            boolean wasConnected = old.peers().stream().anyMatch(other -> other.node().equals(peer.node()) && other.connected());
+            boolean wasConnected =
+                    old.peers().stream().anyMatch(other -> other.node().equals(peer.node()) && other.connected());
             if (peer.connected() != wasConnected) {
                 emit(peer.connected() ? Type.PEER_UP : Type.PEER_DOWN, peer.node() + " at " + peer.address());
             }
@@ -164,7 +166,8 @@ final class NodeNotifications {
                 status.node(),
                 new MemberState(status.role(), status.storageId(), status.disk().health()));
         status.peers()
-                .forEach(peer -> memberStates.put(peer.node(), new MemberState(peer.role(), peer.storageId(), peer.disk())));
+                .forEach(peer ->
+                        memberStates.put(peer.node(), new MemberState(peer.role(), peer.storageId(), peer.disk())));
         return memberStates;
     }
 

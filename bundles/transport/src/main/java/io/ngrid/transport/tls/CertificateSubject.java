@@ -25,8 +25,8 @@ record CertificateSubject(String name, List<String> hosts) {
                 .toList();
         if (hosts.isEmpty()
                 || !hosts.stream().allMatch(host -> HOST.matcher(host).matches())) {
-            throw new ConfigurationException(
-                    "'" + text + "' is not a valid node; allowed: id@host, id@host,host or host, as in node-1@10.0.0.1");
+            throw new ConfigurationException("'" + text
+                    + "' is not a valid node; allowed: id@host, id@host,host or host, as in node-1@10.0.0.1");
         }
         return new CertificateSubject(parts.length == 2 ? new NodeId(parts[0]).value() : hosts.get(0), hosts);
     }

@@ -31,7 +31,8 @@ final class Credentials {
     private final PeerTrustManager trust;
     private final SSLContext context;
 
-    private Credentials(Tls settings, TlsFiles.KeyEntry own, Set<X509Certificate> trusted) throws GeneralSecurityException {
+    private Credentials(Tls settings, TlsFiles.KeyEntry own, Set<X509Certificate> trusted)
+            throws GeneralSecurityException {
         this.settings = settings;
         this.own = own;
         this.trusted = trusted;

@@ -71,7 +71,8 @@ final class Keytool implements AutoCloseable {
                         "eku=serverAuth,clientAuth"));
     }
 
-    private void generate(String alias, String name, Validity validity, List<String> extraArguments) throws IOException {
+    private void generate(String alias, String name, Validity validity, List<String> extraArguments)
+            throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
                 "-genkeypair",
                 "-alias",

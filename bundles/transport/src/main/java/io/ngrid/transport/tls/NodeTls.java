@@ -77,8 +77,7 @@ public final class NodeTls {
     public SslHandler handler(boolean client) {
         SslHandler handler = new SslHandler(credentials.engine(client), false, workers);
         handler.setHandshakeTimeoutMillis(0); // the connection has its own deadline for the whole handshake
-        handler.setCloseNotifyFlushTimeoutMillis(
-                FLUSH_MILLIS); // a peer that does not read must not block the close
+        handler.setCloseNotifyFlushTimeoutMillis(FLUSH_MILLIS); // a peer that does not read must not block the close
         return handler;
     }
 
@@ -239,7 +238,9 @@ public final class NodeTls {
         }
         String text = cause == null ? "" : String.valueOf(cause.getMessage());
         String alert = text.replaceFirst("^(\\(\\w+\\) )?Received fatal alert: ", "");
-        if (cause == null || text.contains("closed") || PeerTrustManager.cause(failure, BadPaddingException.class) != null) {
+        if (cause == null
+                || text.contains("closed")
+                || PeerTrustManager.cause(failure, BadPaddingException.class) != null) {
             return null; // the JDK throws BadPaddingException when a client aborts the handshake
         }
         if (text.contains("Empty client certificate chain") || text.contains("no client certificate")) {
@@ -253,7 +254,8 @@ public final class NodeTls {
 
     private String refusedByPeer(String alert) {
         Credentials current = credentials;
-        String name = "the other end refuses this node's certificate " + CertificateNames.subject(current.certificate());
+        String name =
+                "the other end refuses this node's certificate " + CertificateNames.subject(current.certificate());
         Instant now = Instant.now();
         Instant end = current.certificate().getNotAfter().toInstant();
         if (end.isBefore(now)) {

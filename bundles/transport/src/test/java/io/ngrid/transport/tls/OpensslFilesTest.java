@@ -153,7 +153,8 @@ class OpensslFilesTest {
     @Test
     void bothEndsNameAnExpiredIntermediate() throws IOException {
         Tls settings = settings("chain.crt", "ec.key", "ca.crt", null);
-        assertThatThrownBy(() -> TlsSelfTest.run(load(settings))).hasMessageContainingAll("CN=mid", "has expired (2021");
+        assertThatThrownBy(() -> TlsSelfTest.run(load(settings)))
+                .hasMessageContainingAll("CN=mid", "has expired (2021");
         assertThat(open(settings).reason(new SSLHandshakeException("Received fatal alert: certificate_unknown")))
                 .contains("CN=mid", "has expired (2021");
     }

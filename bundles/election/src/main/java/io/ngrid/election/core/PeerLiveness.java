@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which peers are connected, when each was heard, and what its last heartbeat showed. */
-final class Hearing {
-    /** A voter that was heard within an election time-out. */
-    record Voter(Member member, Heartbeat shown) {
+/** Tracks which peers are connected, and the time and content of each one's last heartbeat. */
+final class PeerLiveness {
+    /** A voter whose last heartbeat arrived within an election timeout. */
+    record Voter(Member member, Heartbeat heartbeat) {
         NodeId node() {
             return member.node();
         }
 
-        boolean hears(NodeId other) {
-            return shown.reachable().contains(other);
+        boolean reaches(NodeId other) {
+            return heartbeat.reachable().contains(other);
         }
     }
 
-    /** The highest (epoch, round) received from a peer: what it gets echoed. */
+    /** The highest (epoch, round) received from a peer, which is echoed back to it. */
     record Echo(long round, long epoch) {
         static final Echo NONE = new Echo(0, 0);
     }
@@ -32,9 +32,9 @@ final class Hearing {
         boolean connected;
 
         @Nullable
-        Heartbeat shown;
+        Heartbeat heartbeat;
 
-        long heardNanos;
+        long lastHeartbeatNanos;
         Echo echo = Echo.NONE;
 
         Peer(Member member) {
@@ -45,11 +45,11 @@ final class Hearing {
     private final long timeoutNanos;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
 
-    Hearing(long timeoutNanos) {
+    PeerLiveness(long timeoutNanos) {
         this.timeoutNanos = timeoutNanos;
     }
 
-    /** A new connection: what an earlier one brought is of another start, perhaps. */
+    /** Discards the state of any earlier connection, because the peer may have restarted. */
     void connected(Member member) {
         Peer peer = new Peer(member);
         peer.connected = true;
@@ -63,14 +63,14 @@ final class Hearing {
         }
     }
 
-    void heard(Member from, Heartbeat heartbeat, long nowNanos) {
+    void onHeartbeat(Member from, Heartbeat heartbeat, long nowNanos) {
         Peer peer = peers.get(from.node());
         if (peer == null || !peer.member.equals(from)) {
             peer = new Peer(from);
             peers.put(from.node(), peer);
         }
-        peer.shown = heartbeat;
-        peer.heardNanos = nowNanos;
+        peer.heartbeat = heartbeat;
+        peer.lastHeartbeatNanos = nowNanos;
         Echo last = peer.echo;
         if (heartbeat.epoch() > last.epoch() || heartbeat.epoch() == last.epoch() && heartbeat.round() > last.round()) {
             peer.echo = new Echo(heartbeat.round(), heartbeat.epoch());
@@ -82,7 +82,7 @@ final class Hearing {
         return peer == null ? Echo.NONE : peer.echo;
     }
 
-    /** The connected peers, voters or not. */
+    /** The connected peers, including non-voters. */
     List<Member> connected() {
         List<Member> connected = new ArrayList<>();
         for (Peer peer : peers.values()) {
@@ -93,25 +93,30 @@ final class Hearing {
         return connected;
     }
 
-    /** The voters heard within an election time-out; a pair of another storage ID is none [M4]. */
+    /**
+     * The voters heard from within an election timeout. A voter's node ID with a different storage ID does not count
+     * [M4].
+     */
     List<Voter> voters(Configuration configuration, long nowNanos) {
         List<Voter> voters = new ArrayList<>();
         for (Peer peer : peers.values()) {
-            Heartbeat shown = peer.shown;
-            if (shown != null && nowNanos - peer.heardNanos < timeoutNanos && configuration.isVoter(peer.member)) {
-                voters.add(new Voter(peer.member, shown));
+            Heartbeat last = peer.heartbeat;
+            if (last != null
+                    && nowNanos - peer.lastHeartbeatNanos < timeoutNanos
+                    && configuration.isVoter(peer.member)) {
+                voters.add(new Voter(peer.member, last));
             }
         }
         return voters;
     }
 
-    /** When the next peer counts as silent unless heard again; the given time if none can. */
-    long nextSilence(long nowNanos, long otherwise) {
-        long next = otherwise;
+    /** When the next peer times out unless it sends a heartbeat, or the given time if that is earlier. */
+    long nextTimeout(long nowNanos, long limitNanos) {
+        long next = limitNanos;
         for (Peer peer : peers.values()) {
-            long until = peer.heardNanos + timeoutNanos;
-            if (peer.shown != null && nowNanos - until < 0) {
-                next = Times.earlier(next, until);
+            long until = peer.lastHeartbeatNanos + timeoutNanos;
+            if (peer.heartbeat != null && nowNanos - until < 0) {
+                next = Deadlines.earlier(next, until);
             }
         }
         return next;

@@ -8,20 +8,20 @@ import io.ngrid.spi.VoterSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Why a node has no leader, for people. */
-final class Reason {
-    private Reason() {}
+/** Explains to operators why a node has no leader. */
+final class NoLeaderReason {
+    private NoLeaderReason() {}
 
-    /** One sentence; empty with a leader. */
-    static String of(State state) {
-        if (state.watch.leader() != null) {
+    /** Returns one sentence, or an empty string if there is a leader. */
+    static String of(ElectionState state) {
+        if (state.leaderTracker.leader() != null) {
             return "";
         }
         if (state.isDegraded()) {
-            return "storage failed: this node takes no part in elections, and hears no leader";
+            return "storage failed: this node does not take part in elections and has no leader";
         }
         if (!state.isVoter()) {
-            return state.self.node() + " is no voter of this cluster, and hears no leader";
+            return state.self.node() + " is not a voter of this cluster and has no leader";
         }
         Configuration configuration = state.configuration();
         VoterSet needed = configuration.voterSets().stream()
@@ -37,24 +37,27 @@ final class Reason {
         String quorum = quorums.election() + " of " + quorums.voters()
                 + (needed.equals(configuration.current())
                         ? " voters needed to elect"
-                        : " former voters needed to elect, as a change of the voters has not ended")
+                        : " former voters needed to elect, because a membership change is in progress")
                 + ", heard: " + names(heard) + (missing.isEmpty() ? "" : "; missing: " + names(missing));
         if (heard.size() < quorums.election()) {
             return quorum;
         }
-        List<NodeId> failed = state.heard().stream()
-                .filter(voter -> !voter.shown().healthy())
-                .map(Hearing.Voter::node)
+        List<NodeId> failed = state.liveVoters().stream()
+                .filter(voter -> !voter.heartbeat().healthy())
+                .map(PeerLiveness.Voter::node)
                 .toList();
         if (heard.size() - failed.size() < quorums.election()) {
-            return quorum + "; degraded, and without a vote: " + names(failed);
+            return quorum + "; degraded and unable to vote: " + names(failed);
         }
         return quorum
-                + (state.hasLostLeader() ? "; an election is due" : "; waits an election time-out for a live leader");
+                + (state.hasLostLeader()
+                        ? "; an election is due"
+                        : "; waiting one election timeout for an existing leader");
     }
 
-    private static List<NodeId> heard(State state, VoterSet voters) {
-        List<Member> others = state.heard().stream().map(Hearing.Voter::member).toList();
+    private static List<NodeId> heard(ElectionState state, VoterSet voters) {
+        List<Member> others =
+                state.liveVoters().stream().map(PeerLiveness.Voter::member).toList();
         return voters.members().stream()
                 .filter(voter -> voter.equals(state.self) || others.contains(voter))
                 .map(Member::node)

@@ -1,8 +1,8 @@
 package io.ngrid.election.core;
 
-/** Comparison of monotonic times, which may wrap. */
-final class Times {
-    private Times() {}
+/** Compares monotonic times, which may wrap around. */
+final class Deadlines {
+    private Deadlines() {}
 
     static long earlier(long a, long b) {
         return a - b < 0 ? a : b;
