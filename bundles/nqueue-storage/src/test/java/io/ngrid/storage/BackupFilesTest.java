@@ -38,7 +38,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The files of a backup, and the data directory that is made of one: there is all of it, or it is refused. */
+/** Backups, and data directories created from them, are either complete or rejected. */
 class BackupFilesTest {
     private static final long QUEUE = 1;
     private static final long HEAD = 11;
@@ -50,13 +50,13 @@ class BackupFilesTest {
     private final MemoryDisk target = new MemoryDisk(2);
 
     @BeforeEach
-    void aQueueWhoseFirstElementsWereTaken() {
+    void createPartlyConsumedQueue() {
         node.offer((int) TAIL - 1);
         node.poll(1, (int) HEAD - 1);
         node.checkpoint(false);
     }
 
-    private Backup write(MemoryDisk disk, long spareBytes, BackupRequest.ProgressListener copying) {
+    private Backup write(MemoryDisk disk, long spareBytes, BackupRequest.ProgressListener listener) {
         try (PinnedSnapshot snapshot =
                 (PinnedSnapshot) Objects.requireNonNull(node.group.checkpoints().pin())) {
             BackupRequest order = new BackupRequest(
@@ -66,12 +66,12 @@ class BackupFilesTest {
                     Instant.EPOCH,
                     0,
                     state -> List.of("queue q = 50"),
-                    copying);
+                    listener);
             return BackupWriter.write(disk, snapshot, OWNER, order);
         }
     }
 
-    private static void assertHolds(SavedFiles saved) {
+    private static void assertContainsElements(SavedFiles saved) {
         List<Long> found = new ArrayList<>();
         saved.bodies(QUEUE, HEAD, TAIL, (sequence, body) -> {
             assertThat(body).isEqualTo(GroupModel.body(QUEUE, sequence));
@@ -84,7 +84,7 @@ class BackupFilesTest {
     }
 
     @Test
-    void aBackupHasWhatTheCheckpointHas() {
+    void backupContainsTheCheckpoint() {
         List<Long> steps = new ArrayList<>();
         Backup backup = write(target, 0, (bytes, all) -> steps.add(bytes));
         assertThat(backup.position().index()).isEqualTo(node.applied());
@@ -94,7 +94,7 @@ class BackupFilesTest {
             assertThat(saved.identity().level()).isEqualTo(1);
             assertThat(GroupModel.liveAt(Objects.requireNonNull(saved.checkpoint())))
                     .isEqualTo(node.live());
-            assertHolds(saved);
+            assertContainsElements(saved);
             assertThatThrownBy(() -> saved.bodies(QUEUE, HEAD, TAIL + 1, (sequence, body) -> {}))
                     .isInstanceOf(CorruptionException.class)
                     .hasMessageContaining("element 61 is missing");
@@ -102,7 +102,7 @@ class BackupFilesTest {
     }
 
     @Test
-    void aFileThatIsMissingShorterOrChangedIsNamed() throws IOException {
+    void reportsMissingTruncatedOrModifiedFile() throws IOException {
         write(target, 0, (bytes, all) -> {});
         for (String file : target.files()) {
             int length = target.content(file).length;
@@ -123,7 +123,7 @@ class BackupFilesTest {
     }
 
     @Test
-    void aBackupOfALaterFormatOrLevelIsLeftToLaterVersions() throws IOException {
+    void rejectsNewerFormatOrFeatureLevel() throws IOException {
         write(target, 0, (bytes, all) -> {});
         byte[] first = "# NGrid backup, format 1".getBytes(StandardCharsets.US_ASCII);
         MemoryDisk later = target.copy();
@@ -142,20 +142,20 @@ class BackupFilesTest {
     }
 
     @Test
-    void aDiskThatFillsUpOrFailsHasNothingLeftOnIt() {
+    void removesPartialBackupWhenDiskFillsOrFails() {
         target.capacity(8 << 10);
         assertThatThrownBy(() -> write(target, 0, (bytes, all) -> {}))
                 .isInstanceOf(UnfinishedException.class)
-                .hasMessageContaining("MiB are free; nothing was left there");
+                .hasMessageContaining("MiB are free; the partial backup was removed");
         assertThat(target.files()).isEmpty();
         target.capacity(1 << 20);
         assertThatThrownBy(() -> write(target, 1 << 20, (bytes, all) -> {}))
                 .isInstanceOf(UnfinishedException.class)
-                .hasMessageContaining("have to be left for the node on the same disk");
+                .hasMessageContaining("must stay free for the node on the same disk");
 
-        boolean struck = true;
+        boolean faultInjected = true;
         int failures = 0;
-        for (int nth = 1; struck; nth++) {
+        for (int nth = 1; faultInjected; nth++) {
             MemoryDisk disk = new MemoryDisk(nth);
             disk.failOperation(nth);
             try {
@@ -164,13 +164,13 @@ class BackupFilesTest {
                 failures++;
                 assertThat(disk.files()).as("after %s", e.getMessage()).doesNotContain(Manifest.NAME);
             }
-            struck = !disk.hasPlannedFaults();
+            faultInjected = !disk.hasPlannedFaults();
         }
         assertThat(failures).isGreaterThan(20);
     }
 
     @Test
-    void afterACrashInTheMiddleNobodyTakesItForABackup() {
+    void rejectsBackupInterruptedByCrash() {
         List<MemoryDisk> crashed = new ArrayList<>();
         write(target, 0, (bytes, all) -> {
             crashed.add(target.copyAfterPowerCut());
@@ -181,10 +181,10 @@ class BackupFilesTest {
             assertThatThrownBy(() -> SavedFiles.open(disk, file -> {}))
                     .isInstanceOfAny(CorruptionException.class, IllegalArgumentException.class);
         }
-        assertHolds(SavedFiles.open(target.copyAfterPowerCut(), file -> {}));
+        assertContainsElements(SavedFiles.open(target.copyAfterPowerCut(), file -> {}));
     }
 
-    /** What was live at the checkpoint of the node, in a directory of its own. */
+    /** Creates a data directory with the elements that were live at the node's checkpoint. */
     private void create(MemoryDisk disk) {
         Seed seed =
                 new Seed(new LogPosition(4, node.applied() + 1), 9, out -> out.writeLong(42), Map.of(QUEUE, sink -> {
@@ -207,27 +207,27 @@ class BackupFilesTest {
             assertThat(loaded.state().readLong()).isEqualTo(42);
             for (long sequence = HEAD; sequence < TAIL; sequence++) {
                 assertThat(group.bodies().read(QUEUE, sequence)).isEqualTo(GroupModel.body(QUEUE, sequence));
-                group.bodies().release(QUEUE, sequence, sequence); // as many are live as the checkpoint says
+                group.bodies().release(QUEUE, sequence, sequence); // checks that the live count matches the checkpoint
             }
         }
     }
 
     @Test
-    void aNewDirectoryStartsWithItsStateAlsoAfterAPowerCut() throws IOException {
+    void newDirectorySurvivesPowerFailure() throws IOException {
         create(target);
         MemoryDisk after = target.copyAfterPowerCut();
         assertStarts(target);
         assertStarts(after);
         assertThatThrownBy(() -> create(target))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("is not empty, it holds [group-0, identity, lock]");
+                .hasMessageContaining("is not empty, it contains [group-0, identity, lock]");
     }
 
     @Test
-    void aNewDirectoryIsWholeOrNoNodeStartsOnIt() throws IOException {
-        boolean struck = true;
+    void incompleteNewDirectoryHasNoIdentity() throws IOException {
+        boolean faultInjected = true;
         int failures = 0;
-        for (int nth = 1; struck; nth++) {
+        for (int nth = 1; faultInjected; nth++) {
             MemoryDisk disk = new MemoryDisk(nth);
             disk.failOperation(nth);
             try {
@@ -237,13 +237,13 @@ class BackupFilesTest {
                 failures++;
                 assertThat(disk.files()).as("after %s", e.getMessage()).doesNotContain("identity");
             }
-            struck = !disk.hasPlannedFaults();
+            faultInjected = !disk.hasPlannedFaults();
         }
         assertThat(failures).isGreaterThan(20);
     }
 
     @Test
-    void theManifestIsForPeopleAndForSha256sum() {
+    void manifestIsReadableAndSha256sumCompatible() {
         write(target, 0, (bytes, all) -> {});
         String text = new String(target.content(Manifest.NAME), StandardCharsets.UTF_8);
         assertThat(text.lines())

@@ -33,12 +33,12 @@ class CheckpointTest {
     }
 
     @Test
-    void aCheckpointIsRefusedWhileItsOwnLogIsNotFlushedToIt() {
+    void rejectsCheckpointAheadOfFlushedLog() {
         fill(10);
         model.append(5);
         model.applyAll();
-        FrozenBodies instant = model.freeze();
-        model.group.checkpoints().write(instant, out -> out.writeInt(0), model.liveBodies());
+        FrozenBodies frozen = model.freeze();
+        model.group.checkpoints().write(frozen, out -> out.writeInt(0), model.liveBodies());
         assertThatThrownBy(() -> model.group.checkpoints().publish())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("ahead of the log");
@@ -47,68 +47,68 @@ class CheckpointTest {
         assertThat(model.group.checkpoints().index()).isEqualTo(16);
     }
 
-    /** Else the next start would take the checkpoint for damage. */
+    /** Otherwise the next startup would report the checkpoint as corrupt. */
     @Test
-    void H42_withDurabilityOsACheckpointIsNotAheadOfItsLogAfterAPowerCut() throws IOException {
-        GroupModel unforced = new GroupModel(new MemoryDisk(2), new Random(6), Durability.OS);
+    void H42_checkpointIsNotAheadOfLogAfterPowerFailureWithOsDurability() throws IOException {
+        GroupModel osModel = new GroupModel(new MemoryDisk(2), new Random(6), Durability.OS);
         for (int i = 0; i < 5; i++) {
-            unforced.append(70);
-            unforced.flush();
-            unforced.applyAll();
-            unforced.checkpoint(i % 2 == 0);
-            unforced.recover(unforced.disk.crash(Loss.ALL));
+            osModel.append(70);
+            osModel.flush();
+            osModel.applyAll();
+            osModel.checkpoint(i % 2 == 0);
+            osModel.recover(osModel.disk.crash(Loss.ALL));
         }
     }
 
     @Test
-    void H42_afterAFailedForceOfTheLogByACheckpointNothingIsWrittenToIt() {
+    void H42_logStopsWhenCheckpointFailsToSyncIt() {
         MemoryDisk failing = new MemoryDisk(2);
-        GroupModel unforced = new GroupModel(failing, new Random(6), Durability.OS);
-        unforced.append(70);
-        unforced.flush();
-        unforced.applyAll();
+        GroupModel osModel = new GroupModel(failing, new Random(6), Durability.OS);
+        osModel.append(70);
+        osModel.flush();
+        osModel.applyAll();
         failing.failForce(path -> path.endsWith(".log"), 1);
-        assertThatThrownBy(() -> unforced.checkpoint(false)).isInstanceOf(StorageException.class);
-        unforced.append(1);
-        assertThatThrownBy(unforced::flush).hasMessageContaining("stopped after an earlier failure");
+        assertThatThrownBy(() -> osModel.checkpoint(false)).isInstanceOf(StorageException.class);
+        osModel.append(1);
+        assertThatThrownBy(osModel::flush).hasMessageContaining("stopped after an earlier failure");
     }
 
     @Test
-    void nothingIsDeletedBeforeCurrentIsForced() {
+    void deletesNothingBeforeCurrentIsSynced() {
         fill(100);
         model.checkpoint(false);
         fill(100);
         var before = disk.files();
-        FrozenBodies instant = model.freeze();
-        model.group.checkpoints().write(instant, out -> out.writeInt(0), model.liveBodies());
+        FrozenBodies frozen = model.freeze();
+        model.group.checkpoints().write(frozen, out -> out.writeInt(0), model.liveBodies());
         assertThat(disk.files()).containsAll(before);
         disk.failForce(path -> path.equals("group-0/CURRENT.tmp"), 1);
         assertThatThrownBy(() -> model.group.checkpoints().publish()).isInstanceOf(StorageException.class);
         assertThat(disk.files()).containsAll(before);
     }
 
-    /** By its index, which another thread may do at any time. */
+    /** Another thread may compact the log up to the checkpoint index at any time. */
     @Test
-    void theLogIsNotReleasedBeforeCurrentIsForced() {
+    void doesNotReleaseLogBeforeCurrentIsSynced() {
         fill(100);
         model.checkpoint(false);
         long before = model.group.checkpoints().index();
         fill(100);
         model.group.checkpoints().write(model.freeze(), out -> out.writeInt(0), model.liveBodies());
-        List<Long> meanwhile = new ArrayList<>();
+        List<Long> indexesDuringSync = new ArrayList<>();
         disk.onForce(path -> {
             if (path.equals("group-0/CURRENT.tmp") || path.equals("group-0")) {
-                meanwhile.add(model.group.checkpoints().index());
+                indexesDuringSync.add(model.group.checkpoints().index());
             }
         });
         model.group.checkpoints().publish();
-        assertThat(meanwhile).containsExactly(before, before);
+        assertThat(indexesDuringSync).containsExactly(before, before);
         assertThat(model.group.checkpoints().index()).isGreaterThan(before);
     }
 
-    /** They share a directory: its next fsync may succeed although the new name of CURRENT is lost. */
+    /** Both files share a directory, whose next fsync may succeed although the rename of CURRENT is lost. */
     @Test
-    void H42_afterAFailedForceOfTheHistoriesNoCheckpointIsPublished() {
+    void H42_stopsPublishingAfterFailedFsyncOfHistories() {
         fill(100);
         model.group.checkpoints().write(model.freeze(), out -> out.writeInt(0), model.liveBodies());
         disk.failForce(path -> path.equals("group-0"), 1);
@@ -118,16 +118,16 @@ class CheckpointTest {
     }
 
     @Test
-    void H42_afterAFailedForceNoCheckpointIsTriedAgain() {
+    void H42_stopsCheckpointingAfterFailedFsync() {
         fill(100);
         disk.failForce(path -> path.contains("gen-1/checkpoint-"), 1);
         assertThatThrownBy(() -> model.checkpoint(false)).isInstanceOf(StorageException.class);
         assertThatThrownBy(() -> model.checkpoint(false)).hasMessageContaining("stopped after an earlier failure");
     }
 
-    /** Found by a simulated seed: the release of old segments failed, and the next checkpoint used their directory again. */
+    /** Regression from a simulation: deleting old segments failed, and the next checkpoint reused their directory. */
     @Test
-    void afterAFailedReleaseNoCheckpointIsTriedAgain() {
+    void stopsCheckpointingAfterFailedSegmentDeletion() {
         fill(300);
         model.checkpoint(false);
         model.pollMost();
@@ -139,15 +139,15 @@ class CheckpointTest {
     }
 
     @Test
-    void bodiesConsumedAfterTheInstantAreStillWritten() throws IOException {
+    void writesBodiesReleasedAfterFreeze() throws IOException {
         fill(50);
-        FrozenBodies instant = model.freeze();
-        var then = model.live().firstEntry();
-        long queue = then.getKey();
-        long sequence = then.getValue().first();
+        FrozenBodies frozen = model.freeze();
+        var firstQueue = model.live().firstEntry();
+        long queue = firstQueue.getKey();
+        long sequence = firstQueue.getValue().first();
         model.group.bodies().release(queue, sequence, sequence);
         assertThat(model.group.bodies().read(queue, sequence)).isEqualTo(GroupModel.body(queue, sequence));
-        model.group.checkpoints().write(instant, out -> out.writeInt(0), model.liveBodies());
+        model.group.checkpoints().write(frozen, out -> out.writeInt(0), model.liveBodies());
         assertThat(model.group.bodies().inMemory(queue, sequence)).isTrue();
         model.group.checkpoints().publish();
         model.group.close();
@@ -156,7 +156,7 @@ class CheckpointTest {
     }
 
     @Test
-    void filesOfBodiesReleasedGoWithTheNextCheckpoint() {
+    void nextCheckpointDeletesReleasedSegments() {
         fill(400);
         model.checkpoint(false);
         long bodies = disk.files().stream().filter(f -> f.contains("/queues/")).count();
@@ -175,7 +175,7 @@ class CheckpointTest {
     }
 
     @Test
-    void whatCurrentDoesNotNameIsDeletedAtTheStart() throws IOException {
+    void startupDeletesUnpublishedCheckpoint() throws IOException {
         fill(100);
         model.checkpoint(false);
         fill(50);
@@ -191,8 +191,8 @@ class CheckpointTest {
     }
 
     @Test
-    void H37_everyByteOfCheckpointCurrentAndBodiesIsChecked() throws IOException {
-        fill(120); // some segments of bodies are sealed
+    void H37_detectsBitFlipInCheckpointCurrentAndBodies() throws IOException {
+        fill(120); // enough to seal some body segments
         model.checkpoint(false);
         model.storage.close();
         for (String path : disk.files()) {
@@ -202,15 +202,15 @@ class CheckpointTest {
             }
             int length = disk.content(path).length;
             for (int at = 0; at < length; at += body ? 5 : 1) {
-                MemoryDisk rotten = disk.copy();
-                rotten.flipBit(path, at, at % 8);
-                FileLayout.assertTold(catchThrowable(() -> openAndReadAll(rotten)), path, disk.content(path), at);
+                MemoryDisk corrupted = disk.copy();
+                corrupted.flipBit(path, at, at % 8);
+                FileLayout.assertTold(catchThrowable(() -> openAndReadAll(corrupted)), path, disk.content(path), at);
             }
         }
     }
 
     @Test
-    void H37_lostCheckpointOrBodiesAreCorruption() throws IOException {
+    void H37_missingCheckpointOrSegmentIsCorruption() throws IOException {
         fill(30);
         model.checkpoint(false);
         model.storage.close();
@@ -224,27 +224,27 @@ class CheckpointTest {
     }
 
     @Test
-    void H37_aLostCurrentIsCorruptionOnceTheLogIsCompacted() throws IOException {
+    void H37_missingCurrentIsCorruptionOnceLogIsCompacted() throws IOException {
         fill(30);
         model.checkpoint(false);
         model.storage.close();
-        MemoryDisk whole = disk.copy();
-        whole.delete("group-0/CURRENT");
-        model.recover(whole); // the log has all of it
+        MemoryDisk intact = disk.copy();
+        intact.delete("group-0/CURRENT");
+        model.recover(intact); // the log is still complete
         for (int i = 0; i < 30; i++) {
             fill(30);
         }
         model.checkpoint(false);
         assertThat(model.group.log().firstIndex()).isGreaterThan(1);
         model.storage.close();
-        whole.delete("group-0/CURRENT");
-        assertThatThrownBy(() -> openAndReadAll(whole))
+        intact.delete("group-0/CURRENT");
+        assertThatThrownBy(() -> openAndReadAll(intact))
                 .isInstanceOf(CorruptionException.class)
                 .hasMessageContaining("CURRENT");
     }
 
     @Test
-    void aLogThatEndsBeforeTheCheckpointIsCorruption() throws IOException {
+    void logEndingBeforeCheckpointIsCorruption() throws IOException {
         MemoryDisk early = null;
         fill(10);
         early = disk.copy();
@@ -258,7 +258,7 @@ class CheckpointTest {
     }
 
     @Test
-    void aStateLargerThanABlockComesBack() throws IOException {
+    void restoresStateLargerThanOneBlock() throws IOException {
         fill(1);
         byte[] state = new byte[300_000];
         new Random(3).nextBytes(state);
@@ -271,8 +271,8 @@ class CheckpointTest {
         assertThat(found).isEqualTo(state);
     }
 
-    private void openAndReadAll(MemoryDisk rotten) {
-        var storage = NodeStorage.open(rotten, GroupModel.options(Durability.FSYNC), new Random(1));
+    private void openAndReadAll(MemoryDisk corrupted) {
+        var storage = NodeStorage.open(corrupted, GroupModel.options(Durability.FSYNC), new Random(1));
         var group = storage.openGroup();
         var loaded = group.checkpoints().load();
         assertThat(loaded).isNotNull();

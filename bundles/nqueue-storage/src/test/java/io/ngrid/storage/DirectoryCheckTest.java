@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What a check of a node's files finds is what a start would find, and more; and it changes nothing. */
+/** Verification finds at least every problem that startup would find, and modifies nothing. */
 class DirectoryCheckTest {
     private final GroupModel model = new GroupModel(new MemoryDisk(1), new Random(5));
 
@@ -34,8 +34,8 @@ class DirectoryCheckTest {
         model.applyAll();
     }
 
-    /** A directory with a checkpoint, some segments of log and queues, and a sealed end. */
-    private MemoryDisk closed() {
+    /** Returns a closed directory with a checkpoint, several log and queue segments, and a sealed log. */
+    private MemoryDisk closedDirectory() {
         fill(120);
         model.checkpoint(false);
         fill(90);
@@ -55,7 +55,7 @@ class DirectoryCheckTest {
                 .toList();
     }
 
-    /** Opens as a node does, and reads all. */
+    /** Opens the directory and loads its checkpoint, as a starting node does. */
     private void start(MemoryDisk disk) {
         var storage = NodeStorage.open(disk, GroupModel.options(Durability.FSYNC), new Random(1));
         var group = storage.openGroup();
@@ -64,8 +64,8 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void allThatANodeWroteIsSoundAndNothingIsChanged() throws IOException {
-        MemoryDisk disk = closed();
+    void acceptsIntactDirectoryWithoutModifyingIt() throws IOException {
+        MemoryDisk disk = closedDirectory();
         MemoryDisk.Counters before = disk.counters();
         StorageReport report = verify(disk);
         assertThat(report.files()).allMatch(file -> file.verdict() == Verdict.OK);
@@ -87,8 +87,8 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void aShortageFailsTheCheckInsteadOfCallingAFileCorrupt() throws IOException {
-        MemoryDisk disk = closed();
+    void shortageIsNotReportedAsCorruption() throws IOException {
+        MemoryDisk disk = closedDirectory();
         for (int nth = 1; ; nth++) {
             long before = disk.shortages();
             disk.planShortage(Shortage.PROCESS_FILES, nth, 1);
@@ -103,8 +103,8 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void segmentsBehindACorruptFirstOneAreNotCalledLeftOver() throws IOException {
-        MemoryDisk disk = closed();
+    void reportsSegmentsAfterCorruptOneAsUnread() throws IOException {
+        MemoryDisk disk = closedDirectory();
         List<String> log = disk.files().stream()
                 .filter(file -> file.endsWith(".log"))
                 .sorted()
@@ -115,30 +115,30 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void H37_aFlippedBitAnywhereIsFoundInItsFile() throws IOException {
-        MemoryDisk disk = closed();
-        List<FileCheck> sound = verify(disk).files();
-        List<String> log = sound.stream()
+    void H37_locatesBitFlipInAnyFile() throws IOException {
+        MemoryDisk disk = closedDirectory();
+        List<FileCheck> intact = verify(disk).files();
+        List<String> log = intact.stream()
                 .filter(file -> file.content().equals("log"))
                 .map(FileCheck::file)
                 .toList();
         assertThat(log).hasSizeGreaterThan(1);
-        for (FileCheck file : sound) {
+        for (FileCheck file : intact) {
             String path = file.file();
             boolean inLog = log.contains(path);
             boolean isLogsEnd = path.equals(log.get(log.size() - 1));
-            long seal = isLogsEnd ? Records.HEADER : 0; // of which nothing says that it was on disk
+            long seal = isLogsEnd ? Records.HEADER : 0; // no record proves that the final seal was synced
             int step = file.bytes() < 1_000 ? 1 : inLog ? 13 : 5;
-            boolean isWritten = !file.content().equals("log, made ahead");
+            boolean isWritten = !file.content().equals("log, preallocated");
             for (int at = 0; isWritten && at < file.bytes() - seal; at += step) {
-                MemoryDisk rotten = disk.copy();
-                rotten.flipBit(path, at, at % 8);
-                StorageReport report = verify(rotten);
+                MemoryDisk corrupted = disk.copy();
+                corrupted.flipBit(path, at, at % 8);
+                StorageReport report = verify(corrupted);
                 if (path.endsWith("vote")) {
-                    boolean counts = at % 4096 < 32; // the rest of a slot does not
+                    boolean inUsedPart = at % 4096 < 32; // the rest of the slot is unused
                     assertThat(files(report, Verdict.TORN))
                             .as("%s byte %s", path, at)
-                            .hasSize(counts ? 1 : 0);
+                            .hasSize(inUsedPart ? 1 : 0);
                 } else {
                     long offset = FileLayout.start(path, disk.content(path), at);
                     assertThat(report.files())
@@ -153,8 +153,8 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void H37_aLostFileIsFound() throws IOException {
-        MemoryDisk disk = closed();
+    void H37_detectsMissingFile() throws IOException {
+        MemoryDisk disk = closedDirectory();
         List<String> log = verify(disk).files().stream()
                 .map(FileCheck::file)
                 .filter(file -> file.endsWith(".log"))
@@ -162,8 +162,8 @@ class DirectoryCheckTest {
         for (String path : disk.files()) {
             boolean isNeeded = !path.equals("lock")
                     && !path.endsWith("reserve")
-                    && !path.endsWith("CURRENT") // the log has all there ever was
-                    && log.indexOf(path) < log.size() - 2; // a log that was left looks so before it goes on
+                    && !path.endsWith("CURRENT") // the log is still complete
+                    && log.indexOf(path) < log.size() - 2; // indistinguishable from a log that has just rolled
             MemoryDisk without = disk.copy();
             without.delete(path);
             if (isNeeded) {
@@ -174,7 +174,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void H37_aLogThatDoesNotReachTheCheckpointIsFound() throws IOException {
+    void H37_detectsLogEndingBeforeCheckpoint() throws IOException {
         fill(20);
         MemoryDisk early = model.disk.copy();
         fill(100);
@@ -189,27 +189,27 @@ class DirectoryCheckTest {
         assertThat(verify(disk).corrupt()).isZero();
     }
 
-    /** Power cuts tear the end of the log, leave files that nothing names, and bodies behind a checkpoint. */
+    /** Power failures leave torn log tails, unreferenced files and bodies written after the last checkpoint. */
     @Test
-    void whatACrashLeavesIsTornOrLeftOverNeverCorrupt() throws IOException {
+    void crashRemainsAreNeverReportedAsCorrupt() throws IOException {
         int torn = 0;
         int left = 0;
         int longer = 0;
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
-            GroupModel one = new GroupModel(new MemoryDisk(seed), random);
-            MemoryDisk after = crashInTheMiddle(one, random);
+            GroupModel node = new GroupModel(new MemoryDisk(seed), random);
+            MemoryDisk after = crashAtRandomFsync(node, random);
             StorageReport report = verify(after);
             assertThat(report.corrupt()).as("seed %s: %s", seed, report).isZero();
             torn += files(report, Verdict.TORN).isEmpty() ? 0 : 1;
             left += files(report, Verdict.LEFT_OVER).isEmpty() ? 0 : 1;
-            one.recover(after);
-            one.storage.close();
+            node.recover(after);
+            node.storage.close();
             assertThat(verify(after).files())
                     .as("seed %s", seed)
                     .allMatch(
                             file -> file.verdict() == Verdict.OK || file.file().endsWith(".tmp"))
-                    .noneMatch(DirectoryCheckTest::isLongerThanListed); // the start has cut it
+                    .noneMatch(DirectoryCheckTest::isLongerThanListed); // truncated by startup
             longer += report.files().stream().anyMatch(DirectoryCheckTest::isLongerThanListed) ? 1 : 0;
         }
         assertThat(longer).isGreaterThan(5);
@@ -218,23 +218,23 @@ class DirectoryCheckTest {
     }
 
     private static boolean isLongerThanListed(FileCheck file) {
-        return file.note().contains("younger than the checkpoint");
+        return file.note().contains("written after the checkpoint");
     }
 
-    private static MemoryDisk crashInTheMiddle(GroupModel one, Random random) {
+    private static MemoryDisk crashAtRandomFsync(GroupModel node, Random random) {
         MemoryDisk[] after = new MemoryDisk[1];
         int[] forces = {random.nextInt(30)};
-        one.disk.onForce(path -> {
+        node.disk.onForce(path -> {
             if (after[0] == null && forces[0]-- == 0) {
-                after[0] = one.disk.crash(random.nextInt(4) == 0 ? Loss.ALL : Loss.RANDOM);
+                after[0] = node.disk.crash(random.nextInt(4) == 0 ? Loss.ALL : Loss.RANDOM);
             }
         });
         try {
             for (int round = 0; round < 20; round++) {
-                one.append(1 + random.nextInt(40));
-                one.flush();
-                one.applyAll();
-                one.checkpoint(random.nextBoolean());
+                node.append(1 + random.nextInt(40));
+                node.flush();
+                node.applyAll();
+                node.checkpoint(random.nextBoolean());
             }
         } catch (StorageException e) {
             assertThat(after[0]).isNotNull();
@@ -242,32 +242,32 @@ class DirectoryCheckTest {
         return after[0];
     }
 
-    /** Never sound by the check and corrupt for the start. */
+    /** A directory that passes verification must never fail startup as corrupt. */
     @Test
-    void whatIsSoundCanBeStarted() throws IOException {
-        MemoryDisk disk = closed();
+    void verifiedDirectoryCanBeStarted() throws IOException {
+        MemoryDisk disk = closedDirectory();
         Random random = new Random(3);
         List<String> files =
                 disk.files().stream().filter(file -> !file.equals("lock")).toList();
-        int sound = 0;
+        int intact = 0;
         for (int i = 0; i < 400; i++) {
             MemoryDisk damaged = disk.copy();
             String path = files.get(random.nextInt(files.size()));
-            byte[] rubbish = new byte[1 + random.nextInt(300)];
-            random.nextBytes(rubbish);
+            byte[] garbage = new byte[1 + random.nextInt(300)];
+            random.nextBytes(garbage);
             int at = random.nextInt(damaged.content(path).length);
-            rubbish = Arrays.copyOf(rubbish, Math.min(rubbish.length, damaged.content(path).length - at));
-            damaged.overwrite(path, at, rubbish);
+            garbage = Arrays.copyOf(garbage, Math.min(garbage.length, damaged.content(path).length - at));
+            damaged.overwrite(path, at, garbage);
             if (verify(damaged).corrupt() == 0) {
-                sound++;
+                intact++;
                 start(damaged);
             }
         }
-        assertThat(sound).isBetween(10, 390);
+        assertThat(intact).isBetween(10, 390);
     }
 
     @Test
-    void aSnapshotInstalledIsSoundBeforeAndAfterTheNextStart() throws IOException {
+    void acceptsInstalledSnapshotBeforeAndAfterRestart() throws IOException {
         GroupModel sender = new GroupModel(new MemoryDisk(2), new Random(6));
         sender.append(200);
         sender.flush();
@@ -280,22 +280,23 @@ class DirectoryCheckTest {
                 .checkpoints()
                 .receive(
                         snapshot.index(), snapshot.epoch(), snapshot.checkpointLength(), new StorageId(new UUID(4, 4)));
-        boolean whole = false;
-        while (!whole) {
-            whole = incoming.write(snapshot.read(incoming.position(), 1 << 16));
+        boolean complete = false;
+        while (!complete) {
+            complete = incoming.write(snapshot.read(incoming.position(), 1 << 16));
         }
         model.group.install(incoming);
         model.storage.close();
         StorageReport report = verify(model.disk);
         assertThat(report.corrupt()).isZero();
-        assertThat(report.files().stream().map(FileCheck::note)).anyMatch(note -> note.contains("begins the log anew"));
+        assertThat(report.files().stream().map(FileCheck::note))
+                .anyMatch(note -> note.contains("the log will restart"));
         assertThat(files(report, Verdict.LEFT_OVER)).contains("group-0/log/0000000000000001.log");
         start(model.disk);
         assertThat(verify(model.disk).files()).allMatch(file -> file.verdict() == Verdict.OK);
     }
 
     @Test
-    void whatIsOpenIsReadAsFarAsItIsWritten() throws IOException {
+    void verifiesOpenGroupUpToWrittenPosition() throws IOException {
         fill(120);
         model.checkpoint(false);
         fill(30);
@@ -309,38 +310,38 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void aGroupThatWasClosedMeanwhileIsNotCalledCorrupt() {
+    void concurrentCloseIsNotReportedAsCorruption() {
         fill(50);
         model.checkpoint(false);
         assertThatThrownBy(() -> model.group.verify(path -> model.group.close()))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("were closed while they were read");
+                .hasMessageContaining("were closed during verification");
     }
 
-    /** Before each file that is read, entries are cut and replaced, a checkpoint is published and the log compacted. */
+    /** Truncates and replaces entries, publishes a checkpoint and compacts the log before each file in turn. */
     @Test
-    void whatIsCutReplacedOrReleasedMeanwhileIsNeverCalledCorrupt() {
+    void concurrentChangesAreNotReportedAsCorruption() {
         int changed = 0;
         for (int i = 0; i < 60; i++) {
             int nth = i / 2;
-            boolean goesOn = i % 2 == 0;
-            GroupModel one = new GroupModel(new MemoryDisk(nth), new Random(nth));
-            one.append(300);
-            one.flush();
-            one.applyAll();
-            one.checkpoint(false);
-            one.append(60);
-            one.flush();
+            boolean checkpointsAfterwards = i % 2 == 0;
+            GroupModel node = new GroupModel(new MemoryDisk(nth), new Random(nth));
+            node.append(300);
+            node.flush();
+            node.applyAll();
+            node.checkpoint(false);
+            node.append(60);
+            node.flush();
             int[] left = {nth};
-            StorageReport report = one.group.verify(path -> {
+            StorageReport report = node.group.verify(path -> {
                 if (left[0]-- == 0) {
-                    one.cut(10);
+                    node.cut(10);
                 }
-                if (left[0] == -1 && goesOn) {
-                    one.append(150);
-                    one.flush();
-                    one.applyAll();
-                    one.checkpoint(false);
+                if (left[0] == -1 && checkpointsAfterwards) {
+                    node.append(150);
+                    node.flush();
+                    node.applyAll();
+                    node.checkpoint(false);
                 }
             });
             assertThat(report.files()).as("before file %s", nth).allMatch(file -> file.verdict() == Verdict.OK);

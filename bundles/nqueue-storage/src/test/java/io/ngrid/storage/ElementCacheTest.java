@@ -15,7 +15,7 @@ class ElementCacheTest {
     }
 
     @Test
-    void emptyElementsTakeMemoryToo() {
+    void emptyElementsCountTowardsLimit() {
         ElementCache cache = new ElementCache(56 * 100, 0);
         for (int i = 1; i <= 1_000; i++) {
             cache.add(element(i, 0));
@@ -25,9 +25,9 @@ class ElementCacheTest {
         assertThat(cache.covers(901)).isTrue();
     }
 
-    /** As a queue of which one element stays while all later ones are released. */
+    /** Models a queue in which one element stays while all later ones are released. */
     @Test
-    void anOldElementThatStaysKeepsNoRoomForThoseThatWent() {
+    void oldElementDoesNotPinSlotsOfRemovedOnes() {
         ElementCache cache = new ElementCache(1 << 20, 0);
         cache.add(element(1, 10));
         for (int i = 2; i <= 100_000; i++) {
@@ -39,7 +39,7 @@ class ElementCacheTest {
     }
 
     @Test
-    void theLastOneStaysWhateverItsSize() {
+    void keepsNewestElementRegardlessOfSize() {
         ElementCache cache = new ElementCache(10, 0);
         cache.add(element(1, 5));
         cache.add(element(2, 1_000));
@@ -47,9 +47,9 @@ class ElementCacheTest {
         assertThat(cache.get(2)).isNotNull();
     }
 
-    /** Against a map that drops its first entries. */
+    /** Compares the cache with a sorted map that evicts its first entries. */
     @Property(tries = 300)
-    void isAsAMap(@ForAll long seed) {
+    void behavesLikeBoundedSortedMap(@ForAll long seed) {
         Random random = new Random(seed);
         long bound = 1 + random.nextInt(20_000);
         long next = 1 + random.nextInt(3);
@@ -80,11 +80,11 @@ class ElementCacheTest {
                 map.tailMap(next, true).clear();
                 evicted = Math.min(evicted, next - 1);
             }
-            long asked = next - random.nextInt(200);
-            assertThat(cache.get(asked)).isSameAs(map.get(asked));
-            var ceiling = map.ceilingEntry(asked);
-            assertThat(cache.ceiling(asked)).isSameAs(ceiling == null ? null : ceiling.getValue());
-            assertThat(cache.covers(asked)).isEqualTo(asked > evicted);
+            long probe = next - random.nextInt(200);
+            assertThat(cache.get(probe)).isSameAs(map.get(probe));
+            var ceiling = map.ceilingEntry(probe);
+            assertThat(cache.ceiling(probe)).isSameAs(ceiling == null ? null : ceiling.getValue());
+            assertThat(cache.covers(probe)).isEqualTo(probe > evicted);
         }
     }
 

@@ -18,11 +18,11 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * The first, the second, ... operation on the disk fails, of whatever kind: a write that finds no space, a read, a force, a
- * rename. Each failure is told by its type, and whatever was acknowledged is there after a crash and a start.
+ * Fails each disk operation in turn, whether it is a write, read, fsync or rename. Every failure must surface as the
+ * right exception type, and all acknowledged data must survive a crash and restart.
  */
 class FaultAtEveryOperationTest {
-    /** Votes, entries, checkpoints, sparse segments, compaction, a start, and more of them. */
+    /** A workload of votes, appends, checkpoints, segment and log compaction, and a restart. */
     private static final class Script {
         final GroupModel model;
         long epoch = 1;
@@ -55,7 +55,7 @@ class FaultAtEveryOperationTest {
             epoch++;
         }
 
-        /** As a node does: no space is no failure, it is tried again. */
+        /** Retries after a full disk, as a node does. */
         private void checkpoint() {
             try {
                 model.checkpoint(true);
@@ -68,11 +68,11 @@ class FaultAtEveryOperationTest {
     }
 
     @Test
-    void H42_aGroupLosesNothingThatItAcknowledged() throws IOException {
-        int told = 0;
-        int borne = 0;
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+    void H42_groupLosesNoAcknowledgedData() throws IOException {
+        int reported = 0;
+        int tolerated = 0;
+        boolean faultInjected = true;
+        for (int nth = 1; faultInjected; nth++) {
             Script script = new Script(nth);
             MemoryDisk disk = script.model.disk;
             disk.failOperation(nth);
@@ -83,10 +83,10 @@ class FaultAtEveryOperationTest {
                 assertThat(e).as("operation %s", nth).isNotInstanceOf(CorruptionException.class);
                 failed = true;
             }
-            struck = !disk.hasPlannedFaults();
-            assertThat(failed).as("operation %s", nth).isIn(false, struck);
-            told += failed ? 1 : 0;
-            borne += struck && !failed ? 1 : 0;
+            faultInjected = !disk.hasPlannedFaults();
+            assertThat(failed).as("operation %s", nth).isIn(false, faultInjected);
+            reported += failed ? 1 : 0;
+            tolerated += faultInjected && !failed ? 1 : 0;
             script.model.recover(disk.crash(Loss.values()[nth % 3]));
             assertThat(script.model.group.votes().read().epoch())
                     .as("operation %s", nth)
@@ -94,15 +94,15 @@ class FaultAtEveryOperationTest {
             script.model.offer(2);
             script.model.checkpoint(false);
         }
-        assertThat(told).isGreaterThan(200);
-        assertThat(borne).isGreaterThan(20);
+        assertThat(reported).isGreaterThan(200);
+        assertThat(tolerated).isGreaterThan(20);
     }
 
     @Test
-    void H42_aQueueLosesNothingThatItAcknowledged() throws IOException {
-        int told = 0;
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+    void H42_queueLosesNoAcknowledgedData() throws IOException {
+        int reported = 0;
+        boolean faultInjected = true;
+        for (int nth = 1; faultInjected; nth++) {
             MemoryDisk disk = new MemoryDisk(nth);
             disk.failOperation(nth);
             QueueScript script = new QueueScript();
@@ -115,56 +115,56 @@ class FaultAtEveryOperationTest {
                 assertThat(e).as("operation %s", nth).isNotInstanceOf(CorruptionException.class);
                 failed = true;
             }
-            struck = !disk.hasPlannedFaults();
-            assertThat(failed).as("operation %s", nth).isIn(false, struck);
-            told += failed ? 1 : 0;
+            faultInjected = !disk.hasPlannedFaults();
+            assertThat(failed).as("operation %s", nth).isIn(false, faultInjected);
+            reported += failed ? 1 : 0;
             QueueCore core = QueueCore.open(disk.crash(Loss.values()[nth % 3]), QueueScript.OPTIONS, 3);
             script.check(core, "operation " + nth);
             core.append(1, new byte[10]);
             core.commit(0);
         }
-        assertThat(told).isGreaterThan(100);
+        assertThat(reported).isGreaterThan(100);
     }
 
     private static final class QueueScript {
         static final NQueueOptions OPTIONS = NQueueOptions.defaults().withSizes(3_000, 2_000);
 
-        private final TreeMap<Long, byte[]> there = new TreeMap<>();
-        private final TreeSet<Long> perhaps = new TreeSet<>(); // under way when it failed
+        private final TreeMap<Long, byte[]> acknowledged = new TreeMap<>();
+        private final TreeSet<Long> inFlight = new TreeSet<>(); // in flight at the time of the failure
 
         void run(MemoryDisk disk) throws IOException {
             QueueCore core = QueueCore.open(disk, OPTIONS, 3);
             appendAll(core, 1, 40);
             for (long sequence = 2; sequence < 30; sequence += sequence == 10 ? 2 : 1) {
-                take(core, sequence);
+                release(core, sequence);
             }
             core.close();
             core = QueueCore.open(disk, OPTIONS, 3);
             appendAll(core, 41, 50);
-            perhaps.addAll(List.of(48L, 49L, 50L));
+            inFlight.addAll(List.of(48L, 49L, 50L));
             core.truncateTail(48);
-            there.tailMap(48L, true).clear();
-            perhaps.clear();
-            take(core, 1);
+            acknowledged.tailMap(48L, true).clear();
+            inFlight.clear();
+            release(core, 1);
             core.close();
         }
 
         private void appendAll(QueueCore core, long from, long to) throws IOException {
             for (long sequence = from; sequence <= to; sequence++) {
-                perhaps.add(sequence);
+                inFlight.add(sequence);
                 core.append(sequence, body(sequence));
                 core.commit(sequence);
-                there.put(sequence, body(sequence));
-                perhaps.clear();
+                acknowledged.put(sequence, body(sequence));
+                inFlight.clear();
             }
         }
 
-        private void take(QueueCore core, long sequence) throws IOException {
-            perhaps.add(sequence);
+        private void release(QueueCore core, long sequence) throws IOException {
+            inFlight.add(sequence);
             assertThat(core.release(sequence)).isTrue();
             core.commit(100 + sequence);
-            there.remove(sequence);
-            perhaps.clear();
+            acknowledged.remove(sequence);
+            inFlight.clear();
         }
 
         private static byte[] body(long sequence) {
@@ -181,16 +181,16 @@ class FaultAtEveryOperationTest {
                 page = core.page(found.get(found.size() - 1) + 1);
             }
             assertThat(found).as(when).isSorted().doesNotHaveDuplicates();
-            List<Long> sure = new ArrayList<>(there.keySet());
-            sure.removeAll(perhaps);
-            assertThat(found).as(when).containsAll(sure);
-            found.removeAll(sure);
-            assertThat(perhaps).as(when).containsAll(found);
+            List<Long> certain = new ArrayList<>(acknowledged.keySet());
+            certain.removeAll(inFlight);
+            assertThat(found).as(when).containsAll(certain);
+            found.removeAll(certain);
+            assertThat(inFlight).as(when).containsAll(found);
         }
     }
 
     @Test
-    void aReadOfTheLogThatFailsIsToldByItsType() {
+    void failedLogReadThrowsStorageException() {
         GroupModel model = new GroupModel(new MemoryDisk(1), new Random(7));
         model.append(300);
         model.flush();

@@ -12,7 +12,9 @@ import io.ngrid.storage.node.VoteFile;
 import io.ngrid.storage.segment.QueueSegment;
 import java.nio.ByteBuffer;
 
-/** Where in a file what holds a byte begins: that is the offset by which damage to the byte has to be told. */
+/**
+ * Computes the offset at which damage to a given byte must be reported: the start of the structure that contains it.
+ */
 public final class FileLayout {
     private static final int CHECKPOINT_HEADER = 48;
     private static final int CHECKPOINT_FOOTER = 32;
@@ -20,31 +22,29 @@ public final class FileLayout {
     private FileLayout() {}
 
     /**
-     * Offset of the record, block, slot, header or footer.
+     * Returns the offset of the record, block, slot, header or footer that contains byte {@code at}.
      *
-     * @param path the file
-     * @param sound its bytes, undamaged
-     * @param at the byte
+     * @param intact the undamaged content of the file
      */
-    static long start(String path, byte[] sound, long at) {
+    static long start(String path, byte[] intact, long at) {
         if (path.endsWith(LogFiles.SUFFIX) || path.endsWith(QueueSegment.SUFFIX)) {
-            return record(ByteBuffer.wrap(sound), at);
+            return record(ByteBuffer.wrap(intact), at);
         }
         if (path.contains("/" + CurrentFile.CHECKPOINT)) {
-            return block(ByteBuffer.wrap(sound), at);
+            return block(ByteBuffer.wrap(intact), at);
         }
         if (path.endsWith(VoteFile.NAME)) {
-            return 0; // told when neither slot is valid
+            return 0; // reported only when both slots are invalid
         }
-        return at < Long.BYTES ? 0 : Long.BYTES; // the name of its format, and all else
+        return at < Long.BYTES ? 0 : Long.BYTES; // the magic number, or the checksummed rest
     }
 
-    /** That corruption is told by file and offset. */
-    public static void assertTold(Throwable thrown, String path, byte[] sound, long at) {
+    /** Asserts that the exception reports corruption with the right file and offset. */
+    public static void assertTold(Throwable thrown, String path, byte[] intact, long at) {
         assertThat(thrown).as("%s byte %s", path, at).isInstanceOf(CorruptionException.class);
         CorruptionException corruption = (CorruptionException) thrown;
         assertThat(corruption.file()).as("%s byte %s", path, at).isEqualTo(path);
-        assertThat(corruption.offset()).as("%s byte %s", path, at).isEqualTo(start(path, sound, at));
+        assertThat(corruption.offset()).as("%s byte %s", path, at).isEqualTo(start(path, intact, at));
     }
 
     private static long record(ByteBuffer file, long at) {

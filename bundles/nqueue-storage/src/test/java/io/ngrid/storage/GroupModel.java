@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** A node in miniature: entries put and release bodies; its state is which are live. */
+/** A minimal node for storage tests. Its entries put and release bodies, and its state is the set of live bodies. */
 final class GroupModel {
     static final ClusterId CLUSTER = new ClusterId(new UUID(1, 2));
 
@@ -68,12 +68,12 @@ final class GroupModel {
         return new StorageOptions(new NodeId("node-1"), durability, 16 << 10, 4 << 10, 1 << 10);
     }
 
-    /** Options with dozens of elements in a queue's segment. */
+    /** Returns options under which a queue segment holds dozens of elements. */
     static StorageOptions withLargeQueueSegments() {
         return new StorageOptions(new NodeId("node-1"), Durability.FSYNC, 16 << 10, 16 << 10, 4 << 10);
     }
 
-    /** Puts elements into the first queue; returns the sequence of the first. */
+    /** Offers elements to queue 1 and returns the first sequence. */
     long offer(int count) {
         long first = last.getOrDefault(1L, 0L) + 1;
         for (int i = 0; i < count; i++) {
@@ -84,7 +84,7 @@ final class GroupModel {
         return first;
     }
 
-    /** Takes elements of the first queue. */
+    /** Removes consecutive elements from queue 1. */
     void poll(long first, int count) {
         for (int i = 0; i < count; i++) {
             add(false, 1, first + i);
@@ -93,7 +93,7 @@ final class GroupModel {
         applyAll();
     }
 
-    /** Takes nearly all elements of the first queue. */
+    /** Removes nearly all elements from queue 1. */
     void pollMost() {
         for (long sequence : List.copyOf(live.getOrDefault(1L, new TreeSet<>()))) {
             if (random.nextInt(30) > 0) {
@@ -121,20 +121,22 @@ final class GroupModel {
 
     int append(int count) {
         List<LogEntry> entries = new ArrayList<>();
-        TreeMap<Long, TreeSet<Long>> liveThen = copy(live);
-        TreeMap<Long, Long> lastThen = new TreeMap<>(last);
-        for (LogEntry waiting : appended.subList((int) applied, appended.size())) {
-            note(waiting, liveThen, lastThen);
+        TreeMap<Long, TreeSet<Long>> projectedLive = copy(live);
+        TreeMap<Long, Long> projectedLast = new TreeMap<>(last);
+        for (LogEntry pending : appended.subList((int) applied, appended.size())) {
+            applyToModel(pending, projectedLive, projectedLast);
         }
         for (int i = 0; i < count; i++) {
             long queue = 1 + random.nextInt(3);
-            TreeSet<Long> there = liveThen.getOrDefault(queue, new TreeSet<>());
-            boolean put = there.isEmpty() || random.nextInt(5) < 3;
+            TreeSet<Long> sequences = projectedLive.getOrDefault(queue, new TreeSet<>());
+            boolean put = sequences.isEmpty() || random.nextInt(5) < 3;
             long sequence = put
-                    ? lastThen.getOrDefault(queue, 0L) + 1 + random.nextInt(3)
-                    : random.nextInt(4) > 0 ? there.first() : new ArrayList<>(there).get(random.nextInt(there.size()));
+                    ? projectedLast.getOrDefault(queue, 0L) + 1 + random.nextInt(3)
+                    : random.nextInt(4) > 0
+                            ? sequences.first()
+                            : new ArrayList<>(sequences).get(random.nextInt(sequences.size()));
             LogEntry entry = entry(put, queue, sequence);
-            note(entry, liveThen, lastThen);
+            applyToModel(entry, projectedLive, projectedLast);
             entries.add(entry);
             appended.add(entry);
         }
@@ -144,7 +146,7 @@ final class GroupModel {
 
     void flush() {
         long durable = group.log().flush(++now);
-        if (durable < ticket && group.log().isStalled()) { // for lack of space; the next attempt finds some
+        if (durable < ticket && group.log().isStalled()) { // out of space; the retry succeeds
             now += 1_000_000_000L;
             durable = group.log().flush(now);
         }
@@ -159,26 +161,26 @@ final class GroupModel {
         durable.addAll(appended.subList(0, (int) index));
     }
 
-    /** Cuts entries that are not applied off the end. */
+    /** Truncates unapplied entries from the end of the log. */
     void cut(int count) {
-        int left = appended.size() - count;
-        assertThat((long) left).isGreaterThanOrEqualTo(applied);
-        appended.subList(left, appended.size()).clear();
-        group.log().truncate(++ticket, left + 1);
+        int remaining = appended.size() - count;
+        assertThat((long) remaining).isGreaterThanOrEqualTo(applied);
+        appended.subList(remaining, appended.size()).clear();
+        group.log().truncate(++ticket, remaining + 1);
         flush();
     }
 
-    /** Time passes without a write. */
+    /** Lets enough idle time pass for the log to be sealed. */
     void seal() {
         now += 2_000_000_000L;
         group.log().flush(now);
     }
 
-    /** Applies what the log holds up to an index. */
+    /** Applies the log up to the given index. */
     void apply(long index) {
         while (applied < index) {
             LogEntry entry = group.log().entries(applied + 1, 1).get(0);
-            note(entry, live, last);
+            applyToModel(entry, live, last);
             ByteBuffer in = ByteBuffer.wrap(entry.payload());
             if (in.get() == 1) {
                 long queue = in.getLong();
@@ -205,31 +207,33 @@ final class GroupModel {
         return group.bodies().freeze(applied, 1, 0);
     }
 
-    /** Freezes, applies more while the checkpoint is written, publishes, compacts. */
-    void checkpoint(boolean moreMeanwhile) {
-        FrozenBodies instant = freeze();
+    /**
+     * Freezes, writes and publishes a checkpoint, then compacts the log. Optionally applies more entries in between.
+     */
+    void checkpoint(boolean applyConcurrently) {
+        FrozenBodies frozen = freeze();
         TreeMap<Long, TreeSet<Long>> frozenLive = copy(live);
         TreeMap<Long, Long> frozenLast = new TreeMap<>(last);
-        if (moreMeanwhile) {
+        if (applyConcurrently) {
             append(random.nextInt(20));
             applyAll();
         }
-        group.checkpoints().write(instant, out -> writeState(out, frozenLive, frozenLast), liveBodies(frozenLive));
-        if (moreMeanwhile) {
+        group.checkpoints().write(frozen, out -> writeState(out, frozenLive, frozenLast), liveBodies(frozenLive));
+        if (applyConcurrently) {
             append(random.nextInt(20));
             flush();
             applyAll();
         }
         group.checkpoints().publish();
-        assertThat(group.checkpoints().index()).isEqualTo(instant.index());
-        if (durable.size() < instant.index()) {
-            durableUpTo(instant.index());
+        assertThat(group.checkpoints().index()).isEqualTo(frozen.index());
+        if (durable.size() < frozen.index()) {
+            durableUpTo(frozen.index());
         }
-        group.log().compact(instant.index(), 0);
+        group.log().compact(frozen.index(), 0);
         flush();
     }
 
-    /** Opens the disk as it came back, replays, and compares with all that was durable. */
+    /** Reopens the disk after a crash, replays the log and checks that nothing durable was lost. */
     void recover(MemoryDisk after) throws IOException {
         disk = after;
         storage = NodeStorage.open(disk, options, random);
@@ -255,13 +259,13 @@ final class GroupModel {
     }
 
     void check() {
-        TreeMap<Long, TreeSet<Long>> wanted = new TreeMap<>();
-        TreeMap<Long, Long> wantedLast = new TreeMap<>();
+        TreeMap<Long, TreeSet<Long>> expected = new TreeMap<>();
+        TreeMap<Long, Long> expectedLast = new TreeMap<>();
         for (LogEntry entry : appended.subList(0, (int) applied)) {
-            note(entry, wanted, wantedLast);
+            applyToModel(entry, expected, expectedLast);
         }
-        assertThat(live).isEqualTo(wanted);
-        assertThat(last).isEqualTo(wantedLast);
+        assertThat(live).isEqualTo(expected);
+        assertThat(last).isEqualTo(expectedLast);
         live.forEach((queue, sequences) -> sequences.forEach(
                 sequence -> assertThat(group.bodies().read(queue, sequence)).isEqualTo(body(queue, sequence))));
     }
@@ -278,7 +282,7 @@ final class GroupModel {
         return live;
     }
 
-    private static void note(LogEntry entry, TreeMap<Long, TreeSet<Long>> live, TreeMap<Long, Long> last) {
+    private static void applyToModel(LogEntry entry, TreeMap<Long, TreeSet<Long>> live, TreeMap<Long, Long> last) {
         if (entry.kind() != EntryKind.COMMAND) {
             return;
         }
@@ -320,7 +324,7 @@ final class GroupModel {
         }
     }
 
-    /** The live elements of a checkpoint, by queue. */
+    /** Returns the live elements of a checkpoint, by queue. */
     static TreeMap<Long, TreeSet<Long>> liveAt(Loaded checkpoint) {
         TreeMap<Long, TreeSet<Long>> live = new TreeMap<>();
         readState(checkpoint.state(), live, new TreeMap<>());

@@ -12,7 +12,7 @@ import net.jqwik.api.ShrinkingMode;
 
 class GroupPropertiesTest {
     @Property(tries = 100, shrinking = ShrinkingMode.OFF)
-    void aNodeComesBackFromACrashAtAnyForceWithAllThatWasDurable(@ForAll long seed) throws IOException {
+    void recoversAllDurableDataAfterCrashAtAnyFsync(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         Durability durability = Durability.values()[random.nextInt(2)];
         GroupModel model = new GroupModel(new MemoryDisk(seed), random, durability);
@@ -35,7 +35,7 @@ class GroupPropertiesTest {
     }
 
     @Property(tries = 60, shrinking = ShrinkingMode.OFF)
-    void H40_bodiesThatStayForLongComeBackWhileTheirSegmentsAreCopiedOn(@ForAll long seed) throws IOException {
+    void H40_longLivedBodiesSurviveSegmentCompaction(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         GroupModel model = new GroupModel(new MemoryDisk(seed), random, GroupModel.withLargeQueueSegments());
         for (int step = 0; step < 20; step++) {
@@ -55,10 +55,10 @@ class GroupPropertiesTest {
     private static void crash(GroupModel model, Random random) throws IOException {
         MemoryDisk disk = model.disk;
         MemoryDisk[] after = new MemoryDisk[1];
-        int[] left = {random.nextInt(15)};
+        int[] countdown = {random.nextInt(15)};
         Loss loss = Loss.values()[random.nextInt(3)];
         disk.onForce(path -> {
-            if (after[0] == null && left[0]-- == 0) {
+            if (after[0] == null && countdown[0]-- == 0) {
                 after[0] = disk.crash(loss);
             }
         });
@@ -75,7 +75,7 @@ class GroupPropertiesTest {
     }
 
     @Property(tries = 100, shrinking = ShrinkingMode.OFF)
-    void aCheckpointThatFailsForLackOfSpaceIsRepeatedLater(@ForAll long seed) throws IOException {
+    void checkpointCanBeRetriedAfterFullDisk(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         GroupModel model = new GroupModel(new MemoryDisk(seed), random);
         for (int round = 0; round < 8; round++) {

@@ -13,13 +13,13 @@ import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A group that a shortage has interrupted can be closed and reopened in the same process [D3]. */
+/** A group that was interrupted by a resource shortage can be closed and reopened in the same process [D3]. */
 class GroupShortageTest {
     private static final String RESERVE = "group-0/reserve";
 
     private final MemoryDisk disk = new MemoryDisk(1);
 
-    private static void work(GroupModel model) throws IOException {
+    private static void runWorkload(GroupModel model) throws IOException {
         model.group.votes().write(new Vote(2, null));
         model.offer(50);
         model.append(250);
@@ -33,19 +33,19 @@ class GroupShortageTest {
     }
 
     @Test
-    void aShortageAtAnyOperationIsNamedAndLeaksNoFile() throws IOException {
+    void reportsShortageAtAnyOperationWithoutLeakingFiles() throws IOException {
         int interrupted = 0;
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+        boolean faultInjected = true;
+        for (int nth = 1; faultInjected; nth++) {
             GroupModel model = new GroupModel(new MemoryDisk(nth), new Random(7), GroupModel.withLargeQueueSegments());
             model.disk.planShortage(Shortage.SYSTEM_FILES, nth, 1);
             try {
-                work(model);
+                runWorkload(model);
             } catch (UnfinishedException e) {
                 assertThat(Shortage.of(e)).as("operation %s", nth).isEqualTo(Shortage.SYSTEM_FILES);
                 interrupted++;
             }
-            struck = model.disk.shortages() > 0;
+            faultInjected = model.disk.shortages() > 0;
             model.disk.clearFaults();
             model.group.close();
             assertThat(model.disk.openDescriptors()).as("operation %s", nth).isZero();
@@ -55,9 +55,9 @@ class GroupShortageTest {
         assertThat(interrupted).isGreaterThan(100);
     }
 
-    /** Otherwise the node would reopen the log, and trust a second fsync [D1]. */
+    /** Otherwise the node would reopen the log and trust a second fsync [D1]. */
     @Test
-    void closingReportsAFailedFsync() {
+    void closeReportsFailedFsync() {
         GroupModel model = new GroupModel(disk, new Random(7), Durability.OS);
         model.offer(1);
         disk.failForce(path -> path.endsWith(".log"), 1);
@@ -75,7 +75,7 @@ class GroupShortageTest {
     }
 
     @Test
-    void theReserveMakesRoomForTheIdentity() {
+    void releasesReserveToWriteIdentity() {
         GroupModel model = withReserve();
         disk.capacity(disk.usedBytes());
 
@@ -85,7 +85,7 @@ class GroupShortageTest {
     }
 
     @Test
-    void theReserveMakesRoomForRecovery() {
+    void releasesReserveForRecovery() {
         GroupModel model = withReserve();
         model.group.close();
         disk.planShortage(Shortage.SPACE, 1, 1);
@@ -96,7 +96,7 @@ class GroupShortageTest {
     }
 
     @Test
-    void aShortageOfDescriptorsDoesNotCostTheReserve() {
+    void keepsReserveDuringDescriptorShortage() {
         GroupModel model = withReserve();
         model.group.close();
         model.group = model.storage.openGroup();

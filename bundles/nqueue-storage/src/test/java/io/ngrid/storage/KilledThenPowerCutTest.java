@@ -27,17 +27,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What a killed process left in the page cache looks finished to the next one, which acts on it, though it is not on disk
- * yet. So: a process is killed at any force, the next one starts and is asked what it holds, the power is cut, and what it
- * said must still be so.
+ * Data that a killed process left in the page cache looks durable to its successor although it is not on disk. These
+ * tests kill a process at each fsync, record what the restarted process observes, cut the power, and check that the
+ * observed state survives.
  */
 class KilledThenPowerCutTest {
-    private static final int CUTS = 4;
+    private static final int POWER_CUTS = 4;
 
     private final Random random = new Random(11);
 
-    /** What a node says after a start. */
-    private record Seen(
+    /** The state that a node observes after startup. */
+    private record ObservedState(
             StorageId storage,
             @Nullable ClusterId cluster,
             @Nullable Vote vote,
@@ -47,32 +47,32 @@ class KilledThenPowerCutTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void H24_H42_whatANodeSaysAfterAKillIsStillSoAfterAPowerCut(Durability durability) throws IOException {
-        for (MemoryDisk killed : disksOfAKilledNode(durability)) {
-            for (int cut = 0; cut < CUTS; cut++) {
+    void H24_H42_stateObservedAfterKillSurvivesPowerFailure(Durability durability) throws IOException {
+        for (MemoryDisk killed : killedNodeDisks(durability)) {
+            for (int cut = 0; cut < POWER_CUTS; cut++) {
                 MemoryDisk disk = killed.copy();
-                Seen said = start(disk, durability, false);
+                ObservedState observed = start(disk, durability, false);
                 MemoryDisk after = disk.crash(cut == 0 ? Loss.ALL : Loss.RANDOM);
-                assertThat(start(after, durability, false)).isEqualTo(said);
+                assertThat(start(after, durability, false)).isEqualTo(observed);
             }
         }
     }
 
-    /** It votes and writes on top of what it found; with durability os the entries need not last. */
+    /** The node votes and appends on top of the recovered state. With durability os, new entries need not survive. */
     @ParameterizedTest
     @EnumSource(value = Durability.class, names = "FSYNC")
-    void H24_H42_whatANodeDoesAfterAKillIsStillDoneAfterAPowerCut(Durability durability) throws IOException {
-        for (MemoryDisk killed : disksOfAKilledNode(durability)) {
-            for (int cut = 0; cut < CUTS; cut++) {
+    void H24_H42_writesAfterKillSurvivePowerFailure(Durability durability) throws IOException {
+        for (MemoryDisk killed : killedNodeDisks(durability)) {
+            for (int cut = 0; cut < POWER_CUTS; cut++) {
                 MemoryDisk disk = killed.copy();
-                Seen done = start(disk, durability, true);
+                ObservedState observed = start(disk, durability, true);
                 MemoryDisk after = disk.crash(cut == 0 ? Loss.ALL : Loss.RANDOM);
-                assertThat(start(after, durability, false)).isEqualTo(done);
+                assertThat(start(after, durability, false)).isEqualTo(observed);
             }
         }
     }
 
-    private List<MemoryDisk> disksOfAKilledNode(Durability durability) {
+    private List<MemoryDisk> killedNodeDisks(Durability durability) {
         MemoryDisk disk = new MemoryDisk(3);
         List<MemoryDisk> killed = new ArrayList<>();
         disk.onForce(path -> killed.add(disk.copy()));
@@ -91,18 +91,18 @@ class KilledThenPowerCutTest {
             node.seal();
         }
         node.storage.dropCluster();
-        assertThat(killed).as("moments to be killed at").hasSizeGreaterThan(60);
+        assertThat(killed).as("kill points").hasSizeGreaterThan(60);
         return killed;
     }
 
-    private Seen start(MemoryDisk disk, Durability durability, boolean acts) throws IOException {
+    private ObservedState start(MemoryDisk disk, Durability durability, boolean write) throws IOException {
         Storage storage = NodeStorage.open(disk, GroupModel.options(durability), random);
         Identity identity = storage.identity();
         if (identity.cluster() == null) {
-            return new Seen(identity.storage(), null, null, List.of(), 0, new TreeMap<>());
+            return new ObservedState(identity.storage(), null, null, List.of(), 0, new TreeMap<>());
         }
         Group group = storage.openGroup();
-        if (acts) {
+        if (write) {
             group.votes().write(new Vote(group.votes().read().epoch() + 1, new NodeId("node-9")));
             long next = group.log().last().index() + 1;
             group.log().append(1, List.of(LogModel.entry(next, 1, 30)));
@@ -114,7 +114,7 @@ class KilledThenPowerCutTest {
             LogEntry entry = group.log().entries(index, 1).get(0);
             entries.add(List.of(entry.index(), entry.epoch(), (long) java.util.Arrays.hashCode(entry.payload())));
         }
-        return new Seen(
+        return new ObservedState(
                 identity.storage(),
                 identity.cluster(),
                 group.votes().read(),
@@ -137,28 +137,27 @@ class KilledThenPowerCutTest {
 
     @ParameterizedTest
     @EnumSource(NQueueOptions.Durability.class)
-    void H42_whatAQueueHoldsAfterAKillIsStillThereAfterAPowerCut(NQueueOptions.Durability durability)
-            throws IOException {
+    void H42_queueContentAfterKillSurvivesPowerFailure(NQueueOptions.Durability durability) throws IOException {
         NQueueOptions options = NQueueOptions.defaults()
                 .withInterval(Duration.ofMillis(10))
                 .with(durability)
                 .withSizes(3000, 2000);
-        for (MemoryDisk killed : disksOfAKilledQueue(options)) {
-            for (int cut = 0; cut < 2 * CUTS; cut++) {
+        for (MemoryDisk killed : killedQueueDisks(options)) {
+            for (int cut = 0; cut < 2 * POWER_CUTS; cut++) {
                 MemoryDisk disk = killed.copy();
                 QueueCore next = QueueCore.open(disk, options, 2);
-                if (cut % 2 == 1) { // it appends to what it found
+                if (cut % 2 == 1) { // append to the recovered state
                     next.append(0, new byte[100]);
                     next.sync();
                 }
-                List<Long> said = sequences(next);
+                List<Long> observed = sequences(next);
                 MemoryDisk after = disk.crash(cut < 2 ? Loss.ALL : Loss.RANDOM);
-                assertThat(sequences(QueueCore.open(after, options, 3))).isEqualTo(said);
+                assertThat(sequences(QueueCore.open(after, options, 3))).isEqualTo(observed);
             }
         }
     }
 
-    private List<MemoryDisk> disksOfAKilledQueue(NQueueOptions options) throws IOException {
+    private List<MemoryDisk> killedQueueDisks(NQueueOptions options) throws IOException {
         MemoryDisk disk = new MemoryDisk(4);
         List<MemoryDisk> killed = new ArrayList<>();
         disk.onForce(path -> killed.add(disk.copy()));
@@ -178,11 +177,11 @@ class KilledThenPowerCutTest {
             }
             if (i % 5 == 0) {
                 now += 2_000_000_000L;
-                core.commit(now); // seals
+                core.commit(now); // writes a seal
             }
             killed.add(disk.copy());
         }
-        assertThat(killed).as("moments to be killed at").hasSizeGreaterThan(60);
+        assertThat(killed).as("kill points").hasSizeGreaterThan(60);
         return killed;
     }
 

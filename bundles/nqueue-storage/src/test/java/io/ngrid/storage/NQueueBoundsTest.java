@@ -32,21 +32,21 @@ class NQueueBoundsTest {
     private static final NQueueOptions SMALL = NQueueOptions.defaults().withSizes(2000, 100);
 
     private final MemoryDisk disk = new MemoryDisk(1);
-    private final ExecutorService others = Executors.newCachedThreadPool();
+    private final ExecutorService executor = Executors.newCachedThreadPool();
 
     @AfterEach
     void stop() {
-        others.shutdownNow();
+        executor.shutdownNow();
     }
 
     @Test
-    void aFullQueueThatRejectsSaysWhatItHoldsAndChangesNothing() {
+    void rejectPolicyReportsSizeAndChangesNothing() {
         try (NQueue queue = NQueue.open(disk, SMALL.withBounds(3, 25, WhenFull.REJECT))) {
             queue.append(TEN);
             queue.append(TEN);
             assertThatThrownBy(() -> queue.append(TEN))
                     .isInstanceOf(QueueFullException.class)
-                    .hasMessageContainingAll("memory", "2 elements of 20 bytes", "at most 3 and 25");
+                    .hasMessageContainingAll("memory", "2 elements of 20 bytes", "limits are 3 elements and 25 bytes");
             assertThat(queue.append(new byte[5])).isEqualTo(3);
             assertThat(queue.offer(new byte[0], Duration.ofHours(1))).isEmpty();
             assertThat(queue.size()).isEqualTo(3);
@@ -56,9 +56,9 @@ class NQueueBoundsTest {
         }
     }
 
-    /** A queue of nothing but empty elements would fill the memory with its first page. */
+    /** Otherwise the first page of a queue of empty elements could exhaust the heap. */
     @Test
-    void whatIsReadAheadOfEmptyElementsIsBoundedToo() throws Exception {
+    void readAheadOfEmptyElementsIsBounded() throws Exception {
         QueueCore core = QueueCore.open(disk, SMALL.withSizes(1 << 20, 4096), 7);
         for (int i = 0; i < 1_000; i++) {
             core.append(0, new byte[0]);
@@ -68,7 +68,7 @@ class NQueueBoundsTest {
     }
 
     @Test
-    void aNumberThatIsTooLowDropsNothing() {
+    void invalidSequenceDropsNothing() {
         try (NQueue queue = NQueue.open(disk, SMALL.withBounds(2, NQueueOptions.UNBOUNDED, WhenFull.DROP_OLDEST))) {
             queue.append(5, TEN);
             queue.append(6, TEN);
@@ -80,7 +80,7 @@ class NQueueBoundsTest {
     }
 
     @Test
-    void aBatchLargerThanASegmentKeepsTheBoundsToo() {
+    void batchLargerThanSegmentRespectsLimits() {
         try (NQueue queue = NQueue.open(disk, SMALL.withBounds(500, NQueueOptions.UNBOUNDED, WhenFull.REJECT))) {
             queue.appendAll(Collections.nCopies(400, TEN));
             assertThatThrownBy(() -> queue.appendAll(Collections.nCopies(300, TEN)))
@@ -96,7 +96,7 @@ class NQueueBoundsTest {
     }
 
     @Test
-    void whatNeverFitsIsRefusedAtOnce() {
+    void rejectsBatchAboveCapacityImmediately() {
         try (NQueue queue = NQueue.open(disk, SMALL.withBounds(3, 25, WhenFull.BLOCK))) {
             assertThatThrownBy(() -> queue.append(new byte[26]))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -109,25 +109,25 @@ class NQueueBoundsTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void aFullQueueThatBlocksGoesOnWhenThereIsRoom(Durability durability) throws Exception {
+    void blockedAppendResumesWhenSpaceIsFreed(Durability durability) throws Exception {
         try (NQueue queue =
                 NQueue.open(disk, SMALL.with(durability).withBounds(2, NQueueOptions.UNBOUNDED, WhenFull.BLOCK))) {
             queue.append(TEN);
             queue.append(TEN);
-            CompletableFuture<Long> third = CompletableFuture.supplyAsync(() -> queue.append(TEN), others);
-            await().until(() -> threadsIn("awaitRoom") == 1);
+            CompletableFuture<Long> third = CompletableFuture.supplyAsync(() -> queue.append(TEN), executor);
+            await().until(() -> threadsIn("awaitNotFull") == 1);
             assertThat(third).isNotDone();
             assertThat(queue.release(2)).isTrue();
             assertThat(third.get()).isEqualTo(3);
-            CompletableFuture<Long> fourth = CompletableFuture.supplyAsync(() -> queue.append(TEN), others);
-            await().until(() -> threadsIn("awaitRoom") == 1);
+            CompletableFuture<Long> fourth = CompletableFuture.supplyAsync(() -> queue.append(TEN), executor);
+            await().until(() -> threadsIn("awaitNotFull") == 1);
             assertThat(queue.poll().orElseThrow().sequence()).isEqualTo(1);
             assertThat(fourth.get()).isEqualTo(4);
         }
     }
 
     @Test
-    void theWaitForRoomEndsInTimeAndByAnInterruptAndByTheEnd() throws Exception {
+    void blockedAppendEndsOnTimeoutInterruptOrClose() throws Exception {
         NQueue queue = NQueue.open(disk, SMALL.withBounds(1, NQueueOptions.UNBOUNDED, WhenFull.BLOCK));
         assertThat(queue.offer(TEN, Duration.ZERO)).isEqualTo(OptionalLong.of(1));
         assertThat(queue.offer(TEN, Duration.ofMillis(5))).isEmpty();
@@ -136,28 +136,29 @@ class NQueueBoundsTest {
                 .isInstanceOf(QueueFullException.class)
                 .hasMessageContaining("interrupted");
         assertThat(Thread.interrupted()).isTrue();
-        CompletableFuture<Long> waits = CompletableFuture.supplyAsync(() -> queue.append(TEN), others);
-        await().until(() -> threadsIn("awaitRoom") == 1);
+        CompletableFuture<Long> blocked = CompletableFuture.supplyAsync(() -> queue.append(TEN), executor);
+        await().until(() -> threadsIn("awaitNotFull") == 1);
         queue.close();
-        assertThatThrownBy(waits::join)
+        assertThatThrownBy(blocked::join)
                 .hasCauseInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("closed");
     }
 
-    /** Whoever waits is woken by every change; each time it took a segment for its own. */
+    /** Regression: a blocked producer used to create a new segment every time it was woken. */
     @Test
-    void whatWaitsForRoomMakesNoSegments() throws Exception {
+    void blockedAppendCreatesNoSegments() throws Exception {
         NQueueOptions options = SMALL.with(Durability.OS).withBounds(NQueueOptions.UNBOUNDED, 6_000, WhenFull.BLOCK);
         try (NQueue queue = NQueue.open(disk, options)) {
             queue.append(new byte[1_500]);
             queue.append(new byte[1_500]);
             CompletableFuture<Long> batch =
-                    CompletableFuture.supplyAsync(() -> queue.appendAll(Collections.nCopies(400, TEN)), others);
-            CompletableFuture<Long> single = CompletableFuture.supplyAsync(() -> queue.append(new byte[4_000]), others);
-            await().until(() -> threadsIn("awaitRoom") == 2);
+                    CompletableFuture.supplyAsync(() -> queue.appendAll(Collections.nCopies(400, TEN)), executor);
+            CompletableFuture<Long> single =
+                    CompletableFuture.supplyAsync(() -> queue.append(new byte[4_000]), executor);
+            await().until(() -> threadsIn("awaitNotFull") == 2);
             for (int i = 0; i < 100; i++) {
                 queue.append(TEN);
-                await().pollInterval(Duration.ofMillis(1)).until(() -> threadsIn("awaitRoom") == 2);
+                await().pollInterval(Duration.ofMillis(1)).until(() -> threadsIn("awaitNotFull") == 2);
             }
             assertThat(segments()).isLessThan(10);
             assertThat(batch).isNotDone();
@@ -173,24 +174,24 @@ class NQueueBoundsTest {
     }
 
     @Test
-    void whatIsRejectedMakesNoSegments() throws Exception {
+    void rejectedAppendCreatesNoSegments() throws Exception {
         NQueueOptions rejects = SMALL.withBounds(NQueueOptions.UNBOUNDED, 6_000, WhenFull.REJECT);
         try (NQueue queue = NQueue.open(disk, rejects)) {
-            fillBesideWhatDoesNotFit(
+            fillWhileAttempting(
                     queue,
                     () -> assertThatThrownBy(() -> queue.appendAll(Collections.nCopies(400, TEN)))
                             .isInstanceOf(QueueFullException.class));
         }
         NQueueOptions blocks = SMALL.withBounds(NQueueOptions.UNBOUNDED, 6_000, WhenFull.BLOCK);
         try (NQueue queue = NQueue.open(disk, blocks)) {
-            fillBesideWhatDoesNotFit(
+            fillWhileAttempting(
                     queue,
                     () -> assertThat(queue.offer(new byte[4_000], Duration.ZERO))
                             .isEmpty());
         }
     }
 
-    private void fillBesideWhatDoesNotFit(NQueue queue, Runnable attempt) {
+    private void fillWhileAttempting(NQueue queue, Runnable attempt) {
         queue.append(new byte[1_500]);
         queue.append(new byte[1_500]);
         for (int i = 0; i < 100; i++) {
@@ -207,10 +208,10 @@ class NQueueBoundsTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void theOldestGoForNewOnesAndNoNewOneIsLostForThem(Durability durability) {
+    void dropOldestKeepsAllNewElements(Durability durability) {
         NQueueOptions options = SMALL.with(durability).withBounds(50, NQueueOptions.UNBOUNDED, WhenFull.DROP_OLDEST);
         try (NQueue queue = NQueue.open(disk, options)) {
-            for (int i = 1; i <= 170; i++) { // its head is on disk only
+            for (int i = 1; i <= 170; i++) { // the head is no longer cached
                 assertThat(queue.append(TEN)).isEqualTo(i);
             }
             queue.appendAll(Collections.nCopies(30, TEN));
@@ -225,22 +226,22 @@ class NQueueBoundsTest {
     }
 
     @Test
-    void theOldestStayIfTheNewOnesAreNotDurable() {
+    void dropOldestDropsNothingIfAppendIsNotDurable() {
         NQueueOptions options =
                 SMALL.withSizes(64 << 10, 1000).withBounds(200, NQueueOptions.UNBOUNDED, WhenFull.DROP_OLDEST);
         NQueue queue = NQueue.open(disk, options);
-        queue.appendAll(Collections.nCopies(200, TEN)); // its head is on disk only
+        queue.appendAll(Collections.nCopies(200, TEN)); // the head is no longer cached
         disk.failForce(path -> path.endsWith(".seg"), 1);
         assertThatThrownBy(() -> queue.appendAll(Collections.nCopies(100, TEN))).isInstanceOf(StorageException.class);
         assertThatThrownBy(queue::close).isInstanceOf(StorageException.class);
         try (NQueue after = NQueue.open(disk.crash(Loss.ALL), options)) {
             assertThat(after.peek().orElseThrow().sequence()).isEqualTo(1);
-            assertThat(after.size()).isGreaterThanOrEqualTo(200); // perhaps with the first few new ones
+            assertThat(after.size()).isGreaterThanOrEqualTo(200); // possibly with a prefix of the new batch
         }
     }
 
     @Test
-    void D2_theOldestStayIfOneOfThemCannotBeRead() {
+    void D2_dropOldestDropsNothingIfAnElementIsCorrupt() {
         NQueueOptions options = SMALL.withBounds(70, NQueueOptions.UNBOUNDED, WhenFull.DROP_OLDEST);
         try (NQueue queue = NQueue.open(disk, options)) {
             for (int i = 1; i <= 72; i++) {
@@ -254,7 +255,7 @@ class NQueueBoundsTest {
         try (NQueue queue = NQueue.open(disk, options)) {
             queue.release(10);
             assertThat(queue.append(TEN)).isEqualTo(73);
-            for (int size : new int[] {20, 40}) { // also larger than a segment
+            for (int size : new int[] {20, 40}) { // including a batch larger than a segment
                 assertThat(queue.appendAll(Collections.nCopies(size / 10, TEN))).isPositive();
                 assertThatThrownBy(() -> queue.appendAll(Collections.nCopies(40, TEN)))
                         .isInstanceOf(CorruptionException.class)
@@ -270,7 +271,7 @@ class NQueueBoundsTest {
     }
 
     @Test
-    void D2_aLargeBatchThatHasRoomIsNotToldOfRotInTheFirstElement() {
+    void D2_largeBatchThatFitsIgnoresCorruptHead() {
         NQueueOptions options = SMALL.withBounds(1_000, NQueueOptions.UNBOUNDED, WhenFull.DROP_OLDEST);
         try (NQueue queue = NQueue.open(disk, options)) {
             for (int i = 1; i <= 72; i++) {
@@ -289,7 +290,7 @@ class NQueueBoundsTest {
     }
 
     @Test
-    void theOldestGoForABatchLargerThanASegmentBesideBusyAppenders() throws Exception {
+    void dropOldestAdmitsLargeBatchUnderContention() throws Exception {
         NQueueOptions options = SMALL.with(Durability.OS)
                 .withSizes(16 << 10, 64 << 10)
                 .withBounds(500, NQueueOptions.UNBOUNDED, WhenFull.DROP_OLDEST);
@@ -303,10 +304,11 @@ class NQueueBoundsTest {
                                 queue.append(TEN);
                             }
                         },
-                        others));
+                        executor));
             }
             try {
-                assertThat(CompletableFuture.supplyAsync(() -> queue.appendAll(Collections.nCopies(300, TEN)), others))
+                assertThat(CompletableFuture.supplyAsync(
+                                () -> queue.appendAll(Collections.nCopies(300, TEN)), executor))
                         .succeedsWithin(Timeouts.HANG);
             } finally {
                 stop.set(true);
@@ -316,13 +318,13 @@ class NQueueBoundsTest {
     }
 
     @Test
-    void aTimeoutLongerThanALongOfNanosecondsIsForEver() throws Exception {
+    void overflowingTimeoutWaitsIndefinitely() throws Exception {
         try (NQueue queue = NQueue.open(disk, SMALL.withBounds(1, NQueueOptions.UNBOUNDED, WhenFull.BLOCK))) {
             assertThat(queue.offer(TEN, Duration.ofSeconds(Long.MIN_VALUE))).hasValue(1);
             assertThat(queue.offer(TEN, Duration.ofSeconds(Long.MIN_VALUE))).isEmpty();
             CompletableFuture<OptionalLong> second =
-                    CompletableFuture.supplyAsync(() -> queue.offer(TEN, Duration.ofSeconds(Long.MAX_VALUE)), others);
-            await().until(() -> threadsIn("awaitRoom") == 1);
+                    CompletableFuture.supplyAsync(() -> queue.offer(TEN, Duration.ofSeconds(Long.MAX_VALUE)), executor);
+            await().until(() -> threadsIn("awaitNotFull") == 1);
             queue.poll();
             assertThat(second.get()).hasValue(2);
         }

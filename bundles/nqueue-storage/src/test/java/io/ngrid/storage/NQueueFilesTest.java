@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Which files a queue has, and how it gets rid of them. */
+/** Tests the creation, compaction, recovery and deletion of a queue's files. */
 class NQueueFilesTest {
     private static final byte[] BODY = new byte[100];
     private static final int SEGMENT = 4000;
@@ -57,7 +57,7 @@ class NQueueFilesTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void H38_endlessAppendsAndPollsTakeABoundedSpace(Durability durability) throws IOException {
+    void H38_steadyAppendsAndPollsUseBoundedSpace(Durability durability) throws IOException {
         QueueCore core = open(disk, durability);
         for (int i = 1; i <= 2000; i++) {
             core.append(i, BODY);
@@ -65,13 +65,13 @@ class NQueueFilesTest {
             assertThat(core.poll().sequence()).isEqualTo(i);
             core.commit(i * 1_000_000L);
         }
-        core.commit(1L << 60); // an interval later
+        core.commit(1L << 60); // after the sync interval
         assertThat(segments(disk)).hasSizeLessThanOrEqualTo(2);
     }
 
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void H40_oldElementsThatStayDoNotKeepTheSegmentsTheyLieIn(Durability durability) throws IOException {
+    void H40_oldElementsDoNotRetainWholeSegments(Durability durability) throws IOException {
         QueueCore core = open(disk, durability);
         List<Long> kept = new ArrayList<>();
         for (long i = 1; i <= 4000; i++) {
@@ -94,26 +94,26 @@ class NQueueFilesTest {
         core.sync();
         MemoryDisk after = disk.crash(Loss.ALL);
         assertThat(NQueue.verify(after).problems()).isEmpty();
-        QueueCore again = open(after, durability);
-        assertThat(sequences(again)).isEqualTo(expected);
-        assertThat(again.bytes()).isEqualTo(100L * expected.size());
+        QueueCore reopened = open(after, durability);
+        assertThat(sequences(reopened)).isEqualTo(expected);
+        assertThat(reopened.bytes()).isEqualTo(100L * expected.size());
     }
 
     @Test
-    void H40_theRestIsCopiedOnOrStaysWhereItWasWhateverForceACrashHits() throws IOException {
+    void H40_compactionSurvivesCrashAtAnyFsync() throws IOException {
         int crashes = 0;
         for (int at = 0; ; at++) {
-            MemoryDisk whole = new MemoryDisk(at);
-            QueueCore core = open(whole, Durability.FSYNC);
+            MemoryDisk original = new MemoryDisk(at);
+            QueueCore core = open(original, Durability.FSYNC);
             for (int i = 1; i <= 100; i++) {
                 core.append(i, BODY);
             }
             core.commit(0);
             MemoryDisk[] after = new MemoryDisk[1];
-            int[] left = {at};
-            whole.onForce(path -> {
-                if (left[0]-- == 0) {
-                    after[0] = whole.crash(Loss.RANDOM);
+            int[] countdown = {at};
+            original.onForce(path -> {
+                if (countdown[0]-- == 0) {
+                    after[0] = original.crash(Loss.RANDOM);
                 }
             });
             TreeMap<Long, Boolean> released = new TreeMap<>();
@@ -129,7 +129,7 @@ class NQueueFilesTest {
                 assertThat(after[0]).isNotNull();
             }
             if (after[0] == null) {
-                assertThat(segments(whole)).hasSizeLessThan(4);
+                assertThat(segments(original)).hasSizeLessThan(4);
                 break;
             }
             crashes++;
@@ -147,7 +147,7 @@ class NQueueFilesTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void H40_segmentsThatBecomeSparseTogetherAreCopiedOnOneASync(Durability durability) throws IOException {
+    void H40_compactsOneSparseSegmentPerSync(Durability durability) throws IOException {
         QueueCore core = open(disk, durability);
         for (int i = 1; i <= 1200; i++) {
             core.append(i, BODY);
@@ -176,7 +176,7 @@ class NQueueFilesTest {
     }
 
     @Test
-    void H40_whatIsReleasedWhileTheCursorIsForcedIsCopiedOnToo() throws IOException {
+    void H40_compactionKeepsElementReleasedDuringCursorSync() throws IOException {
         QueueCore core = open(disk, Durability.FSYNC);
         for (int i = 1; i <= 100; i++) {
             core.append(i, BODY);
@@ -189,7 +189,7 @@ class NQueueFilesTest {
         }
         Committer.Sync sync = core.committer().start(1);
         sync.perform();
-        core.release(30); // by another caller; nobody was told yet
+        core.release(30); // by another caller; not yet acknowledged
         core.committer().finish(sync);
         assertThat(segments(disk)).hasSizeLessThan(4);
         List<Long> after = sequences(open(disk.copyAfterPowerCut(), Durability.FSYNC));
@@ -201,7 +201,7 @@ class NQueueFilesTest {
     }
 
     @Test
-    void D2_rotInASparseSegmentEndsNoOtherCall() throws IOException {
+    void D2_corruptSparseSegmentDoesNotFailOtherCalls() throws IOException {
         QueueCore core = open(disk, Durability.FSYNC);
         for (int i = 1; i <= 200; i++) {
             core.append(i, BODY);
@@ -211,51 +211,52 @@ class NQueueFilesTest {
         List<Long> firsts = files.stream()
                 .map(file -> Long.parseLong(file.replaceAll(".*/|[.]seg", "")))
                 .toList();
-        String rotten = files.get(1);
+        String corrupted = files.get(1);
         for (int sparse : new int[] {1, 3}) {
             for (long sequence = firsts.get(sparse); sequence < firsts.get(sparse + 1) - 1; sequence++) {
                 assertThat(core.release(sequence)).isTrue();
             }
         }
-        long whole = disk.content(rotten).length;
+        long original = disk.content(corrupted).length;
         long elements = firsts.get(2) - firsts.get(1);
-        disk.flipBit(rotten, SegmentHeader.BYTES + elements * Records.size(BODY.length) - 20, 1); // its last one's
+        disk.flipBit(
+                corrupted, SegmentHeader.BYTES + elements * Records.size(BODY.length) - 20, 1); // in the last element
         for (int i = 1; i <= 4; i++) {
             core.commit(i);
             core.append(i, BODY);
         }
-        assertThat(disk.content(rotten)).hasSize((int) whole);
-        assertThat(disk.content(files.get(3)).length).isLessThan(SEGMENT / 4); // another one is copied on
+        assertThat(disk.content(corrupted)).hasSize((int) original);
+        assertThat(disk.content(files.get(3)).length).isLessThan(SEGMENT / 4); // the other sparse segment is compacted
         assertThat(disk.files()).noneMatch(file -> file.endsWith(QueueSegment.TEMP_SUFFIX));
         assertThat(core.read(firsts.get(4) - 1)).isEqualTo(BODY);
         assertThatThrownBy(() -> core.read(firsts.get(2) - 1))
                 .isInstanceOf(CorruptionException.class)
-                .hasMessageContaining(rotten);
+                .hasMessageContaining(corrupted);
         core.close();
     }
 
     @Test
-    void H42_whatLayBehindATornRecordNeverComesBack() throws IOException {
+    void H42_recordsAfterTornRecordNeverReappear() throws IOException {
         QueueCore core = open(disk, Durability.OS);
         core.append(1, BODY);
         core.commit(0);
-        core.commit(1L << 60); // seals
+        core.commit(1L << 60); // writes a seal
         core.append(2, BODY);
         core.append(3, BODY);
         core.commit(1L << 60);
         String segment = segments(disk).get(0);
-        disk.flipBit(segment, disk.content(segment).length - Records.size(100) - 20, 1); // the second is torn
+        disk.flipBit(segment, disk.content(segment).length - Records.size(100) - 20, 1); // tears the second element
         MemoryDisk next = disk.crash(Loss.NONE);
-        QueueCore again = open(next, Durability.OS);
-        assertThat(sequences(again)).containsExactly(1L);
-        again.append(2, BODY); // the very bytes that the third one was chained to
-        again.commit(0);
+        QueueCore reopened = open(next, Durability.OS);
+        assertThat(sequences(reopened)).containsExactly(1L);
+        reopened.append(2, BODY); // identical to the record that the third element was chained to
+        reopened.commit(0);
         assertThat(sequences(open(next.crash(Loss.NONE), Durability.OS))).containsExactly(1L, 2L);
     }
 
-    /** A later record says how far the disk had come: before that place nothing can be torn. */
+    /** A later record proves how far the segment was synced, and nothing before that position can be torn. */
     @Test
-    void H37_damageInASegmentThatWasLeftUnforcedIsNoTornTailWhereItHadBeenForcedBefore() throws IOException {
+    void H37_damageInSyncedPartOfUnsyncedSegmentIsCorruption() throws IOException {
         QueueCore core = open(disk, Durability.OS);
         for (int i = 1; i <= 5; i++) {
             core.append(i, BODY);
@@ -263,7 +264,8 @@ class NQueueFilesTest {
         core.commit(5);
         long forced = disk.content(segments(disk).get(0)).length;
         Committer.Sync sync = core.committer().startSync();
-        for (int i = 6; segments(disk).size() < 2; i++) { // meanwhile, so that only the second segment can tell
+        // appended during the fsync, so the only proof is in the second segment
+        for (int i = 6; segments(disk).size() < 2; i++) {
             core.append(i, BODY);
             core.commit(i);
         }
@@ -271,20 +273,20 @@ class NQueueFilesTest {
         core.committer().finish(sync);
         core.append(0, BODY);
         core.commit(100);
-        String left = segments(disk).get(0);
-        MemoryDisk rotten = disk.copy();
-        rotten.flipBit(left, forced - 20, 1);
-        Throwable thrown = catchThrowable(() -> open(rotten, Durability.OS));
-        assertThat(thrown).hasMessageContaining("once on disk");
-        FileLayout.assertTold(thrown, left, disk.content(left), forced - 20);
+        String rolled = segments(disk).get(0);
+        MemoryDisk corrupted = disk.copy();
+        corrupted.flipBit(rolled, forced - 20, 1);
+        Throwable thrown = catchThrowable(() -> open(corrupted, Durability.OS));
+        assertThat(thrown).hasMessageContaining("had been synced");
+        FileLayout.assertTold(thrown, rolled, disk.content(rolled), forced - 20);
         MemoryDisk torn = disk.copy();
-        torn.flipBit(left, forced + 20, 1);
+        torn.flipBit(rolled, forced + 20, 1);
         assertThat(sequences(open(torn, Durability.OS))).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
-    /** Its header says so, though nothing is in it yet. */
+    /** The new segment's header is the proof, even while the segment is empty. */
     @Test
-    void H37_damageBeforeASegmentThatWasBegunWhenAllWasForcedIsNoTornTail() throws IOException {
+    void H37_damageBeforeSegmentCreatedAfterFullSyncIsCorruption() throws IOException {
         QueueCore core = open(disk, Durability.INTERVAL);
         long forces;
         do {
@@ -292,17 +294,17 @@ class NQueueFilesTest {
             core.commit(1);
             forces = disk.counters().forces();
             core.roll();
-        } while (disk.counters().forces() - forces < 5); // so many are forced at once
+        } while (disk.counters().forces() - forces < 5); // until a roll syncs the whole backlog
         List<String> segments = segments(disk);
-        String left = segments.get(segments.size() - 2);
-        byte[] sound = disk.content(left);
-        disk.flipBit(left, 150, 1);
-        FileLayout.assertTold(catchThrowable(() -> sequences(open(disk, Durability.INTERVAL))), left, sound, 150);
+        String rolled = segments.get(segments.size() - 2);
+        byte[] intact = disk.content(rolled);
+        disk.flipBit(rolled, 150, 1);
+        FileLayout.assertTold(catchThrowable(() -> sequences(open(disk, Durability.INTERVAL))), rolled, intact, 150);
     }
 
-    /** The file looks cut, and is not on disk: a start cuts it once more, so that nothing of the old tail comes back. */
+    /** The truncation is visible but not durable. Startup must repeat it, or the old tail could reappear. */
     @Test
-    void H42_aCutWhoseForceFailedIsMadeAgainByTheNextStart() throws IOException {
+    void H42_startupRepeatsTruncationAfterFailedFsync() throws IOException {
         QueueCore core = open(disk, Durability.INTERVAL);
         for (int i = 0; i < 4; i++) {
             core.append(0, new byte[100]);
@@ -311,16 +313,18 @@ class NQueueFilesTest {
         disk.failForce(path -> path.endsWith(".seg"), 1);
         assertThat(catchThrowable(() -> core.truncateTail(3))).hasMessageContaining("planned fault");
         MemoryDisk next = disk.crash(Loss.NONE);
-        QueueCore again = open(next, Durability.INTERVAL);
-        assertThat(sequences(again)).containsExactly(1L, 2L);
-        again.append(0, new byte[1]);
-        again.sync();
+        QueueCore reopened = open(next, Durability.INTERVAL);
+        assertThat(sequences(reopened)).containsExactly(1L, 2L);
+        reopened.append(0, new byte[1]);
+        reopened.sync();
         assertThat(sequences(open(next.crash(Loss.ALL), Durability.INTERVAL))).containsExactly(1L, 2L, 3L);
     }
 
-    /** Forcing each at once halves what can be appended in a while; a bound, as a start reads what is not forced. */
+    /**
+     * Syncing each segment immediately would halve the throughput. The backlog is limited because startup must scan it.
+     */
     @Test
-    void withOsFullSegmentsAreForcedWhenThereAreManyOldestFirst() throws IOException {
+    void osDurabilitySyncsExcessSegmentsOldestFirst() throws IOException {
         QueueCore core = open(disk, Durability.OS);
         List<String> forced = new ArrayList<>();
         for (int full = 0; full < 64; full++) {
@@ -336,7 +340,7 @@ class NQueueFilesTest {
         core.committer().finish(oldest);
         assertThat(forced).containsExactly("segments/0000000000000001.seg");
         assertThat(core.committer().startWriteBack()).isNull();
-        for (int full = 0; full < 9; full++) { // nobody does it beside: who begins the ninth one more does
+        for (int full = 0; full < 9; full++) { // without a background fsync, the ninth extra roll syncs inline
             core.append(0, BODY);
             core.commit(1);
             core.roll();
@@ -350,20 +354,20 @@ class NQueueFilesTest {
     }
 
     @Test
-    void aSegmentThatATruncationEmptiedIsNotReplacedByOneOfItsName() throws IOException {
+    void segmentEmptiedByTruncationIsNotOverwritten() throws IOException {
         QueueCore core = open(disk, Durability.OS);
         core.append(0, new byte[5000]); // fills a segment
-        core.append(4, 0, BODY); // in a segment from 2 on
+        core.append(4, 0, BODY); // in a segment that starts at sequence 2
         core.commit(0);
         core.truncateTail(4);
-        core.commit(1L << 60); // a seal, where it was
+        core.commit(1L << 60); // writes a seal in its place
         core.append(0, new byte[5000]);
         core.close();
         assertThat(sequences(open(disk, Durability.OS))).containsExactly(1L, 4L);
     }
 
     @Test
-    void verifyReportsEveryCorruptFileAndChangesNothing() throws IOException {
+    void verifyReportsEveryCorruptFileWithoutWriting() throws IOException {
         QueueCore core = open(disk, Durability.FSYNC);
         for (int i = 1; i <= 200; i++) {
             core.append(i, BODY);
@@ -371,8 +375,8 @@ class NQueueFilesTest {
         core.release(3);
         core.poll();
         core.close();
-        QueueReport sound = NQueue.verify(disk);
-        assertThat(sound).isEqualTo(new QueueReport(segments(disk).size(), 198, 19_800, 0, List.of()));
+        QueueReport intact = NQueue.verify(disk);
+        assertThat(intact).isEqualTo(new QueueReport(segments(disk).size(), 198, 19_800, 0, List.of()));
         String second = segments(disk).get(1);
         String last = segments(disk).get(segments(disk).size() - 1);
         long offset = FileLayout.start(second, disk.content(second), 500);
@@ -383,27 +387,27 @@ class NQueueFilesTest {
         assertThat(report.isSound()).isFalse();
         assertThat(report.problems()).extracting(p -> p.file()).containsExactly(second, last);
         assertThat(report.problems()).extracting(p -> p.offset()).containsExactly(offset, (long) SegmentHeader.BYTES);
-        assertThat(report.problems().get(1)).hasMessageContaining("says that it was once on disk");
+        assertThat(report.problems().get(1)).hasMessageContaining("proves that it had been synced");
         assertThat(disk.counters().writes()).isEqualTo(writes);
         disk.delete("cursor");
         assertThat(NQueue.verify(disk).problems()).extracting(p -> p.file()).startsWith("cursor");
     }
 
     @Test
-    void D2_aSegmentWhoseNameIsNotUnderstoodIsReported() throws IOException {
+    void D2_reportsInvalidSegmentName() throws IOException {
         QueueCore core = open(disk, Durability.FSYNC);
         core.append(1, BODY);
         core.close();
-        String odd = "segments/1795746000000000000.seg";
-        disk.rename(segments(disk).get(0), odd);
-        assertThat(NQueue.verify(disk).problems()).extracting(p -> p.file()).containsExactly(odd);
+        String misnamed = "segments/1795746000000000000.seg";
+        disk.rename(segments(disk).get(0), misnamed);
+        assertThat(NQueue.verify(disk).problems()).extracting(p -> p.file()).containsExactly(misnamed);
         assertThatThrownBy(() -> open(disk, Durability.FSYNC))
                 .isInstanceOf(CorruptionException.class)
-                .hasMessageContaining(odd);
+                .hasMessageContaining(misnamed);
     }
 
     @Test
-    void verifyCountsWhatACrashLeftHalfWritten() throws IOException {
+    void verifyCountsTornBytes() throws IOException {
         QueueCore core = open(disk, Durability.OS);
         core.append(1, BODY);
         core.sync();
@@ -419,15 +423,15 @@ class NQueueFilesTest {
     }
 
     @Test
-    void verifyRefusesAQueueThatIsOpenOrIsNotThere(@TempDir Path directory) throws IOException {
-        Path place = directory.resolve("queue");
-        assertThatThrownBy(() -> NQueue.verify(place)).isInstanceOf(NoSuchFileException.class);
-        try (NQueue queue = NQueue.open(place, NQueueOptions.defaults())) {
+    void verifyRejectsOpenOrMissingQueue(@TempDir Path directory) throws IOException {
+        Path path = directory.resolve("queue");
+        assertThatThrownBy(() -> NQueue.verify(path)).isInstanceOf(NoSuchFileException.class);
+        try (NQueue queue = NQueue.open(path, NQueueOptions.defaults())) {
             queue.append(BODY);
-            assertThatThrownBy(() -> NQueue.verify(place))
+            assertThatThrownBy(() -> NQueue.verify(path))
                     .isInstanceOf(ConfigurationException.class)
                     .hasMessageContaining("is open");
         }
-        assertThat(NQueue.verify(place).elements()).isEqualTo(1);
+        assertThat(NQueue.verify(path).elements()).isEqualTo(1);
     }
 }

@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An NQueue that lacks space or file descriptors. */
+/** Tests NQueue when disk space or file descriptors run out. */
 class NQueueShortageTest {
     private static final int DESCRIPTORS = 100;
 
     private MemoryDisk disk = new MemoryDisk(1);
 
-    /** Three elements fill a segment, and none stays in memory for long. */
+    /** Three elements fill a segment, and the cache holds very few. */
     private static NQueueOptions small(Durability durability) {
         return NQueueOptions.defaults().with(durability).withSizes(1_000, 600);
     }
@@ -64,7 +64,7 @@ class NQueueShortageTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBacklogMayHaveMoreSegmentsThanThereAreDescriptors(Durability durability) throws IOException {
+    void backlogMayExceedDescriptorLimit(Durability durability) throws IOException {
         disk.descriptors(DESCRIPTORS);
         MemoryDisk killed;
         try (NQueue queue = NQueue.open(disk, small(durability))) {
@@ -84,13 +84,13 @@ class NQueueShortageTest {
 
     @ParameterizedTest
     @EnumSource
-    void withoutDescriptorsOnlyTheCallsThatNeedOneFail(Durability durability) {
+    void onlyCallsThatNeedADescriptorFail(Durability durability) {
         try (NQueue queue = NQueue.open(disk, small(durability))) {
             append(queue, 1, 100);
             queue.sync();
             queue.iterate(1).forEachRemaining(element -> {});
             for (int sequence = 40; sequence < 90; sequence++) {
-                queue.read(sequence); // displaces the first segment and, if it could, the last
+                queue.read(sequence); // evicts the first segment's descriptor, and would evict the last if it could
             }
             disk.descriptors(0);
 
@@ -112,7 +112,7 @@ class NQueueShortageTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSegmentThatCannotBeDeletedYetDoesNotFailThePollThatUsedItUp(Durability durability) {
+    void deferredSegmentDeletionDoesNotFailPoll(Durability durability) {
         try (NQueue queue = NQueue.open(disk, small(durability))) {
             append(queue, 1, 10);
             disk.descriptors(0);
@@ -128,7 +128,7 @@ class NQueueShortageTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FSYNC", "OS"})
-    void aQueueThatFillsItsDiskCanBeDrainedAndFilledAgain(Durability durability) {
+    void drainsAndRefillsOnFullDisk(Durability durability) {
         for (int blocks = 40; blocks < 48; blocks++) {
             disk = new MemoryDisk(blocks);
             disk.allocateBlocks();
@@ -152,24 +152,24 @@ class NQueueShortageTest {
         }
     }
 
-    /** A record of 64 bytes ends at every block boundary, so no failed write leaves a part behind. */
+    /** A 64-byte record ends at every block boundary, so a failed write never leaves a partial record. */
     @Test
-    void aQueueCanBeDrainedWhenItsLastRecordTookTheLastByte() {
+    void drainsWhenLastRecordFillsDiskExactly() {
         disk.allocateBlocks();
         try (NQueue queue = NQueue.open(disk, NQueueOptions.defaults())) {
             disk.capacity(disk.usedBytes() + 4_096);
             assertThatThrownBy(() -> IntStream.range(0, 64).forEach(i -> queue.append(new byte[8])))
                     .isInstanceOf(UnfinishedException.class);
 
-            assertThat(queue.poll(100).size()).isBetween(62, 63); // a pause adds a seal
+            assertThat(queue.poll(100).size()).isBetween(62, 63); // an idle period may add a seal
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"FSYNC", "OS"})
-    void nothingIsLostOrRepeatedWhereverAShortageBegins(Durability durability) {
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+    void shortageAtAnyOperationLosesAndDuplicatesNothing(Durability durability) {
+        boolean faultInjected = true;
+        for (int nth = 1; faultInjected; nth++) {
             disk = new MemoryDisk(nth);
             List<Integer> acknowledged = new ArrayList<>();
             List<Integer> failed = new ArrayList<>();
@@ -184,9 +184,9 @@ class NQueueShortageTest {
                         succeeds(() -> queue.poll().ifPresent(element -> polled.add(number(element))));
                     }
                 }
-                struck = disk.shortages() > 0;
+                faultInjected = disk.shortages() > 0;
                 disk.clearFaults();
-                succeeds(queue::sync); // the queue's thread may just have met the shortage
+                succeeds(queue::sync); // the queue thread may just have hit the shortage
                 polled.addAll(drain(queue));
             }
             assertThat(polled).as("operation %s", nth).isSorted().doesNotHaveDuplicates();
@@ -234,9 +234,9 @@ class NQueueShortageTest {
     }
 
     @Test
-    void copyingSparseSegmentsSurvivesAShortageAnywhere() {
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+    void compactionSurvivesShortageAtAnyOperation() {
+        boolean faultInjected = true;
+        for (int nth = 1; faultInjected; nth++) {
             disk = new MemoryDisk(nth);
             try (NQueue queue = NQueue.open(disk, small(Durability.FSYNC).withSizes(2_700, 100_000))) {
                 append(queue, 1, 31);
@@ -247,7 +247,7 @@ class NQueueShortageTest {
                         release.run();
                     }
                 }
-                struck = disk.shortages() > 0;
+                faultInjected = disk.shortages() > 0;
                 disk.clearFaults();
                 succeeds(queue::sync);
                 assertThat(drain(queue)).as("operation %s", nth).containsExactly(1, 31);
@@ -256,12 +256,12 @@ class NQueueShortageTest {
         }
     }
 
-    /** truncateTail writes the cursor, and with it the polls that wait for the same commit. */
+    /** truncateTail writes the cursor, which also commits the polls in the same batch. */
     @Test
-    void aPollThatATruncationHasCommittedSucceedsThoughALaterCallFails() throws Exception {
+    void pollCommittedByTruncationSucceedsDespiteLaterFailure() throws Exception {
         try (NQueue queue = NQueue.open(disk, NQueueOptions.defaults().withSizes(1_000, 100_000))) {
             append(queue, 1, 3);
-            disk.holdForces(path -> path.equals(QueueCore.CURSOR)); // its fsync does not hold the lock
+            disk.holdForces(path -> path.equals(QueueCore.CURSOR)); // the cursor is synced without the lock
             Future<?> blocking = enqueue(queue::poll);
             await().until(() -> disk.heldForces() == 1);
             Future<Integer> poll = enqueue(() -> number(queue.poll().orElseThrow()));
@@ -280,7 +280,7 @@ class NQueueShortageTest {
         }
     }
 
-    /** Returns when the call waits for the thread of the queue. */
+    /** Starts a call and returns once it is waiting for the queue thread. */
     private static <T> Future<T> enqueue(Callable<T> call) {
         FutureTask<T> task = new FutureTask<>(call);
         Thread caller = new Thread(task);
@@ -299,9 +299,9 @@ class NQueueShortageTest {
         }
     }
 
-    /** Going on would hide that acknowledged elements were lost with the buffer. */
+    /** Resuming would hide the loss of acknowledged elements that were still buffered. */
     @Test
-    void aFailedWriteEndsAQueueThatAcknowledgesFromMemory() {
+    void failedWriteIsFatalWithIntervalDurability() {
         NQueueOptions options = NQueueOptions.defaults().withInterval(Duration.ofHours(1));
         NQueue queue = NQueue.open(disk, options);
         append(queue, 1, 2);
@@ -323,7 +323,7 @@ class NQueueShortageTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FSYNC", "OS"})
-    void aFailedFsyncEndsTheQueueAlsoWhileItRecoversFromAShortage(Durability durability) {
+    void failedFsyncIsFatalDuringShortageRecovery(Durability durability) {
         NQueue queue = NQueue.open(disk, small(durability).withSizes(1 << 20, 600));
         append(queue, 1, 2);
         queue.sync();
@@ -344,7 +344,7 @@ class NQueueShortageTest {
         }
     }
 
-    /** The caller of close relies on an fsync of all that was acknowledged. */
+    /** Callers rely on close to sync everything that was acknowledged. */
     @Test
     void closeAfterAShortageMakesEverythingDurable() {
         NQueueOptions options = small(Durability.OS).withSizes(1 << 20, 600);

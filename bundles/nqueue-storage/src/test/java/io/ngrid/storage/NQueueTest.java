@@ -14,7 +14,6 @@ import io.ngrid.spi.storage.StorageException;
 import io.ngrid.storage.NQueueOptions.Durability;
 import io.ngrid.storage.file.Records;
 import io.ngrid.storage.file.SegmentHeader;
-import io.ngrid.storage.log.SegmentedLogTest;
 import io.ngrid.testkit.Loss;
 import io.ngrid.testkit.MemoryDisk;
 import io.ngrid.testkit.Timeouts;
@@ -61,7 +60,7 @@ class NQueueTest {
         try {
             queue.close();
         } catch (StorageException e) {
-            assertThat(e).isNotNull(); // a test broke it
+            assertThat(e).isNotNull(); // the test injected a failure
         }
     }
 
@@ -82,7 +81,7 @@ class NQueueTest {
     }
 
     @Test
-    void elementsComeOutOnceInOrderAcrossPowerCuts() {
+    void deliversOnceInOrderAcrossPowerFailures() {
         for (int i = 1; i <= 500; i++) {
             assertThat(queue.append(body(i))).isEqualTo(i);
         }
@@ -116,7 +115,7 @@ class NQueueTest {
     }
 
     @Test
-    void H07_sequencesAreNeverReusedAfterAllIsConsumed() {
+    void H07_neverReusesSequencesAfterDraining() {
         for (int round = 0; round < 10; round++) {
             long first = queue.appendAll(List.of(body(1), body(2)));
             assertThat(first).isEqualTo(1 + 2L * round);
@@ -126,7 +125,7 @@ class NQueueTest {
     }
 
     @Test
-    void anAppendReturnsOnlyAfterItsForceAndAppendersShareOne() throws Exception {
+    void appendWaitsForSharedFsync() throws Exception {
         queue.append(body(0));
         ExecutorService callers = Executors.newFixedThreadPool(8);
         try {
@@ -155,11 +154,11 @@ class NQueueTest {
                         .filter(e -> List.of(e.getValue()).toString().contains("NQueue.append"))
                         .filter(e -> e.getKey().getState() == Thread.State.WAITING)
                         .count()
-                - 1; // the first one
+                - 1; // excluding the first caller
     }
 
     @Test
-    void withDurabilityOsAKilledProcessLosesNothing() {
+    void osDurabilitySurvivesKill() {
         queue.close();
         queue = NQueue.open(disk, SMALL.with(Durability.OS));
         long forces = disk.counters().forces();
@@ -172,17 +171,17 @@ class NQueueTest {
     }
 
     @Test
-    void inOsModeNobodyWaitsForAForceOfElements() throws Exception {
+    void osDurabilityDoesNotBlockOthersDuringFsync() throws Exception {
         queue.close();
         queue = NQueue.open(disk, SMALL.with(Durability.OS));
-        for (int i = 1; i <= 30; i++) { // seven in a segment
+        for (int i = 1; i <= 30; i++) { // seven per segment
             queue.append(new byte[500]);
         }
         disk.holdForces(path -> path.endsWith(".seg"));
         ExecutorService callers = Executors.newCachedThreadPool();
         try {
             queue.append(body(31));
-            CompletableFuture<List<Element>> usesUp = CompletableFuture.supplyAsync(() -> queue.poll(10), callers);
+            CompletableFuture<List<Element>> draining = CompletableFuture.supplyAsync(() -> queue.poll(10), callers);
             await().until(() -> disk.heldForces() == 1 && polled(callers, 10));
             assertThat(CompletableFuture.supplyAsync(() -> queue.append(body(32)), callers))
                     .succeedsWithin(Timeouts.HANG);
@@ -190,11 +189,11 @@ class NQueueTest {
                     .succeedsWithin(Timeouts.HANG)
                     .satisfies(eleventh ->
                             assertThat(eleventh.orElseThrow().sequence()).isEqualTo(11));
-            assertThat(usesUp).isNotDone();
+            assertThat(draining).isNotDone();
             disk.releaseForces();
-            assertThat(usesUp.get()).hasSize(10);
+            assertThat(draining.get()).hasSize(10);
             assertThat(segments()).noneMatch(path -> path.endsWith("/0000000000000001.seg"));
-            crash(Loss.NONE); // the durable cursor is the older one of two
+            crash(Loss.NONE); // the cursor that was being synced is older than the latest one
             assertThat(queue.peek().orElseThrow().sequence()).isEqualTo(12);
             assertThat(queue.size()).isEqualTo(21);
         } finally {
@@ -204,17 +203,17 @@ class NQueueTest {
     }
 
     @Test
-    void inOsModeWhatIsAppendedBehindASealIsSealedToo() throws Exception {
+    void osDurabilitySealsElementsAppendedDuringSeal() throws Exception {
         queue.close();
         queue = NQueue.open(disk, SMALL.with(Durability.OS));
         disk.holdForces(path -> path.endsWith(".seg"));
         queue.append(body(1));
-        await().until(() -> disk.heldForces() == 1); // a second later
+        await().until(() -> disk.heldForces() == 1); // the seal, after one second
         queue.append(body(2));
         AtomicInteger forces = new AtomicInteger();
         disk.onForce(path -> forces.addAndGet(path.endsWith(".seg") ? 1 : 0));
         disk.releaseForces();
-        await().until(() -> forces.get() >= 2); // what came meanwhile, and the seal
+        await().until(() -> forces.get() >= 2); // the concurrent append and the seal
         int sealed = forces.get();
         queue.append(body(3));
         await().until(() -> forces.get() > sealed);
@@ -228,7 +227,7 @@ class NQueueTest {
     @EnumSource(
             value = Durability.class,
             names = {"OS", "INTERVAL"})
-    void nobodyElseWaitsForASync(Durability durability) throws Exception {
+    void syncDoesNotBlockOtherCallers(Durability durability) throws Exception {
         queue.close();
         queue = NQueue.open(disk, SMALL.withInterval(Duration.ofHours(1)).with(durability));
         ExecutorService callers = Executors.newCachedThreadPool();
@@ -246,10 +245,10 @@ class NQueueTest {
                     .succeedsWithin(Timeouts.HANG)
                     .isEqualTo(1L);
             assertThat(synced).isNotDone();
-            MemoryDisk unforced = disk.copyAfterPowerCut();
+            MemoryDisk beforeSync = disk.copyAfterPowerCut();
             disk.releaseForces();
             synced.get();
-            try (NQueue before = NQueue.open(unforced, SMALL);
+            try (NQueue before = NQueue.open(beforeSync, SMALL);
                     NQueue after = NQueue.open(disk.copyAfterPowerCut(), SMALL)) {
                 assertThat(before.size()).isZero();
                 assertThat(after.read(1)).isEmpty();
@@ -262,7 +261,7 @@ class NQueueTest {
     }
 
     @Test
-    void H42_withDurabilityOsAllIsWithTheSystemAtOnceOnARealDiskToo(@TempDir Path directory) throws Exception {
+    void H42_osDurabilityWritesImmediatelyOnRealDisk(@TempDir Path directory) throws Exception {
         Path original = directory.resolve("original");
         Path copy = directory.resolve("copy");
         NQueueOptions options = NQueueOptions.defaults().with(Durability.OS).withSizes(300_000, 10_000);
@@ -272,7 +271,7 @@ class NQueueTest {
                 if (i % 5 == 0) {
                     real.poll();
                 }
-                if (i % 1000 == 7) { // as a process finds it that starts after this one was killed
+                if (i % 1000 == 7) { // simulates a restart after a kill
                     copy(original, copy);
                     try (NQueue next = NQueue.open(copy, options)) {
                         assertThat(next.size()).isEqualTo(i - i / 5);
@@ -304,7 +303,7 @@ class NQueueTest {
     }
 
     @Test
-    void numbersOfOnesOwnRiseAndMayHaveGaps() {
+    void callerAssignedSequencesIncreaseAndMayHaveGaps() {
         queue.append(5, body(5));
         queue.append(9, body(9));
         queue.appendAll(List.of(body(10), body(11)));
@@ -326,10 +325,10 @@ class NQueueTest {
         assertThat(queue.append(body(1))).isEqualTo(1_000_000_000_001L);
     }
 
-    /** Files are named by sequences of 18 digits at most. */
+    /** File names hold at most 18 digits. */
     @Test
-    void sequencesAreBoundedAndTheHighestOneIsKept() {
-        assertThatThrownBy(() -> queue.append(1_795_746_000_000_000_000L, body(1))) // nanoseconds since 1970
+    void enforcesMaximumSequenceAcrossRestarts() {
+        assertThatThrownBy(() -> queue.append(1_795_746_000_000_000_000L, body(1))) // nanoseconds since the Unix epoch
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(String.valueOf(NQueue.MAX_SEQUENCE));
         assertThatThrownBy(() -> queue.append(Long.MAX_VALUE, body(1))).isInstanceOf(IllegalArgumentException.class);
@@ -355,7 +354,7 @@ class NQueueTest {
     }
 
     @Test
-    void withAnIntervalChangesAreForcedByThemselves() {
+    void intervalDurabilitySyncsAutomatically() {
         queue.close();
         queue = NQueue.open(disk, SMALL.with(Durability.INTERVAL));
         queue.append(body(1));
@@ -368,9 +367,9 @@ class NQueueTest {
         });
     }
 
-    /** When all is forced the next change has to tell the thread, though a seal is due later. */
+    /** Once everything is synced, the next change must wake the queue thread even though a later seal is scheduled. */
     @Test
-    void anIntervalIsKeptForTheNextChangeToo() throws Exception {
+    void intervalAppliesToChangeAfterSync() throws Exception {
         QueueCore core = QueueCore.open(new MemoryDisk(5), SMALL.with(Durability.INTERVAL), 1);
         core.append(0, body(1));
         assertThat(core.committer().isIdle()).isFalse();
@@ -385,15 +384,15 @@ class NQueueTest {
     }
 
     @Test
-    void anIdleQueueWritesNothingMoreAfterItsSeal() {
-        long began;
+    void idleQueueStopsWritingAfterSeal() {
+        long startNanos;
         long elements;
         long writes;
-        do { // the seal is written a second after an append, so a count that is read later may include it
-            began = System.nanoTime();
+        do { // the seal follows an append by one second, so retry if the count may include it
+            startNanos = System.nanoTime();
             elements = queue.append(body(1));
             writes = disk.counters().writes();
-        } while (System.nanoTime() - began >= Duration.ofSeconds(1).toNanos());
+        } while (System.nanoTime() - startNanos >= Duration.ofSeconds(1).toNanos());
         long sealed = writes + 1;
         await().until(() -> disk.counters().writes() == sealed);
         assertThat(queue.size()).isEqualTo(elements);
@@ -401,11 +400,11 @@ class NQueueTest {
     }
 
     @Test
-    void aQueueWhoseMakerWasKilledIsDurableOnceItIsOpenedAgain() throws Exception {
+    void queueKilledDuringCreationIsDurableAfterReopen() throws Exception {
         MemoryDisk fresh = new MemoryDisk(3);
         MemoryDisk[] killed = new MemoryDisk[1];
         fresh.onForce(path -> {
-            if (path.isEmpty() && killed[0] == null) { // the cursor has its name, in the page cache
+            if (path.isEmpty() && killed[0] == null) { // the cursor's rename is only in the page cache
                 killed[0] = fresh.crash(Loss.NONE);
             }
         });
@@ -416,16 +415,16 @@ class NQueueTest {
         assertThat(QueueCore.open(killed[0].crash(Loss.ALL), SMALL, 1).size()).isEqualTo(1);
     }
 
-    /** The next start finds no segment, and says so; a power cut must not bring the last one back. */
+    /** Once a restart has reported the queue empty, a power failure must not bring the segment back. */
     @Test
-    void H42_segmentsWhoseDeletionAKillInterruptedStayAway() throws Exception {
+    void H42_segmentDeletedBeforeKillDoesNotReappear() throws Exception {
         MemoryDisk fresh = new MemoryDisk(3);
         QueueCore core = QueueCore.open(fresh, SMALL, 1);
         core.append(0, body(1));
         core.sync();
         MemoryDisk[] killed = new MemoryDisk[1];
         fresh.onForce(path -> {
-            if (path.equals(QueueCore.SEGMENTS)) { // deleted, in the page cache
+            if (path.equals(QueueCore.SEGMENTS)) { // the deletion is only in the page cache
                 killed[0] = fresh.crash(Loss.NONE);
             }
         });
@@ -435,7 +434,7 @@ class NQueueTest {
     }
 
     @Test
-    void H42_aFailedForceIsNeverRepeated() {
+    void H42_neverRetriesFailedFsync() {
         queue.append(body(1));
         disk.failForce(path -> path.endsWith(".seg"), 1);
         assertThatThrownBy(() -> queue.append(body(2))).isInstanceOf(StorageException.class);
@@ -447,43 +446,43 @@ class NQueueTest {
         assertThat(queue.peek().orElseThrow().body()).isEqualTo(body(1));
     }
 
-    /** As {@link SegmentedLogTest}'s: to force it again writes nothing, and the seal would be a proof of what is not there. */
+    /** After a failed fsync another one writes nothing, so a seal would vouch for data that is not on disk. */
     @Test
-    void H42_whatAFailedForceLeftInTheCacheIsOnDiskBeforeItIsBelieved() throws Exception {
+    void H42_recoveryRewritesDataCachedAfterFailedFsync() throws Exception {
         int failed = 0;
-        int leftSegments = 0;
+        int runsWithBacklog = 0;
         Random random = new Random(1);
         for (int run = 0; run < 600; run++) {
             NQueueOptions options = SMALL.with(Durability.values()[run % Durability.values().length]);
-            MemoryDisk one = new MemoryDisk(random.nextLong());
-            QueueCore core = QueueCore.open(one, options, 7);
+            MemoryDisk runDisk = new MemoryDisk(random.nextLong());
+            QueueCore core = QueueCore.open(runDisk, options, 7);
             core.append(0, body(1));
             core.sync();
-            boolean many = random.nextInt(4) == 0; // so many that they are forced while the next one is begun
-            one.failForce(path -> path.endsWith(".seg"), many ? 9 : 1 + random.nextInt(3));
+            boolean many = random.nextInt(4) == 0; // enough segments that a roll syncs them inline
+            runDisk.failForce(path -> path.endsWith(".seg"), many ? 9 : 1 + random.nextInt(3));
             try {
                 for (int i = many ? 40 : 1 + random.nextInt(8); i > 0; i--) {
                     core.append(0, new byte[1_000 + random.nextInt(2_000)]);
                 }
-                leftSegments += core.committer().needsBackgroundWork() ? 1 : 0;
+                runsWithBacklog += core.committer().needsBackgroundWork() ? 1 : 0;
                 core.sync();
             } catch (StorageException e) {
                 failed++;
             }
-            one = one.crash(Loss.NONE);
-            core = QueueCore.open(one, options, 7);
+            runDisk = runDisk.crash(Loss.NONE);
+            core = QueueCore.open(runDisk, options, 7);
             if (random.nextBoolean()) {
                 core.append(0, body(2));
                 core.sync();
             }
-            List<String> believed = all(core);
-            one = one.crash(random.nextBoolean() ? Loss.ALL : Loss.RANDOM);
-            core = QueueCore.open(one, options, 7);
-            assertThat(all(core)).as("run " + run).isEqualTo(believed);
+            List<String> recovered = all(core);
+            runDisk = runDisk.crash(random.nextBoolean() ? Loss.ALL : Loss.RANDOM);
+            core = QueueCore.open(runDisk, options, 7);
+            assertThat(all(core)).as("run " + run).isEqualTo(recovered);
             core.close();
         }
         assertThat(failed).isGreaterThan(200);
-        assertThat(leftSegments).isGreaterThan(100);
+        assertThat(runsWithBacklog).isGreaterThan(100);
     }
 
     private static List<String> all(QueueCore core) throws IOException {
@@ -495,41 +494,41 @@ class NQueueTest {
         return all;
     }
 
-    /** Room ahead of the records is for speed only. */
+    /** Preallocation is only an optimization. */
     @Test
-    void aDiskWithLittleRoomTakesWhatFitsAndOpens() {
+    void worksWithoutSpaceForPreallocation() {
         NQueueOptions options = NQueueOptions.defaults().with(Durability.FSYNC);
-        MemoryDisk little = new MemoryDisk(2);
-        queue = NQueue.open(little, options);
-        long capacity = used(little) + 10_000;
-        little.capacity(capacity);
+        MemoryDisk smallDisk = new MemoryDisk(2);
+        queue = NQueue.open(smallDisk, options);
+        long capacity = used(smallDisk) + 10_000;
+        smallDisk.capacity(capacity);
         for (int i = 1; i <= 9; i++) {
             assertThat(queue.append(new byte[1_000])).isEqualTo(i);
         }
         assertThatThrownBy(() -> queue.append(new byte[1_000])).isInstanceOf(StorageException.class);
-        little = little.crash(Loss.ALL);
-        little.capacity(capacity);
-        queue = NQueue.open(little, options);
+        smallDisk = smallDisk.crash(Loss.ALL);
+        smallDisk.capacity(capacity);
+        queue = NQueue.open(smallDisk, options);
         assertThat(queue.poll(100)).hasSize(9);
         assertThat(queue.append(body(10))).isEqualTo(10);
         queue.close();
-        queue = NQueue.open(little, options);
+        queue = NQueue.open(smallDisk, options);
         assertThat(queue.poll(100)).extracting(Element::sequence).containsExactly(10L);
     }
 
     @Test
-    void roomAheadThatThereIsNoSpaceForIsNotAskedForAgainInTheSegment() throws Exception {
-        MemoryDisk little = new MemoryDisk(2);
-        QueueCore core = QueueCore.open(little, NQueueOptions.defaults().with(Durability.FSYNC), 1);
-        little.capacity(used(little) + 10_000);
+    void doesNotRetryFailedPreallocationWithinSegment() throws Exception {
+        MemoryDisk smallDisk = new MemoryDisk(2);
+        QueueCore core = QueueCore.open(smallDisk, NQueueOptions.defaults().with(Durability.FSYNC), 1);
+        smallDisk.capacity(used(smallDisk) + 10_000);
         core.append(0, new byte[1_000]);
         core.sync();
-        long writes = little.counters().writes();
+        long writes = smallDisk.counters().writes();
         for (int i = 0; i < 8; i++) {
             core.append(0, new byte[1_000]);
             core.sync();
         }
-        assertThat(little.counters().writes() - writes).isEqualTo(8);
+        assertThat(smallDisk.counters().writes() - writes).isEqualTo(8);
         core.close();
     }
 
@@ -539,15 +538,15 @@ class NQueueTest {
                 .sum();
     }
 
-    /** Closing throws it too; the same object twice would be refused by Java, in its own words. */
+    /** close must throw a different instance, because try-with-resources rejects self-suppression. */
     @Test
-    void tryWithResourcesShowsTheFailureThatEndedTheQueue() {
+    void tryWithResourcesReportsOriginalFailure() {
         MemoryDisk failing = new MemoryDisk(2);
         assertThatThrownBy(() -> {
-                    try (NQueue ended = NQueue.open(failing, SMALL)) {
+                    try (NQueue failingQueue = NQueue.open(failing, SMALL)) {
                         failing.failForce(path -> path.endsWith(".seg"), 1);
-                        ended.append(body(1));
-                        ended.append(body(2));
+                        failingQueue.append(body(1));
+                        failingQueue.append(body(2));
                     }
                 })
                 .isInstanceOf(StorageException.class)
@@ -555,7 +554,7 @@ class NQueueTest {
     }
 
     @Test
-    void H20_anErrorWhileOpeningIsTold() {
+    void H20_reportsErrorDuringOpen() {
         Disk failing = withErrors(Disk.class, new MemoryDisk(2), "list", new AtomicBoolean(true));
         CompletableFuture<NQueue> opened = CompletableFuture.supplyAsync(() -> NQueue.open(failing, SMALL));
         assertThatThrownBy(() -> opened.get())
@@ -566,59 +565,61 @@ class NQueueTest {
     }
 
     @Test
-    void H20_anErrorOnTheThreadEndsTheQueueWithItsCause() {
+    void H20_errorOnQueueThreadIsFatalAndKeepsCause() {
         AtomicBoolean fails = new AtomicBoolean();
-        NQueue ended = NQueue.open(withErrors(Disk.class, new MemoryDisk(2), "force", fails), SMALL);
+        NQueue failingQueue = NQueue.open(withErrors(Disk.class, new MemoryDisk(2), "force", fails), SMALL);
         fails.set(true);
         for (int i = 0; i < 2; i++) {
-            assertThatThrownBy(() -> ended.append(body(1)))
+            assertThatThrownBy(() -> failingQueue.append(body(1)))
                     .isInstanceOf(StorageException.class)
                     .hasRootCauseInstanceOf(OutOfMemoryError.class);
         }
-        assertThatThrownBy(ended::close).hasRootCauseInstanceOf(OutOfMemoryError.class);
+        assertThatThrownBy(failingQueue::close).hasRootCauseInstanceOf(OutOfMemoryError.class);
     }
 
-    /** The segment knows the element, the file does not. */
+    /** The segment's in-memory state has the element, but the file does not. */
     @Test
-    void H20_anErrorInAnAppendEndsTheQueue() {
+    void H20_errorInAppendIsFatal() {
         AtomicBoolean fails = new AtomicBoolean();
         MemoryDisk failing = new MemoryDisk(2);
         NQueueOptions options = SMALL.with(Durability.OS).withSizes(1 << 20, 2000);
-        NQueue ended = NQueue.open(withErrors(Disk.class, failing, "write", fails), options);
-        ended.append(body(1));
-        assertThatThrownBy(() -> ended.append(1, body(1))).isInstanceOf(IllegalArgumentException.class);
-        assertThat(ended.append(body(2))).isEqualTo(2); // a refusal is no failure
+        NQueue failingQueue = NQueue.open(withErrors(Disk.class, failing, "write", fails), options);
+        failingQueue.append(body(1));
+        assertThatThrownBy(() -> failingQueue.append(1, body(1))).isInstanceOf(IllegalArgumentException.class);
+        assertThat(failingQueue.append(body(2))).isEqualTo(2); // a rejected argument is not fatal
         fails.set(true);
-        assertThatThrownBy(() -> ended.append(new byte[100_000])) // which goes by the buffer
+        assertThatThrownBy(() -> failingQueue.append(new byte[100_000])) // large enough to bypass the buffer
                 .isInstanceOf(StorageException.class)
                 .hasRootCauseInstanceOf(OutOfMemoryError.class);
         fails.set(false);
-        assertThatThrownBy(() -> ended.append(body(4))).isInstanceOf(StorageException.class);
-        assertThatThrownBy(ended::close).isInstanceOf(StorageException.class);
+        assertThatThrownBy(() -> failingQueue.append(body(4))).isInstanceOf(StorageException.class);
+        assertThatThrownBy(failingQueue::close).isInstanceOf(StorageException.class);
         try (NQueue after = NQueue.open(failing.crash(Loss.NONE), options)) {
             assertThat(after.poll(9)).extracting(Element::sequence).containsExactly(1L, 2L);
         }
     }
 
     @Test
-    void H20_anErrorInAPollEndsTheQueue() {
+    void H20_errorInPollIsFatal() {
         AtomicBoolean fails = new AtomicBoolean();
         MemoryDisk failing = new MemoryDisk(2);
         NQueueOptions options = SMALL.with(Durability.OS);
-        NQueue ended = NQueue.open(withErrors(Disk.class, failing, "write", fails), options);
-        ended.append(body(1));
+        NQueue failingQueue = NQueue.open(withErrors(Disk.class, failing, "write", fails), options);
+        failingQueue.append(body(1));
         fails.set(true);
-        assertThatThrownBy(ended::poll)
+        assertThatThrownBy(failingQueue::poll)
                 .isInstanceOf(StorageException.class)
                 .hasRootCauseInstanceOf(OutOfMemoryError.class);
         fails.set(false);
-        assertThatThrownBy(ended::poll).isInstanceOf(StorageException.class);
+        assertThatThrownBy(failingQueue::poll).isInstanceOf(StorageException.class);
         try (NQueue after = NQueue.open(failing.crash(Loss.NONE), options)) {
             assertThat(after.poll(9)).extracting(Element::sequence).containsExactly(1L);
         }
     }
 
-    /** Throws an Error at calls of this name, also those of its files, while it is told to. */
+    /**
+     * Returns a proxy that throws an Error from the named method, on the target and its files, while the flag is set.
+     */
     private static <T> T withErrors(Class<T> type, T target, String method, AtomicBoolean fails) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, called, arguments) -> {
@@ -637,11 +638,11 @@ class NQueueTest {
     }
 
     @Test
-    void H44_aStormOfInterruptsOnCallersHarmsNothing(@TempDir Path directory) throws Exception {
+    void H44_toleratesConstantInterruptsOfCallers(@TempDir Path directory) throws Exception {
         int callers = 4;
         int each = 300;
         Set<Long> sequences = new HashSet<>();
-        ConcurrentLinkedQueue<Long> given = new ConcurrentLinkedQueue<>();
+        ConcurrentLinkedQueue<Long> assigned = new ConcurrentLinkedQueue<>();
         try (NQueue real = NQueue.open(directory, NQueueOptions.defaults().with(Durability.OS))) {
             List<Thread> threads = new ArrayList<>();
             ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -649,7 +650,7 @@ class NQueueTest {
                 threads.add(new Thread(() -> {
                     try {
                         for (int i = 0; i < each; i++) {
-                            given.add(real.append(body(i)));
+                            assigned.add(real.append(body(i)));
                             real.read(1 + i / 2);
                             real.peek();
                         }
@@ -668,34 +669,34 @@ class NQueueTest {
             assertThat(real.size()).isEqualTo((long) callers * each);
             assertThat(Thread.interrupted()).isTrue();
         }
-        sequences.addAll(given);
+        sequences.addAll(assigned);
         assertThat(sequences).hasSize(callers * each);
-        try (NQueue again = NQueue.open(directory, NQueueOptions.defaults())) {
-            assertThat(again.size()).isEqualTo((long) callers * each);
+        try (NQueue reopened = NQueue.open(directory, NQueueOptions.defaults())) {
+            assertThat(reopened.size()).isEqualTo((long) callers * each);
         }
     }
 
-    /** It makes segments, which an interrupt of the thread that does would end. */
+    /** Such a batch creates segments, and an interrupt on the creating thread would close their channels. */
     @Test
-    void D4_anInterruptHurtsNoBatchLargerThanASegment(@TempDir Path directory) throws Exception {
+    void D4_interruptDoesNotAffectBatchLargerThanSegment(@TempDir Path directory) throws Exception {
         List<byte[]> batch = Collections.nCopies(50, new byte[1_000]);
         for (Durability durability : Durability.values()) {
-            Path own = directory.resolve(durability.name());
-            try (NQueue real = NQueue.open(own, SMALL.with(durability))) {
+            Path queueDirectory = directory.resolve(durability.name());
+            try (NQueue real = NQueue.open(queueDirectory, SMALL.with(durability))) {
                 Thread.currentThread().interrupt();
                 assertThat(real.appendAll(batch)).isEqualTo(1);
                 assertThat(Thread.interrupted()).isTrue();
                 assertThat(real.append(body(51))).isEqualTo(51);
             }
-            try (NQueue again = NQueue.open(own, SMALL)) {
-                assertThat(again.poll(100)).hasSize(51);
+            try (NQueue reopened = NQueue.open(queueDirectory, SMALL)) {
+                assertThat(reopened.poll(100)).hasSize(51);
             }
         }
     }
 
-    /** It does not fit: a segment has a header too. */
+    /** Such a batch does not fit in one segment, because of the segment header. */
     @Test
-    void D4_anInterruptHurtsNoBatchOfJustTheSizeOfASegment(@TempDir Path directory) throws Exception {
+    void D4_interruptDoesNotAffectBatchOfExactSegmentSize(@TempDir Path directory) throws Exception {
         List<byte[]> batch = Collections.nCopies(40, new byte[44]);
         try (NQueue real = NQueue.open(directory, SMALL.withSizes(QueueCore.size(batch), 2000))) {
             Thread.currentThread().interrupt();
@@ -708,9 +709,9 @@ class NQueueTest {
         }
     }
 
-    /** It ends the queue, whoever has come that far. */
+    /** The failure is fatal regardless of the thread that hits it. */
     @Test
-    void H42_aFailedForceWithinABatchLargerThanASegmentEndsTheQueue() {
+    void H42_failedFsyncWithinLargeBatchIsFatal() {
         queue.close();
         queue = NQueue.open(disk, SMALL.with(Durability.INTERVAL));
         disk.failForce(path -> path.endsWith(".seg"), 1);
@@ -721,16 +722,16 @@ class NQueueTest {
     }
 
     @Test
-    void D2_whatWasTakenBeforeAnElementThatCannotBeReadIsGivenToItsCaller() {
-        takesWhatIsBeforeRot(SMALL);
+    void D2_pollReturnsElementsBeforeCorruptOne() {
+        assertDeliversUpToCorruption(SMALL);
     }
 
     @Test
-    void D2_soIsWhatWasReadTogetherWithIt() {
-        takesWhatIsBeforeRot(SMALL.withSizes(4000, 4 << 20));
+    void D2_pollReturnsElementsInSamePageAsCorruptOne() {
+        assertDeliversUpToCorruption(SMALL.withSizes(4000, 4 << 20));
     }
 
-    private void takesWhatIsBeforeRot(NQueueOptions options) {
+    private void assertDeliversUpToCorruption(NQueueOptions options) {
         queue.appendAll(Collections.nCopies(30, new byte[500]));
         queue.close();
         List<String> segments = segments();
@@ -747,9 +748,9 @@ class NQueueTest {
         List<Long> taken = new ArrayList<>();
         assertThatThrownBy(() -> {
                     while (true) {
-                        List<Element> some = queue.poll(100);
-                        some.forEach(element -> taken.add(element.sequence()));
-                        assertThat(some).isNotEmpty();
+                        List<Element> polledBatch = queue.poll(100);
+                        polledBatch.forEach(element -> taken.add(element.sequence()));
+                        assertThat(polledBatch).isNotEmpty();
                     }
                 })
                 .isInstanceOf(CorruptionException.class)
@@ -759,7 +760,7 @@ class NQueueTest {
     }
 
     @Test
-    void D2_aTruncationThatMeetsRotChangesNothing() {
+    void D2_truncationThatHitsCorruptionChangesNothing() {
         queue.appendAll(Collections.nCopies(30, new byte[500]));
         queue.close();
         List<String> segments = segments();
@@ -778,9 +779,9 @@ class NQueueTest {
         assertThat(queue.read(31)).isPresent();
     }
 
-    /** What it does not cut it need not read. */
+    /** A truncation need not read the segments it keeps. */
     @Test
-    void D2_aTruncationIsNotToldOfRotInASegmentThatStays() {
+    void D2_truncationIgnoresCorruptionInKeptSegment() {
         queue.appendAll(Collections.nCopies(30, new byte[500]));
         queue.close();
         List<String> segments = segments();
@@ -799,7 +800,7 @@ class NQueueTest {
     }
 
     @Test
-    void aQueueIsOpenOnceOnly(@TempDir Path directory) throws Exception {
+    void rejectsSecondOpen(@TempDir Path directory) throws Exception {
         try (NQueue real = NQueue.open(directory, SMALL)) {
             assertThatThrownBy(() -> NQueue.open(directory, SMALL)).isInstanceOf(ConfigurationException.class);
             real.append(body(1));
@@ -808,7 +809,7 @@ class NQueueTest {
     }
 
     @Test
-    void aClosedQueueSaysSo() {
+    void rejectsCallsAfterClose() {
         queue.close();
         queue.close();
         assertThatThrownBy(() -> queue.size())
@@ -817,19 +818,19 @@ class NQueueTest {
     }
 
     @Test
-    void releasesInOrderLeaveNoGapsWhateverTheNumbers() {
+    void inOrderReleasesLeaveNoGapsWithSparseSequences() {
         queue.close();
-        queue = NQueue.open(disk, SMALL.with(Durability.OS)); // most are on disk only
+        queue = NQueue.open(disk, SMALL.with(Durability.OS)); // most elements are not cached
         for (long i = 1; i <= Cursor.MAX_RANGES + 100; i++) {
             queue.append(i * 10, new byte[10]);
         }
-        assertThat(queue.release(50)).isTrue(); // but one
+        assertThat(queue.release(50)).isTrue(); // one release out of order
         queue.iterate(1).forEachRemaining(element -> queue.release(element.sequence()));
         assertThat(queue.size()).isZero();
     }
 
     @Test
-    void releasesOutOfOrderAreBounded() {
+    void limitsOutOfOrderReleases() {
         byte[] empty = new byte[0];
         queue.appendAll(java.util.Collections.nCopies(2 * Cursor.MAX_RANGES + 10, empty));
         queue.close();
@@ -845,7 +846,7 @@ class NQueueTest {
     }
 
     @Test
-    void H37_everyByteFlippedIsCorruptionNeverWrongData() {
+    void H37_bitFlipIsCorruptionNeverWrongData() {
         Random random = new Random(1);
         for (int i = 0; i < 40; i++) {
             byte[] body = new byte[200];
@@ -862,12 +863,12 @@ class NQueueTest {
                     .filter(f -> f.endsWith(".seg"))
                     .reduce((a, b) -> b)
                     .orElseThrow();
-            length -= path.equals(last) ? Records.HEADER : 0; // its seal has no proof behind it, and holds nothing
+            length -= path.equals(last) ? Records.HEADER : 0; // the final seal holds no data and has no proof after it
             for (int at = 0; at < length; at += 5) {
-                MemoryDisk rotten = disk.copy();
-                rotten.flipBit(path, at, at % 8);
+                MemoryDisk corrupted = disk.copy();
+                corrupted.flipBit(path, at, at % 8);
                 Throwable thrown = catchThrowable(() -> {
-                    try (NQueue bad = NQueue.open(rotten, SMALL)) {
+                    try (NQueue bad = NQueue.open(corrupted, SMALL)) {
                         assertThat(bad.iterate(1)).toIterable().hasSize(37);
                         bad.read(1);
                         bad.iterate(1);
@@ -879,7 +880,7 @@ class NQueueTest {
     }
 
     @Test
-    void H37_aLostCursorOrSegmentIsCorruption() throws Exception {
+    void H37_missingCursorOrSegmentIsCorruption() throws Exception {
         for (int i = 0; i < 100; i++) {
             queue.append(body(i));
         }

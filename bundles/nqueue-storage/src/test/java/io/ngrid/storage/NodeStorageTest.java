@@ -49,13 +49,13 @@ class NodeStorageTest {
     }
 
     @Test
-    void theFactoryIsFoundByServiceLoader() {
+    void serviceLoaderFindsFactory() {
         assertThat(ServiceLoader.load(StorageFactory.class).findFirst().orElseThrow())
                 .isInstanceOf(NqueueStorageFactory.class);
     }
 
     @Test
-    void aFreshDirectoryGetsAnIdentityAndCountsItsStarts() {
+    void freshDirectoryGetsIdentityAndCountsStarts() {
         Identity first = open().identity();
         assertThat(first.node()).isEqualTo(OPTIONS.node());
         assertThat(first.cluster()).isNull();
@@ -67,19 +67,19 @@ class NodeStorageTest {
     }
 
     @Test
-    void theDirectoryIsLockedUntilClosed() {
+    void locksDirectoryUntilClosed() {
         Storage storage = open();
         assertThatThrownBy(this::open)
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("in use");
         assertThatThrownBy(this::open)
-                .isInstanceOf(ConfigurationException.class); // the first refusal took nothing away
+                .isInstanceOf(ConfigurationException.class); // the first rejection did not release the lock
         storage.close();
         open().close();
     }
 
     @Test
-    void formingMakesVoteThenLogThenIdentityDurable() {
+    void formationSyncsVoteThenLogThenIdentity() {
         List<String> forced = new ArrayList<>();
         Storage storage = open();
         disk.onForce(forced::add);
@@ -96,25 +96,25 @@ class NodeStorageTest {
         assertThat(log).isGreaterThan(vote);
 
         disk = disk.crash(Loss.ALL);
-        Storage again = open();
-        assertThat(again.identity().cluster()).isEqualTo(CLUSTER);
-        assertThat(again.openGroup().log().last().index()).isEqualTo(1);
+        Storage reopened = open();
+        assertThat(reopened.identity().cluster()).isEqualTo(CLUSTER);
+        assertThat(reopened.openGroup().log().last().index()).isEqualTo(1);
     }
 
-    /** With durability os too: a node that names a cluster has the entry that formed it [M1]. */
+    /** Even with durability os, a node that belongs to a cluster has its formation entry [M1]. */
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void aCrashAnywhereInFormingLeavesNothingOrAll(Durability durability) {
+    void formationIsAtomicAcrossCrashes(Durability durability) {
         StorageOptions options = StorageOptions.of(OPTIONS.node(), durability);
         for (int at = 0; at < 40; at++) {
             for (Loss loss : Loss.values()) {
-                MemoryDisk one = new MemoryDisk(at);
+                MemoryDisk crashing = new MemoryDisk(at);
                 MemoryDisk[] after = new MemoryDisk[1];
-                int[] left = {at};
-                Storage storage = NodeStorage.open(one, options, random);
-                one.onForce(path -> {
-                    if (left[0]-- == 0) {
-                        after[0] = one.crash(loss);
+                int[] countdown = {at};
+                Storage storage = NodeStorage.open(crashing, options, random);
+                crashing.onForce(path -> {
+                    if (countdown[0]-- == 0) {
+                        after[0] = crashing.crash(loss);
                     }
                 });
                 try {
@@ -122,13 +122,13 @@ class NodeStorageTest {
                 } catch (StorageException e) {
                     assertThat(after[0]).isNotNull();
                 }
-                disk = after[0] != null ? after[0] : one.crash(loss);
-                Storage again = open();
-                if (again.identity().cluster() == null) {
+                disk = after[0] != null ? after[0] : crashing.crash(loss);
+                Storage reopened = open();
+                if (reopened.identity().cluster() == null) {
                     assertThat(disk.files()).doesNotContain("group-0/vote");
-                    again.form(FORMATION, CLUSTER);
+                    reopened.form(FORMATION, CLUSTER);
                 } else {
-                    Group group = again.openGroup();
+                    Group group = reopened.openGroup();
                     assertThat(group.votes().read()).isEqualTo(new Vote(1, null));
                     assertThat(group.log().last().index()).isEqualTo(1);
                 }
@@ -137,7 +137,7 @@ class NodeStorageTest {
     }
 
     @Test
-    void droppingAClusterForgetsItUnderANewStorageId() {
+    void dropClusterAssignsNewStorageId() {
         Storage storage = open();
         Identity before = storage.identity();
         storage.form(FORMATION, CLUSTER).close();
@@ -150,13 +150,13 @@ class NodeStorageTest {
     }
 
     @Test
-    void aDirectoryOfAnotherNodeStaysItsOwnWhileItHasACluster() {
+    void directoryKeepsItsNodeIdWhileInCluster() {
         StorageOptions other = StorageOptions.of(new NodeId("node-2"), Durability.FSYNC);
         Storage storage = open();
         storage.close();
-        Storage taken = NodeStorage.open(disk, other, random);
-        assertThat(taken.identity().node()).isEqualTo(other.node()); // no cluster yet: it may change hands
-        taken.close();
+        Storage claimed = NodeStorage.open(disk, other, random);
+        assertThat(claimed.identity().node()).isEqualTo(other.node()); // no cluster yet, so another node may claim it
+        claimed.close();
         Storage mine = open();
         mine.form(FORMATION, CLUSTER);
         mine.close();
@@ -172,8 +172,8 @@ class NodeStorageTest {
     }
 
     @Test
-    void H24_aLostVoteBesideALogIsCorruptionNeverADefault() throws Exception {
-        formed();
+    void H24_missingVoteFileIsCorruption() throws Exception {
+        formCluster();
         disk.delete("group-0/vote");
         assertThatThrownBy(() -> open().openGroup())
                 .isInstanceOf(CorruptionException.class)
@@ -181,21 +181,21 @@ class NodeStorageTest {
     }
 
     @Test
-    void H24_aLostIdentityBesideAGroupIsCorruptionNeverAFreshNode() throws Exception {
-        formed();
+    void H24_missingIdentityWithExistingGroupIsCorruption() throws Exception {
+        formCluster();
         disk.delete("identity");
         assertThatThrownBy(this::open).isInstanceOf(CorruptionException.class).hasMessageContaining("identity");
     }
 
     @Test
-    void H24_aLostLogOrGroupIsCorruption() throws Exception {
-        formed();
+    void H24_missingLogIsCorruption() throws Exception {
+        formCluster();
         disk.delete("group-0/log/0000000000000001.log");
         assertThatThrownBy(() -> open().openGroup()).isInstanceOf(CorruptionException.class);
     }
 
     @Test
-    void H24_epochsNeverGoBackAcrossCrashes() {
+    void H24_epochNeverDecreasesAcrossCrashes() {
         Storage storage = open();
         Group group = storage.form(FORMATION, CLUSTER);
         for (int epoch = 2; epoch < 200; epoch++) {
@@ -203,8 +203,8 @@ class NodeStorageTest {
             group.votes().write(durable);
             disk.failForce(path -> path.equals("group-0/vote"), 1 + random.nextInt(2));
             Vote lost = new Vote(epoch + 1, new NodeId("node-9"));
-            Group present = group;
-            assertThatThrownBy(() -> present.votes().write(lost)).isInstanceOf(StorageException.class);
+            Group current = group;
+            assertThatThrownBy(() -> current.votes().write(lost)).isInstanceOf(StorageException.class);
             disk = disk.crash();
             group = open().openGroup();
             assertThat(group.votes().read()).isIn(durable, lost);
@@ -212,9 +212,12 @@ class NodeStorageTest {
         }
     }
 
-    /** The first slot is enough to answer [E1]. The next write must not touch it before the second one has the same. */
+    /**
+     * A vote is sent once the first slot is durable [E1]. The next write must sync the second slot before it overwrites
+     * the first.
+     */
     @Test
-    void H24_aPromiseHoldsThoughItsSecondSlotIsNotWritten() {
+    void H24_voteSurvivesWithDeferredSecondSlot() {
         Group group = open().form(FORMATION, CLUSTER);
         Vote answered = new Vote(2, new NodeId("node-2"));
         group.votes().write(answered);
@@ -226,7 +229,7 @@ class NodeStorageTest {
     }
 
     @Test
-    void H42_aFailedVoteWriteIsNeverRepeated() {
+    void H42_neverRetriesFailedVoteWrite() {
         Group group = open().form(FORMATION, CLUSTER);
         disk.failForce(path -> path.equals("group-0/vote"), 1);
         assertThatThrownBy(() -> group.votes().write(new Vote(2, null))).isInstanceOf(StorageException.class);
@@ -238,7 +241,7 @@ class NodeStorageTest {
     }
 
     @Test
-    void aPromiseIsNotBroken() {
+    void rejectsConflictingVote() {
         Group group = open().form(FORMATION, CLUSTER);
         group.votes().write(new Vote(5, new NodeId("node-2")));
         assertThatThrownBy(() -> group.votes().write(new Vote(5, new NodeId("node-3"))))
@@ -247,7 +250,7 @@ class NodeStorageTest {
     }
 
     @Test
-    void H37_oneBadVoteSlotIsRepairedBothAreCorruption() throws Exception {
+    void H37_repairsOneBadVoteSlotButNotBoth() throws Exception {
         Storage storage = open();
         Vote vote = new Vote(3, new NodeId("node-2"));
         VoteStore votes = storage.form(FORMATION, CLUSTER).votes();
@@ -262,7 +265,7 @@ class NodeStorageTest {
                 Storage repaired = open();
                 assertThat(repaired.openGroup().votes().read()).isEqualTo(vote);
                 repaired.close();
-                disk.flipBit("group-0/vote", (1 - slot) * 4096L + at % 30, at % 8); // the other one, later
+                disk.flipBit("group-0/vote", (1 - slot) * 4096L + at % 30, at % 8); // later, the other slot
                 assertThat(open().openGroup().votes().read()).isEqualTo(vote);
             }
             disk = good.copy();
@@ -274,8 +277,8 @@ class NodeStorageTest {
     }
 
     @Test
-    void H37_everyByteOfTheIdentityIsChecked() {
-        formed();
+    void H37_detectsBitFlipInIdentity() {
+        formCluster();
         MemoryDisk good = disk;
         for (int at = 0; at < good.content("identity").length; at++) {
             disk = good.copy();
@@ -284,10 +287,10 @@ class NodeStorageTest {
         }
     }
 
-    /** Whatever wrote that had the right checksum, but no node has such a name. */
+    /** The checksum is valid, but the node name is not. */
     @Test
-    void H37_contentThatCannotBeIsCorruptionThoughItsChecksumMatches() throws Exception {
-        formed();
+    void H37_invalidContentWithValidChecksumIsCorruption() throws Exception {
+        formCluster();
         byte[] name = "node 1".getBytes(StandardCharsets.UTF_8);
         MemoryDisk good = disk;
 
@@ -313,16 +316,16 @@ class NodeStorageTest {
         return ByteBuffer.wrap(of.content(path)).getLong();
     }
 
-    private void full(long free) {
-        MemoryDisk present = disk;
-        disk.capacity(present.files().stream()
-                        .mapToLong(path -> present.content(path).length)
+    private void limitFreeSpace(long free) {
+        MemoryDisk current = disk;
+        disk.capacity(current.files().stream()
+                        .mapToLong(path -> current.content(path).length)
                         .sum()
                 + free);
     }
 
     @Test
-    void D3_aNodeDoesNotBeginOnADiskThatIsTooSmallForIt() {
+    void D3_rejectsNewDirectoryOnTooSmallDisk() {
         disk.capacity(3 * OPTIONS.logSegmentBytes());
         assertThatThrownBy(this::open)
                 .isInstanceOf(ConfigurationException.class)
@@ -330,23 +333,23 @@ class NodeStorageTest {
                 .hasMessageContaining("data.directory");
         assertThat(disk.files()).doesNotContain("identity");
         disk.capacity(4 * OPTIONS.logSegmentBytes());
-        formed();
+        formCluster();
         disk.capacity(3 * OPTIONS.logSegmentBytes());
-        assertThat(open().openGroup().log().last().index()).isEqualTo(1); // what is there can be got out of it
+        assertThat(open().openGroup().log().last().index()).isEqualTo(1); // an existing directory stays accessible
     }
 
     @Test
-    void D3_aNodeStartsOnAFullDiskByItsReserve() {
+    void D3_startsOnFullDiskUsingReserve() {
         Storage storage = open();
         Group group = storage.form(FORMATION, CLUSTER);
         assertThat(group.reserve()).isTrue();
         group.votes().write(new Vote(2, null));
         storage.close();
-        full(0);
-        Storage again = open();
-        assertThat(again.identity().start()).isEqualTo(storage.identity().start() + 1);
+        limitFreeSpace(0);
+        Storage reopened = open();
+        assertThat(reopened.identity().start()).isEqualTo(storage.identity().start() + 1);
         assertThat(disk.files()).doesNotContain("group-0/reserve");
-        Group opened = again.openGroup();
+        Group opened = reopened.openGroup();
         assertThat(opened.votes().read()).isEqualTo(new Vote(2, null));
         opened.log().append(1, List.of(new LogEntry(2, 2, 0, EntryKind.COMMAND, new byte[100])));
         opened.log().flush(0);
@@ -354,11 +357,11 @@ class NodeStorageTest {
         disk.capacity(Long.MAX_VALUE);
         assertThat(opened.reserve()).isTrue();
         assertThat(disk.files()).contains("group-0/reserve");
-        again.close();
+        reopened.close();
     }
 
     @Test
-    void theReserveCountsAsUsed() {
+    void reserveCountsAsDiskUsage() {
         Group group = open().form(FORMATION, CLUSTER);
         long before = group.diskBytes();
         assertThat(group.reserve()).isTrue();
@@ -366,20 +369,20 @@ class NodeStorageTest {
     }
 
     @Test
-    void D3_aNodeWithoutAReserveDoesNotStartOnAFullDisk() {
-        formed();
-        full(0);
+    void D3_failsToStartOnFullDiskWithoutReserve() {
+        formCluster();
+        limitFreeSpace(0);
         assertThatThrownBy(this::open).isInstanceOf(StorageException.class).hasMessageContaining("No space left");
         disk.capacity(Long.MAX_VALUE);
         open().openGroup();
     }
 
-    /** The seal, by which a start proves what it has found, needs the next segment. */
+    /** Recovery writes a seal, which here requires a new segment. */
     @Test
-    void D3_aLogWhoseLastSegmentIsFullIsOpenedByTheReserve() {
+    void D3_opensLogWithFullLastSegmentUsingReserve() {
         Group group = open().form(FORMATION, CLUSTER);
         assertThat(group.reserve()).isTrue();
-        full(0);
+        limitFreeSpace(0);
         MemoryDisk before = disk.copy();
         for (long index = 2; disk.files().contains("group-0/reserve"); index++) {
             assertThat(index).isLessThan(1_000);
@@ -388,14 +391,14 @@ class NodeStorageTest {
             group.log().flush(0);
         }
         disk = before;
-        full(200); // enough for the identity
+        limitFreeSpace(200); // enough for the identity
         Storage storage = open();
         assertThat(disk.files()).contains("group-0/reserve");
         assertThat(storage.openGroup().log().last().index()).isGreaterThan(100);
         assertThat(disk.files()).doesNotContain("group-0/reserve");
     }
 
-    private void formed() {
+    private void formCluster() {
         Storage storage = open();
         storage.form(FORMATION, CLUSTER);
         storage.close();

@@ -21,13 +21,13 @@ import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.api.Test;
 
 class QueueCorePropertiesTest {
-    /** What the queue holds, and what it held when all was last durable. */
+    /** The queue's expected content, now and as of the last sync. */
     private static final class Model {
         TreeMap<Long, byte[]> live = new TreeMap<>();
         TreeMap<Long, byte[]> durable = new TreeMap<>();
-        TreeMap<Long, List<byte[]>> possible = new TreeMap<>(); // a truncated sequence is given again
+        TreeMap<Long, List<byte[]>> possible = new TreeMap<>(); // truncated sequences are reused
 
-        void settle() {
+        void markDurable() {
             possible.clear();
             live.forEach((sequence, body) -> possible.put(sequence, new ArrayList<>(List.of(body))));
             durable = new TreeMap<>(live);
@@ -41,14 +41,13 @@ class QueueCorePropertiesTest {
                 .withSizes(3000, 2000);
     }
 
-    /** With durability OS two full segments are left to the system. */
+    /** With durability OS, lets two full segments stay unsynced. */
     private static QueueCore open(MemoryDisk disk, Durability durability, Random random) throws IOException {
         return QueueCore.open(disk, options(durability), random.nextLong(), durability == Durability.OS ? 2 : 0);
     }
 
     @Property(shrinking = ShrinkingMode.OFF)
-    void whatWasDurableIsThereOnceAndInOrderAfterACrashAtAnyForceAndAFaultOfAnyOperation(@ForAll long seed)
-            throws IOException {
+    void durableElementsSurviveAnyCrashOrFaultInOrder(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         Durability durability = Durability.values()[random.nextInt(3)];
         MemoryDisk disk = new MemoryDisk(seed);
@@ -59,16 +58,16 @@ class QueueCorePropertiesTest {
             now += random.nextInt(1_000_000_000);
             if (random.nextInt(15) == 0) {
                 MemoryDisk[] after = new MemoryDisk[1];
-                int[] left = {random.nextInt(5)};
-                MemoryDisk present = disk;
+                int[] countdown = {random.nextInt(5)};
+                MemoryDisk current = disk;
                 Loss loss = Loss.values()[random.nextInt(3)];
                 boolean faulty = random.nextBoolean();
                 if (faulty) {
                     disk.failOperation(1 + random.nextInt(20));
                 } else {
                     disk.onForce(path -> {
-                        if (after[0] == null && left[0]-- == 0) {
-                            after[0] = present.crash(loss);
+                        if (after[0] == null && countdown[0]-- == 0) {
+                            after[0] = current.crash(loss);
                         }
                     });
                 }
@@ -77,13 +76,13 @@ class QueueCorePropertiesTest {
                     change(core, model, random);
                     core.commit(now);
                     if (durability == Durability.FSYNC) {
-                        model.settle();
+                        model.markDurable();
                     }
                     core.sync();
-                    model.settle();
+                    model.markDurable();
                 } catch (IOException | StorageException e) {
                     assertThat(faulty ? !disk.hasPlannedFaults() : after[0] != null)
-                            .as("a reason for %s", e)
+                            .as("an injected fault explains %s", e)
                             .isTrue();
                     assertThat(e).isNotInstanceOf(CorruptionException.class);
                     failed = true;
@@ -91,12 +90,12 @@ class QueueCorePropertiesTest {
                 disk.clearFaults();
                 disk = after[0] != null ? after[0] : disk.crash(loss);
                 core = open(disk, durability, random);
-                afterCrash(core, model, after[0] == null && !failed);
+                checkAfterCrash(core, model, after[0] == null && !failed);
             } else {
                 change(core, model, random);
                 core.commit(now);
                 if (durability == Durability.FSYNC) {
-                    model.settle();
+                    model.markDurable();
                 }
             }
             check(core, model.live);
@@ -110,9 +109,9 @@ class QueueCorePropertiesTest {
         check(QueueCore.open(disk, options(durability), 1), model.live);
     }
 
-    /** Who appends by itself must not be overwritten by the zeros that the queue's thread writes meanwhile. */
+    /** A caller's append must not be overwritten by the zeros that the queue thread writes concurrently. */
     @Test
-    void nothingIsAppendedWhereRoomIsBeingMade() throws IOException {
+    void neverAppendsIntoRangeBeingPreallocated() throws IOException {
         QueueCore core =
                 QueueCore.open(new MemoryDisk(1), options(Durability.OS).withSizes(2 << 20, 2000), 1);
         List<byte[]> one = List.of(new byte[100]);
@@ -128,19 +127,21 @@ class QueueCorePropertiesTest {
 
         Preallocation.Extent second = core.store().startPreallocation();
         assertThat(core.store().mustWait(QueueCore.size(one)))
-                .as("there is some of the first")
+                .as("the first extent still has space")
                 .isFalse();
         assertThat(core.store().mustWait(QueueCore.size(List.of(new byte[600 << 10]))))
                 .isTrue();
         second.allocate();
         core.store().finish(second);
-        assertThat(core.store().startPreallocation()).as("all of the segment").isNull();
+        assertThat(core.store().startPreallocation())
+                .as("the segment is fully allocated")
+                .isNull();
         core.close();
     }
 
     private static void change(QueueCore core, Model model, Random random) throws IOException {
-        Preallocation.Extent room = random.nextInt(3) == 0 ? core.store().startPreallocation() : null;
-        if (room != null) {
+        Preallocation.Extent extent = random.nextInt(3) == 0 ? core.store().startPreallocation() : null;
+        if (extent != null) {
             for (int i = 0; i < 3; i++) {
                 byte[] body = new byte[random.nextInt(100)];
                 random.nextBytes(body);
@@ -150,8 +151,8 @@ class QueueCorePropertiesTest {
                     core.committer().write();
                 }
             }
-            room.allocate();
-            core.store().finish(room);
+            extent.allocate();
+            core.store().finish(extent);
         }
         Committer.Sync writeBack = core.committer().startWriteBack();
         if (writeBack != null && random.nextBoolean()) {
@@ -189,15 +190,15 @@ class QueueCorePropertiesTest {
         }
     }
 
-    /** The model goes first in all: a call that fails may have had its effect. */
+    /** Updates the model first, because a call that fails may still have taken effect. */
     private static void append(QueueCore core, Model model, long sequence, long time, byte[] body) throws IOException {
         model.live.put(sequence, body);
         model.possible.computeIfAbsent(sequence, q -> new ArrayList<>()).add(body);
         assertThat(core.append(sequence, time, body)).isEqualTo(sequence);
     }
 
-    /** Each change since the last durable moment has happened or not, in their order: appends are a prefix. */
-    private static void afterCrash(QueueCore core, Model model, boolean complete) throws IOException {
+    /** Each change since the last sync may or may not have survived, but surviving appends must form a prefix. */
+    private static void checkAfterCrash(QueueCore core, Model model, boolean complete) throws IOException {
         TreeMap<Long, byte[]> found = all(core);
         if (complete) {
             check(core, model.live);
@@ -205,7 +206,7 @@ class QueueCorePropertiesTest {
         }
         found.forEach((sequence, body) -> assertThat(model.possible.getOrDefault(sequence, List.of()))
                 .anyMatch(known -> java.util.Arrays.equals(known, body)));
-        // what is in both was durable and is not consumed: it must be there
+        // An element that was durable and is still live must be present.
         model.durable.forEach((sequence, body) -> {
             if (model.live.get(sequence) == body) {
                 assertThat(found).containsKey(sequence);
@@ -215,11 +216,11 @@ class QueueCorePropertiesTest {
         model.live.forEach((sequence, body) -> {
             missing[0] |= !found.containsKey(sequence);
             assertThat(missing[0] && java.util.Arrays.equals(found.get(sequence), body))
-                    .as("element %s behind one that is lost", sequence)
+                    .as("element %s follows a lost element", sequence)
                     .isFalse();
         });
         model.live = found;
-        model.settle();
+        model.markDurable();
     }
 
     private static TreeMap<Long, byte[]> all(QueueCore core) throws IOException {
@@ -235,15 +236,16 @@ class QueueCorePropertiesTest {
         return bodies.values().stream().mapToLong(b -> b.length).sum();
     }
 
-    private static void check(QueueCore core, TreeMap<Long, byte[]> wanted) throws IOException {
+    private static void check(QueueCore core, TreeMap<Long, byte[]> expected) throws IOException {
         TreeMap<Long, byte[]> found = all(core);
-        assertThat(found.keySet()).isEqualTo(wanted.keySet());
-        found.forEach((sequence, body) -> assertThat(body).isEqualTo(wanted.get(sequence)));
-        assertThat(core.size()).isEqualTo(wanted.size());
-        assertThat(core.bytes()).isEqualTo(bytes(wanted));
-        if (!wanted.isEmpty()) {
-            assertThat(core.peek().body()).isEqualTo(wanted.firstEntry().getValue());
-            assertThat(core.read(wanted.lastKey())).isEqualTo(wanted.lastEntry().getValue());
+        assertThat(found.keySet()).isEqualTo(expected.keySet());
+        found.forEach((sequence, body) -> assertThat(body).isEqualTo(expected.get(sequence)));
+        assertThat(core.size()).isEqualTo(expected.size());
+        assertThat(core.bytes()).isEqualTo(bytes(expected));
+        if (!expected.isEmpty()) {
+            assertThat(core.peek().body()).isEqualTo(expected.firstEntry().getValue());
+            assertThat(core.read(expected.lastKey()))
+                    .isEqualTo(expected.lastEntry().getValue());
         }
     }
 }

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** [C1] A peer's checkpoint takes the place of the state: at any crash there is the old one or the new one, never a mix. */
+/** [C1] Installing a peer's snapshot is atomic: after any crash the node has either the old state or the new one. */
 class SnapshotTest {
     private static final StorageId SOURCE = new StorageId(new UUID(4, 4));
 
@@ -42,8 +42,8 @@ class SnapshotTest {
         sender.applyAll();
     }
 
-    /** The sender's disk as it was; another node could have one like it. */
-    private MemoryDisk behind() {
+    /** Returns a copy of the sender's current disk, for use as a follower that will fall behind. */
+    private MemoryDisk laggingDisk() {
         fill(60);
         sender.checkpoint(true);
         fill(20);
@@ -60,11 +60,11 @@ class SnapshotTest {
         return group.checkpoints().receive(snapshot.index(), snapshot.epoch(), snapshot.checkpointLength(), SOURCE);
     }
 
-    private void transfer(Snapshot from, IncomingSnapshot to, UnaryOperator<byte[]> line) {
-        boolean whole = false;
-        while (!whole) {
+    private void transfer(Snapshot from, IncomingSnapshot to, UnaryOperator<byte[]> network) {
+        boolean complete = false;
+        while (!complete) {
             int max = 1 + random.nextInt(3_000);
-            whole = to.write(line.apply(from.read(to.position(), max)));
+            complete = to.write(network.apply(from.read(to.position(), max)));
         }
     }
 
@@ -82,7 +82,7 @@ class SnapshotTest {
         return storage.openGroup();
     }
 
-    private static void assertHolds(Group group, Snapshot snapshot, GroupModel sender) {
+    private static void assertHasSnapshotState(Group group, Snapshot snapshot, GroupModel sender) {
         Loaded loaded = group.checkpoints().load();
         Loaded original = sender.group.checkpoints().load();
         assertThat(loaded).isNotNull();
@@ -96,8 +96,8 @@ class SnapshotTest {
     }
 
     @Test
-    void aSnapshotBeyondTheLogRestartsTheLogBehindIt() {
-        MemoryDisk disk = behind();
+    void snapshotBeyondLogRestartsLog() {
+        MemoryDisk disk = laggingDisk();
         fill(300);
         sender.checkpoint(false);
         Storage storage = open(disk);
@@ -106,7 +106,7 @@ class SnapshotTest {
         IncomingSnapshot incoming = receive(group, snapshot);
         transfer(snapshot, incoming);
         group = install(storage, group, incoming);
-        assertHolds(group, snapshot, sender);
+        assertHasSnapshotState(group, snapshot, sender);
         assertThat(group.log().last()).isEqualTo(new LogPosition(snapshot.epoch(), snapshot.index()));
         assertThat(group.log().firstIndex()).isEqualTo(snapshot.index() + 1);
         assertThat(group.log().flushedIndex()).isEqualTo(snapshot.index());
@@ -114,17 +114,17 @@ class SnapshotTest {
         group.log().flush(1);
         group.close();
         group = storage.openGroup();
-        assertHolds(group, snapshot, sender);
+        assertHasSnapshotState(group, snapshot, sender);
         assertThat(group.log().last()).isEqualTo(new LogPosition(7, snapshot.index() + 1));
         assertThat(disk.files()).noneMatch(file -> file.startsWith("group-0/gen-1"));
         storage.close();
     }
 
     @Test
-    void aLogThatHoldsTheSnapshotsLastEntryIsKept() {
-        behind();
+    void keepsLogThatContainsSnapshotEntry() {
+        laggingDisk();
         fill(100);
-        MemoryDisk disk = sender.disk.copyAfterPowerCut(); // all the log, an older checkpoint
+        MemoryDisk disk = sender.disk.copyAfterPowerCut(); // the whole log, but an older checkpoint
         sender.checkpoint(false);
         Storage storage = open(disk);
         Group group = storage.openGroup();
@@ -134,16 +134,16 @@ class SnapshotTest {
         IncomingSnapshot incoming = receive(group, snapshot);
         transfer(snapshot, incoming);
         group = install(storage, group, incoming);
-        assertHolds(group, snapshot, sender);
+        assertHasSnapshotState(group, snapshot, sender);
         assertThat(group.log().last()).isEqualTo(last);
         assertThat(group.log().firstIndex()).isEqualTo(1);
         storage.close();
     }
 
-    /** Another epoch at its index: what the log has from there on was never committed. */
+    /** The epochs differ at the snapshot's index, so the log's entries from there on were never committed. */
     @Test
-    void aLogWithAnotherEntryAtTheSnapshotsIndexIsDiscarded() {
-        MemoryDisk disk = behind();
+    void discardsLogThatConflictsWithSnapshot() {
+        MemoryDisk disk = laggingDisk();
         fill(300);
         sender.checkpoint(false);
         Storage storage = open(disk);
@@ -157,14 +157,14 @@ class SnapshotTest {
         IncomingSnapshot incoming = receive(group, snapshot);
         transfer(snapshot, incoming);
         group = install(storage, group, incoming);
-        assertHolds(group, snapshot, sender);
+        assertHasSnapshotState(group, snapshot, sender);
         assertThat(group.log().last()).isEqualTo(new LogPosition(snapshot.epoch(), snapshot.index()));
         storage.close();
     }
 
     @Test
-    void pinnedFilesStayWhileTheSenderGoesOn() {
-        MemoryDisk disk = behind();
+    void pinnedFilesSurviveLaterCheckpoints() {
+        MemoryDisk disk = laggingDisk();
         fill(200);
         sender.checkpoint(false);
         GroupModel then = sender;
@@ -196,8 +196,8 @@ class SnapshotTest {
     }
 
     @Test
-    void H16_H17_aCrashAtAnyForceLeavesTheOldStateOrTheNewOne() throws IOException {
-        MemoryDisk before = behind();
+    void H16_H17_installIsAtomicAcrossCrashAtAnyFsync() throws IOException {
+        MemoryDisk before = laggingDisk();
         fill(300);
         sender.checkpoint(false);
         Snapshot snapshot = pinned();
@@ -218,22 +218,24 @@ class SnapshotTest {
         }
         assertThat(old).isGreaterThan(30);
         assertThat(installed).isGreaterThan(5);
-        assertThat(resumed).as("begun where it was").isGreaterThan(15);
+        assertThat(resumed).as("resumed transfers").isGreaterThan(15);
     }
 
-    /** Whether a disk has the new state; else it has the old one, and can take the new one now. */
+    /**
+     * Returns whether the disk has the new state. If not, checks that it has the old one and can still install the new.
+     */
     private boolean isInstalled(MemoryDisk after, Snapshot snapshot, long lastIndex) {
         Storage storage = open(after);
         Group group = storage.openGroup();
         boolean installed = group.checkpoints().index() == snapshot.index();
         if (installed) {
-            assertHolds(group, snapshot, sender);
+            assertHasSnapshotState(group, snapshot, sender);
         } else {
             assertThat(group.log().last().index()).isEqualTo(lastIndex);
             IncomingSnapshot again = receive(group, snapshot);
             resumed += again.position() > 0 ? 1 : 0;
             transfer(snapshot, again);
-            assertHolds(install(storage, group, again), snapshot, sender);
+            assertHasSnapshotState(install(storage, group, again), snapshot, sender);
             assertThat(after.files()).noneMatch(file -> file.startsWith("group-0/gen-1"));
         }
         storage.close();
@@ -241,15 +243,15 @@ class SnapshotTest {
     }
 
     @Test
-    void H42_aFaultOfAnyOperationIsToldAndLeavesTheOldStateOrTheNewOne() throws IOException {
-        MemoryDisk before = behind();
+    void H42_installIsAtomicAcrossFaultInAnyOperation() throws IOException {
+        MemoryDisk before = laggingDisk();
         fill(300);
         sender.checkpoint(false);
         Snapshot snapshot = pinned();
         int old = 0;
         int installed = 0;
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+        boolean faultInjected = true;
+        for (int nth = 1; faultInjected; nth++) {
             MemoryDisk disk = before.copyAfterPowerCut();
             Storage storage = open(disk);
             Group group = storage.openGroup();
@@ -263,8 +265,8 @@ class SnapshotTest {
                 assertThat(e).as("operation %s", nth).isNotInstanceOf(CorruptionException.class);
                 failed = true;
             }
-            struck = !disk.hasPlannedFaults();
-            assertThat(failed).as("operation %s", nth).isIn(false, struck);
+            faultInjected = !disk.hasPlannedFaults();
+            assertThat(failed).as("operation %s", nth).isIn(false, faultInjected);
             boolean isNew = isInstalled(disk.crash(Loss.values()[nth % 3]), snapshot, 81 + extra(before));
             assertThat(isNew || failed).as("operation %s", nth).isTrue();
             installed += isNew ? 1 : 0;
@@ -287,9 +289,9 @@ class SnapshotTest {
         MemoryDisk[] after = new MemoryDisk[1];
         Storage storage = open(disk);
         Group group = storage.openGroup();
-        int[] left = {nth};
+        int[] countdown = {nth};
         disk.onForce(path -> {
-            if (after[0] == null && left[0]-- == 0) {
+            if (after[0] == null && countdown[0]-- == 0) {
                 after[0] = disk.crash(loss);
             }
         });
@@ -303,42 +305,42 @@ class SnapshotTest {
         return after[0];
     }
 
-    /** Killed again and again, some kilobytes further each time. */
+    /** The receiver is killed repeatedly, a few kilobytes further into the transfer each time. */
     @Test
-    void H16_afterARestartFilesThatWereWholeAreNotSentAgain() {
-        MemoryDisk disk = behind();
+    void H16_resumesTransferAfterRestart() {
+        MemoryDisk disk = laggingDisk();
         fill(900);
         sender.checkpoint(false);
         Snapshot snapshot = pinned();
         long sent = 0;
         long position = 0;
-        boolean whole = false;
-        for (int life = 0; !whole; life++) {
-            assertThat(life).as("lives").isLessThan(100);
-            disk = disk.crash(Loss.values()[life % Loss.values().length]);
+        boolean complete = false;
+        for (int restarts = 0; !complete; restarts++) {
+            assertThat(restarts).as("restarts").isLessThan(100);
+            disk = disk.crash(Loss.values()[restarts % Loss.values().length]);
             Storage storage = open(disk);
             Group group = storage.openGroup();
             IncomingSnapshot incoming = receive(group, snapshot);
-            assertThat(incoming.position()).as("kept").isGreaterThanOrEqualTo(position);
-            for (int piece = 0; piece < 12 && !whole; piece++) {
+            assertThat(incoming.position()).as("resume position").isGreaterThanOrEqualTo(position);
+            for (int chunk = 0; chunk < 12 && !complete; chunk++) {
                 byte[] bytes = snapshot.read(incoming.position(), 1_500);
-                whole = incoming.write(bytes);
+                complete = incoming.write(bytes);
                 sent += bytes.length;
             }
             position = Math.max(
                     position,
                     incoming.position() - GroupModel.options(Durability.FSYNC).queueSegmentBytes() * 2);
-            if (whole) {
-                assertHolds(install(storage, group, incoming), snapshot, sender);
+            if (complete) {
+                assertHasSnapshotState(install(storage, group, incoming), snapshot, sender);
             }
         }
-        assertThat(sent).as("of " + snapshot.length()).isLessThan(3 * snapshot.length());
+        assertThat(sent).as("bytes sent for a snapshot of " + snapshot.length()).isLessThan(3 * snapshot.length());
     }
 
-    /** [D1] Its bytes may be in the cache and look whole, though the disk has not got them. */
+    /** [D1] The file may look complete in the page cache although it is not on disk. */
     @Test
-    void H42_aFileWhoseForceHasFailedIsSentAgain() {
-        MemoryDisk disk = behind();
+    void H42_resendsFileAfterFailedFsync() {
+        MemoryDisk disk = laggingDisk();
         fill(300);
         sender.checkpoint(false);
         Snapshot snapshot = pinned();
@@ -356,13 +358,13 @@ class SnapshotTest {
         transfer(snapshot, rest);
         again.install(rest);
         again.close();
-        MemoryDisk dark = killed.crash(Loss.ALL);
-        assertHolds(open(dark).openGroup(), snapshot, sender);
+        MemoryDisk afterPowerFailure = killed.crash(Loss.ALL);
+        assertHasSnapshotState(open(afterPowerFailure).openGroup(), snapshot, sender);
     }
 
     @Test
-    void whatIsLeftOfAnotherSnapshotIsDeletedAndSoIsDamage() {
-        MemoryDisk disk = behind();
+    void discardsDamagedOrUnrelatedPartialSnapshot() {
+        MemoryDisk disk = laggingDisk();
         fill(300);
         sender.checkpoint(false);
         Snapshot snapshot = pinned();
@@ -371,13 +373,13 @@ class SnapshotTest {
         while (incoming.position() < snapshot.length() * 3 / 4) {
             incoming.write(snapshot.read(incoming.position(), 1_500));
         }
-        assertThat(receive(group, snapshot).position()).as("of the same").isPositive();
+        assertThat(receive(group, snapshot).position()).as("same snapshot").isPositive();
         IncomingSnapshot other = group.checkpoints()
                 .receive(
                         snapshot.index(), snapshot.epoch(), snapshot.checkpointLength(), new StorageId(new UUID(5, 5)));
-        assertThat(other.position()).as("of another node").isZero();
+        assertThat(other.position()).as("snapshot from another node").isZero();
         assertThat(receive(group, snapshot).position())
-                .as("of which nothing is left")
+                .as("first snapshot after it was discarded")
                 .isZero();
 
         IncomingSnapshot again = receive(group, snapshot);
@@ -395,10 +397,10 @@ class SnapshotTest {
                 .isZero();
     }
 
-    /** A node that has got on without the rest does not keep it. */
+    /** A node that catches up without the snapshot deletes the partial transfer. */
     @Test
-    void whatIsLeftOfASnapshotGoesWithTheNextCheckpoint() throws IOException {
-        behind();
+    void nextCheckpointDeletesPartialSnapshot() throws IOException {
+        laggingDisk();
         fill(100);
         sender.checkpoint(false);
         Snapshot snapshot = pinned();
@@ -411,10 +413,10 @@ class SnapshotTest {
         assertThat(sender.disk.files()).noneMatch(file -> file.startsWith("group-0/gen-2"));
     }
 
-    /** [D1] Found by simulated seed 312672: it was taken for a lack of space, and tried again. */
+    /** [D1] Regression from simulation seed 312672: the failure was mistaken for a full disk and retried. */
     @Test
-    void H42_aDirectoryWhoseForceHasFailedEndsTheReception() {
-        MemoryDisk disk = behind();
+    void H42_failedDirectoryFsyncIsFatal() {
+        MemoryDisk disk = laggingDisk();
         fill(100);
         sender.checkpoint(false);
         Snapshot snapshot = pinned();
@@ -426,8 +428,8 @@ class SnapshotTest {
     }
 
     @Test
-    void aBitThatChangedOnTheWayIsFound() {
-        MemoryDisk disk = behind();
+    void detectsBitFlipInTransit() {
+        MemoryDisk disk = laggingDisk();
         fill(200);
         sender.checkpoint(false);
         Snapshot snapshot = pinned();
@@ -436,13 +438,13 @@ class SnapshotTest {
         long bytes = snapshot.length();
         for (long bad = 0; bad < bytes; bad += 1 + random.nextInt(400)) {
             IncomingSnapshot incoming = receive(group, snapshot);
-            long[] left = {bad};
-            assertThatThrownBy(() -> transfer(snapshot, incoming, piece -> {
-                        if (left[0] >= 0 && left[0] < piece.length) {
-                            piece[(int) left[0]] ^= 8;
+            long[] countdown = {bad};
+            assertThatThrownBy(() -> transfer(snapshot, incoming, chunk -> {
+                        if (countdown[0] >= 0 && countdown[0] < chunk.length) {
+                            chunk[(int) countdown[0]] ^= 8;
                         }
-                        left[0] -= piece.length;
-                        return piece;
+                        countdown[0] -= chunk.length;
+                        return chunk;
                     }))
                     .isInstanceOf(CorruptionException.class);
             incoming.discard();
@@ -452,8 +454,8 @@ class SnapshotTest {
     }
 
     @Test
-    void withoutSpaceNothingIsLostAndItIsTriedAgain() {
-        MemoryDisk disk = behind();
+    void transferCanBeRetriedAfterFullDisk() {
+        MemoryDisk disk = laggingDisk();
         fill(300);
         sender.checkpoint(false);
         Snapshot snapshot = pinned();
@@ -462,9 +464,9 @@ class SnapshotTest {
         for (int nth = 1; nth < 12; nth++) {
             disk.failWrite(path -> path.contains("gen-2"), nth);
             IncomingSnapshot[] incoming = new IncomingSnapshot[1];
-            Group present = group;
+            Group current = group;
             assertThatThrownBy(() -> {
-                        incoming[0] = receive(present, snapshot);
+                        incoming[0] = receive(current, snapshot);
                         transfer(snapshot, incoming[0]);
                     })
                     .isInstanceOf(UnfinishedException.class);
@@ -476,26 +478,26 @@ class SnapshotTest {
         IncomingSnapshot incoming = receive(group, snapshot);
         transfer(snapshot, incoming);
         disk.failWrite(path -> path.contains("CURRENT"), 1);
-        Group present = group;
-        assertThatThrownBy(() -> present.install(incoming)).isInstanceOf(UnfinishedException.class);
+        Group current = group;
+        assertThatThrownBy(() -> current.install(incoming)).isInstanceOf(UnfinishedException.class);
         group = install(storage, group, incoming);
-        assertHolds(group, snapshot, sender);
+        assertHasSnapshotState(group, snapshot, sender);
         storage.close();
     }
 
     @Test
-    void moreThanAFileLacksIsRefused() {
-        behind();
+    void rejectsChunkPastEndOfFile() {
+        laggingDisk();
         Snapshot snapshot = pinned();
         Group group = open(sender.disk.copyAfterPowerCut()).openGroup();
         IncomingSnapshot incoming = receive(group, snapshot);
-        byte[] piece = new byte[(int) (snapshot.checkpointLength() + 1)];
-        assertThatThrownBy(() -> incoming.write(piece)).isInstanceOf(IllegalArgumentException.class);
+        byte[] chunk = new byte[(int) (snapshot.checkpointLength() + 1)];
+        assertThatThrownBy(() -> incoming.write(chunk)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void anOlderSnapshotIsNotInstalled() {
-        behind();
+    void rejectsOlderSnapshot() {
+        laggingDisk();
         Snapshot old = pinned();
         fill(200);
         sender.checkpoint(false);

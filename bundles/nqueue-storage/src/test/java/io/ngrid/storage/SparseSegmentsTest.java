@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Bodies of a replicated queue of which some stay for long. */
+/** Tests compaction of a replicated queue's segments when a few elements are long-lived. */
 class SparseSegmentsTest {
     private GroupModel model = model(1);
 
@@ -35,10 +35,10 @@ class SparseSegmentsTest {
     }
 
     @Test
-    void H40_oneOldElementKeepsLittleOfTheSegmentItLiesIn() throws IOException {
+    void H40_oldElementRetainsLittleOfItsSegment() throws IOException {
         long elements = 0;
         for (int i = 0; i < 60; i++) {
-            fillThenDrainBut(model, 60);
+            fillAndDrainExceptFirst(model, 60);
             model.checkpoint(false);
             elements++;
         }
@@ -53,20 +53,20 @@ class SparseSegmentsTest {
                         .corrupt())
                 .isZero();
         model.recover(model.disk.crash(Loss.ALL));
-        fillThenDrainBut(model, 60);
+        fillAndDrainExceptFirst(model, 60);
         model.checkpoint(true);
         model.check();
     }
 
-    /** A checkpoint in between brings them to disk; the first one stays. */
-    private static void fillThenDrainBut(GroupModel to, int count) {
-        long first = to.offer(count);
-        to.checkpoint(false);
-        to.poll(first + 1, count - 1);
+    /** Offers elements, checkpoints them to disk, and then consumes all but the first. */
+    private static void fillAndDrainExceptFirst(GroupModel node, int count) {
+        long first = node.offer(count);
+        node.checkpoint(false);
+        node.poll(first + 1, count - 1);
     }
 
     @Test
-    void H40_aSegmentThatIsJustBeingUsedUpIsNotCopied() {
+    void H40_doesNotCompactSegmentConsumedInOrder() {
         long first = model.offer(60);
         model.checkpoint(false);
         List<String> before = segments(model.disk);
@@ -78,10 +78,10 @@ class SparseSegmentsTest {
     }
 
     @Test
-    void H40_aPinnedSegmentStaysUntilItIsSent() {
-        fillThenDrainBut(model, 60);
+    void H40_keepsPinnedSegmentUntilSent() {
+        fillAndDrainExceptFirst(model, 60);
         model.checkpoint(false);
-        fillThenDrainBut(model, 60);
+        fillAndDrainExceptFirst(model, 60);
         Snapshot snapshot = model.group.checkpoints().pin();
         assertThat(snapshot).isNotNull();
         List<String> pinned = segments(model.disk);
@@ -95,35 +95,35 @@ class SparseSegmentsTest {
     }
 
     @Test
-    void H40_aCrashAtAnyForceLeavesTheOldFilesOrTheCopy() throws IOException {
+    void H40_crashAtAnyFsyncLeavesOriginalsOrCopy() throws IOException {
         int crashes = 0;
         boolean crashed = true;
         for (int nth = 0; crashed; nth++) {
             for (Loss loss : Loss.values()) {
-                GroupModel one = model(nth);
-                fillThenDrainBut(one, 60);
-                one.checkpoint(false);
-                fillThenDrainBut(one, 120);
+                GroupModel node = model(nth);
+                fillAndDrainExceptFirst(node, 60);
+                node.checkpoint(false);
+                fillAndDrainExceptFirst(node, 120);
                 MemoryDisk[] after = new MemoryDisk[1];
-                int[] left = {nth};
-                one.disk.onForce(path -> {
-                    if (after[0] == null && left[0]-- == 0) {
-                        after[0] = one.disk.crash(loss);
+                int[] countdown = {nth};
+                node.disk.onForce(path -> {
+                    if (after[0] == null && countdown[0]-- == 0) {
+                        after[0] = node.disk.crash(loss);
                     }
                 });
                 try {
-                    one.checkpoint(false);
+                    node.checkpoint(false);
                 } catch (StorageException e) {
                     assertThat(after[0]).isNotNull();
                 }
                 crashed = after[0] != null;
                 if (crashed) {
                     crashes++;
-                    one.recover(after[0]);
-                    fillThenDrainBut(one, 60);
-                    one.checkpoint(false);
-                    one.check();
-                    one.recover(one.disk.crash(Loss.ALL));
+                    node.recover(after[0]);
+                    fillAndDrainExceptFirst(node, 60);
+                    node.checkpoint(false);
+                    node.check();
+                    node.recover(node.disk.crash(Loss.ALL));
                 }
             }
         }
@@ -131,9 +131,9 @@ class SparseSegmentsTest {
     }
 
     @Test
-    void aSnapshotOfCopiesIsReceived() throws IOException {
+    void transfersSnapshotWithCompactedSegments() throws IOException {
         for (int i = 0; i < 5; i++) {
-            fillThenDrainBut(model, 60);
+            fillAndDrainExceptFirst(model, 60);
             model.checkpoint(false);
         }
         Snapshot snapshot = model.group.checkpoints().pin();
@@ -143,9 +143,9 @@ class SparseSegmentsTest {
                 .checkpoints()
                 .receive(
                         snapshot.index(), snapshot.epoch(), snapshot.checkpointLength(), new StorageId(new UUID(4, 4)));
-        boolean whole = false;
-        while (!whole) {
-            whole = incoming.write(snapshot.read(incoming.position(), 1_000));
+        boolean complete = false;
+        while (!complete) {
+            complete = incoming.write(snapshot.read(incoming.position(), 1_000));
         }
         other.group.install(incoming);
         other.group.close();
@@ -157,18 +157,18 @@ class SparseSegmentsTest {
     }
 
     @Test
-    void H40_withoutSpaceForTheCopyTheOldFilesStay() throws IOException {
+    void H40_keepsOriginalsWithoutSpaceForCopy() throws IOException {
         for (int nth = 1; nth < 6; nth++) {
-            GroupModel one = model(nth);
-            fillThenDrainBut(one, 60);
-            one.disk.failWrite(path -> path.endsWith(".new") && path.contains("/queues/"), nth);
-            one.checkpoint(false);
-            one.disk.clearFaults();
-            one.check();
-            one.offer(1);
-            one.checkpoint(false);
-            assertThat(bytes(one.disk)).isLessThan(8_000);
-            one.recover(one.disk.crash(Loss.ALL));
+            GroupModel node = model(nth);
+            fillAndDrainExceptFirst(node, 60);
+            node.disk.failWrite(path -> path.endsWith(".new") && path.contains("/queues/"), nth);
+            node.checkpoint(false);
+            node.disk.clearFaults();
+            node.check();
+            node.offer(1);
+            node.checkpoint(false);
+            assertThat(bytes(node.disk)).isLessThan(8_000);
+            node.recover(node.disk.crash(Loss.ALL));
         }
     }
 }
