@@ -18,22 +18,22 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code itests/bin/bench}. */
+/** The command {@code itests/bin/bench}. */
 public final class Bench {
     private static final String USAGE = """
             usage: bench storage|cluster [--quick] [--only TEXT]... [--round MILLIS] [--out DIR]
                    bench failover [--kills N] [--out DIR]
-              storage      the local queue beside other stores
-              cluster      three nodes of NGrid beside its peers, and how the cost of a call grows
-              failover     how long callers wait when the leader is killed
+              storage      compare the local queue with other stores
+              cluster      compare a three-node cluster with other products, and measure how it scales
+              failover     measure how long callers wait after the leader is killed
               --quick      short rounds and small sizes: minutes instead of an hour or more
               --only TEXT  a store, peer or row whose name contains TEXT, 'growth', or a part of storage (%s);
-                           may be given again
-              --round MILLIS  how long each round is; for storage by default 1200, with --quick 120: MVStore puts off
-                           writing by a second, so in rounds that are shorter it looks faster than it writes; for
-                           cluster 4000 and 1000
-              --kills N    how often the leader is killed (default 50)
-              --out DIR    where results go, and the stores meanwhile; decides which disk is measured
+                           may be repeated
+              --round MILLIS  duration of a round; by default 1000 for cluster (500 with --quick) and 1200 for storage
+                           (120 with --quick). MVStore defers writes by a second, so shorter rounds overstate its
+                           throughput
+              --kills N    number of times the leader is killed (default 50)
+              --out DIR    directory for results and temporary data; determines which disk is measured
                            (default itests/benchmarks/target/bench)""".formatted(String.join(", ", Settings.PARTS));
 
     private static final int KILLS = 50;
@@ -41,40 +41,40 @@ public final class Bench {
     private Bench() {}
 
     /**
-     * Measures.
+     * Runs the benchmarks.
      *
-     * @param arguments see usage
-     * @throws Exception if a store fails, or loses what it was given
+     * @param arguments see the usage text
+     * @throws Exception if a store fails or loses data
      */
     public static void main(String[] arguments) throws Exception {
-        List<String> left = new ArrayList<>(Arrays.asList(arguments));
-        boolean quick = left.remove("--quick");
+        List<String> remaining = new ArrayList<>(Arrays.asList(arguments));
+        boolean quick = remaining.remove("--quick");
         List<String> only = new ArrayList<>();
         Path out = Path.of("itests", "benchmarks", "target", "bench");
-        for (String text = option(left, "--only"); text != null; text = option(left, "--only")) {
+        for (String text = option(remaining, "--only"); text != null; text = option(remaining, "--only")) {
             only.add(text);
         }
-        String directory = option(left, "--out");
+        String directory = option(remaining, "--out");
         if (directory != null) {
             out = Path.of(directory);
         }
-        long round = number(option(left, "--round"));
-        int kills = (int) number(option(left, "--kills"));
+        long round = number(option(remaining, "--round"));
+        int kills = (int) number(option(remaining, "--kills"));
         String command = String.join(" ", arguments);
-        if (left.equals(List.of("cluster"))) {
+        if (remaining.equals(List.of("cluster"))) {
             cluster(only, quick, round, out, command);
             return;
         }
-        if (left.equals(List.of("failover"))) {
+        if (remaining.equals(List.of("failover"))) {
             new FailoverBench(kills == 0 ? KILLS : kills, out).run(command);
             return;
         }
-        if (!left.equals(List.of("storage"))) {
-            throw refused(USAGE);
+        if (!remaining.equals(List.of("storage"))) {
+            throw usageError(USAGE);
         }
         Settings settings = quick ? Settings.quick(only, out) : Settings.full(only, out);
         storage(round == 0 ? settings : settings.withRound(Duration.ofMillis(round)), command);
-        System.exit(0); // peers leave threads
+        System.exit(0); // some competitors leave non-daemon threads running
     }
 
     private static void cluster(List<String> only, boolean quick, long round, Path out, String command)
@@ -83,10 +83,10 @@ public final class Bench {
         try {
             selection = Selection.of(only);
         } catch (IllegalArgumentException e) {
-            throw refused("bench: " + e.getMessage());
+            throw usageError("bench: " + e.getMessage());
         }
-        Pace usual = quick ? Pace.QUICK : Pace.FULL;
-        Pace pace = round == 0 ? usual : usual.withRound(round);
+        Pace defaults = quick ? Pace.QUICK : Pace.FULL;
+        Pace pace = round == 0 ? defaults : defaults.withRound(round);
         if (!selection.works().isEmpty()) {
             new ClusterBench(selection, pace, out).run(command);
         }
@@ -95,17 +95,17 @@ public final class Bench {
         }
     }
 
-    /** Ends the program; returns nothing, and is thrown only so that the compiler knows. */
-    private static Error refused(String why) {
-        System.err.println(why);
+    /** Prints a message and exits. Callers throw the result only to tell the compiler that this does not return. */
+    private static Error usageError(String message) {
+        System.err.println(message);
         System.exit(2);
-        return new AssertionError(why);
+        return new AssertionError(message);
     }
 
-    /** 0 if there is none. */
+    /** Returns 0 if the option is absent. */
     private static long number(@Nullable String text) {
         if (text != null && !text.matches("[1-9][0-9]{0,6}")) {
-            throw refused("'" + text + "' is not a number from 1 to 9999999");
+            throw usageError("'" + text + "' is not a number from 1 to 9999999");
         }
         return text == null ? 0 : Long.parseLong(text);
     }
@@ -120,15 +120,15 @@ public final class Bench {
     }
 
     static void storage(Settings settings, String command) throws Exception {
-        Instant began = Instant.now();
+        Instant start = Instant.now();
         Path stores = settings.out().resolve("stores");
-        Workplace.delete(stores);
+        Workspace.delete(stores);
         StorageBench bench = new StorageBench(
                 settings,
                 Contenders.all(),
-                new Workplace(stores),
+                new Workspace(stores),
                 text -> System.err.printf(
-                        "[%4d s] %s%n", Duration.between(began, Instant.now()).toSeconds(), text));
+                        "[%4d s] %s%n", Duration.between(start, Instant.now()).toSeconds(), text));
         Path report = settings.out().resolve("storage.txt");
         String header = header(
                         command,
@@ -151,10 +151,10 @@ public final class Bench {
             Plot.write("Elements appended a second", "elements/s", bench.appends(), plot);
             System.out.println("bench: " + plot);
         }
-        Workplace.delete(stores);
+        Workspace.delete(stores);
     }
 
-    /** What was run, where, and how the figures come about. */
+    /** The report header: the command, the machine and the measurement method. */
     public static String header(String command, Path out, int rounds, long roundMillis) throws IOException {
         return header(command, out)
                 + "; medians of " + rounds
@@ -162,7 +162,7 @@ public final class Bench {
                 + " ms, ratios within a round";
     }
 
-    /** What was run, and where. */
+    /** The report header: the command and the machine. */
     public static String header(String command, Path out) throws IOException {
         return "itests/bin/bench " + command + ", " + Instant.now() + "\n"
                 + System.getProperty("os.name") + " " + System.getProperty("os.version") + ", "

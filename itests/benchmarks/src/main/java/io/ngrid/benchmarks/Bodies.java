@@ -8,46 +8,49 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Makes elements that can be told apart, and checks that a store gave back just those, in order. */
+/** Generates distinguishable elements, and verifies that a store returns exactly those, in order. */
 final class Bodies {
-    private static final int MARK = 2 * Long.BYTES;
+    private static final int HEADER_BYTES = 2 * Long.BYTES;
 
     private final byte[] template;
 
     Bodies(int size) {
-        if (size < MARK + Long.BYTES) {
+        if (size < HEADER_BYTES + Long.BYTES) {
             throw new IllegalArgumentException(
-                    "an element needs " + (MARK + Long.BYTES) + " bytes to be known by: " + size);
+                    "an element needs at least " + (HEADER_BYTES + Long.BYTES) + " bytes: " + size);
         }
         this.template = new byte[size];
-        new Random(size).nextBytes(template); // does not compress
+        new Random(size).nextBytes(template); // incompressible
     }
 
-    byte[] make(int thread, long number) {
+    byte[] create(int thread, long number) {
         byte[] body = template.clone();
-        ByteBuffer.wrap(body).putLong(thread).putLong(number).putLong(body.length - Long.BYTES, check(thread, number));
+        ByteBuffer.wrap(body)
+                .putLong(thread)
+                .putLong(number)
+                .putLong(body.length - Long.BYTES, checksum(thread, number));
         return body;
     }
 
-    List<byte[]> make(int thread, long number, int count) {
+    List<byte[]> create(int thread, long number, int count) {
         List<byte[]> bodies = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            bodies.add(make(thread, number + i));
+            bodies.add(create(thread, number + i));
         }
         return bodies;
     }
 
-    private static long check(long thread, long number) {
+    private static long checksum(long thread, long number) {
         return (thread * 0x9e37_79b9_7f4a_7c15L) ^ Long.rotateLeft(number * 0xc2b2_ae3d_27d4_eb4fL, 31);
     }
 
-    /** Fails if the elements are not those of each thread, from 0 on, each once and in order. */
-    static final class Check implements Consumer<byte[]> {
+    /** Fails unless each thread's elements appear exactly once, in order, starting at 0. */
+    static final class Verifier implements Consumer<byte[]> {
         private final Map<Long, Long> next = new HashMap<>();
         private final int size;
         private long count;
 
-        Check(int size) {
+        Verifier(int size) {
             this.size = size;
         }
 
@@ -57,12 +60,11 @@ final class Bodies {
             long thread = in.getLong();
             long number = in.getLong();
             long expected = next.getOrDefault(thread, 0L);
-            if (body.length != size || in.getLong(size - Long.BYTES) != check(thread, number)) {
-                throw new IllegalStateException("element " + count + " is not what was appended");
+            if (body.length != size || in.getLong(size - Long.BYTES) != checksum(thread, number)) {
+                throw new IllegalStateException("element " + count + " differs from what was appended");
             }
             if (number != expected) {
-                throw new IllegalStateException(
-                        "thread " + thread + ": element " + number + " where " + expected + " was due");
+                throw new IllegalStateException("thread " + thread + ": element " + number + ", expected " + expected);
             }
             next.put(thread, expected + 1);
             count++;
@@ -70,7 +72,7 @@ final class Bodies {
 
         void expect(long appended) {
             if (count != appended) {
-                throw new IllegalStateException(count + " elements came back, " + appended + " were appended");
+                throw new IllegalStateException(count + " elements were read, but " + appended + " were appended");
             }
         }
     }

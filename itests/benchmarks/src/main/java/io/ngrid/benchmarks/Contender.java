@@ -3,21 +3,21 @@ package io.ngrid.benchmarks;
 import java.nio.file.Path;
 
 /**
- * A store as it is measured.
+ * A store under test, in one configuration.
  *
- * @param name what tables call it
- * @param promise what an append that returned has reached
- * @param opener opens it in a directory, which it makes if missing
- * @param syncingWrites whether every write is synchronous by itself, without an fsync
+ * @param name its name in the tables
+ * @param guarantee how durable an append is when it returns
+ * @param opener opens the store in a directory, creating it if necessary
+ * @param syncingWrites whether every write is synchronous without a separate fsync
  */
-public record Contender(String name, Promise promise, Opener opener, boolean syncingWrites) {
-    /** What an append that returned has reached. */
-    public enum Promise {
-        /** The disk. */
+public record Contender(String name, Guarantee guarantee, Opener opener, boolean syncingWrites) {
+    /** How durable an append is when it returns. */
+    public enum Guarantee {
+        /** It is on disk. */
         DISK,
-        /** The operating system: a killed process loses nothing, a power cut may. */
+        /** It is in the page cache: it survives a killed process, but may be lost in a power cut. */
         SYSTEM,
-        /** The process: it is written, or gets its fsync, some time later. */
+        /** It is buffered in the process, and is written or fsynced later. */
         PROCESS
     }
 
@@ -35,14 +35,14 @@ public record Contender(String name, Promise promise, Opener opener, boolean syn
     }
 
     /**
-     * A contender that calls fsync itself, or does not sync.
+     * Creates a contender that either calls fsync explicitly or does not sync.
      *
-     * @param name what tables call it
-     * @param promise what an append that returned has reached
-     * @param opener opens it
+     * @param name its name in the tables
+     * @param guarantee how durable an append is when it returns
+     * @param opener opens the store
      */
-    public Contender(String name, Promise promise, Opener opener) {
-        this(name, promise, opener, false);
+    public Contender(String name, Guarantee guarantee, Opener opener) {
+        this(name, guarantee, opener, false);
     }
 
     @Override

@@ -8,37 +8,37 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 
 /**
- * What an element costs. Bytes are those that the disk below the store's directory was given until all is on it, whoever
- * wrote them: nothing else may be running. ({@code write_bytes} of {@code /proc/self/io} would count all of a large folio of
- * the page cache of which one page is written.) Fsyncs are those that the JVM saw (Flight Recorder), and those that the
- * store's native code counts. The store is closed within the count.
+ * The disk cost of one element. Bytes are counted at the block device, after a sync, so nothing else may write to that
+ * device during the measurement. ({@code write_bytes} in {@code /proc/self/io} would count a whole large folio when
+ * only one of its pages is written.) Fsyncs are those that Flight Recorder observed plus those that the store's native
+ * code reports. Closing the store is included.
  *
- * @param bytes bytes an element, NaN where the system does not say
- * @param syncs fsyncs an element
+ * @param bytes bytes written per element, or NaN if the system does not report them
+ * @param syncs fsyncs per element
  */
 record Cost(double bytes, double syncs) {
     private static final Path DEVICES = Path.of("/sys/dev/block");
     private static final int SECTOR = 512;
-    private static final int SECTORS_WRITTEN = 6; // Documentation/block/stat of Linux
+    private static final int SECTORS_WRITTEN = 6; // see Documentation/block/stat in Linux
 
-    private static final long SLOW_ONES = 200;
+    private static final long MAX_SYNCHRONOUS_ELEMENTS = 200;
 
-    static Cost of(Contender contender, Load load, long wanted, Workplace workplace) throws Exception {
-        long elements = contender.syncingWrites() ? Math.min(wanted, SLOW_ONES) : wanted;
-        Path directory = workplace.fresh();
+    static Cost of(Contender contender, Load load, long requested, Workspace workspace) throws Exception {
+        long elements = contender.syncingWrites() ? Math.min(requested, MAX_SYNCHRONOUS_ELEMENTS) : requested;
+        Path directory = workspace.newDirectory();
         try {
-            double before = writtenBytes(workplace.root());
+            double before = writtenBytes(workspace.root());
             long done = append(contender, load, elements, directory)[0];
-            double bytes = (writtenBytes(workplace.root()) - before) / done;
-            Workplace.delete(directory);
+            double bytes = (writtenBytes(workspace.root()) - before) / done;
+            Workspace.delete(directory);
             return new Cost(bytes, syncs(contender, load, elements, directory));
         } finally {
-            Workplace.delete(directory);
+            Workspace.delete(directory);
         }
     }
 
     private static double syncs(Contender contender, Load load, long elements, Path directory) throws Exception {
-        Path events = workplaceFile(directory);
+        Path events = recordingFile(directory);
         try (Recording recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold().withoutStackTrace();
             if (contender.syncingWrites()) {
@@ -61,11 +61,11 @@ record Cost(double bytes, double syncs) {
         }
     }
 
-    private static Path workplaceFile(Path directory) {
+    private static Path recordingFile(Path directory) {
         return directory.resolveSibling(directory.getFileName() + ".jfr");
     }
 
-    /** Returns elements and native fsyncs. */
+    /** Returns the number of elements and the number of native fsyncs. */
     private static long[] append(Contender contender, Load load, long elements, Path directory) throws Exception {
         try (Store store = contender.opener().open(directory)) {
             long done = load.count(store, elements).elements();
@@ -73,7 +73,7 @@ record Cost(double bytes, double syncs) {
         }
     }
 
-    /** When all that is in the page cache has been given to it; NaN where the system does not say, as without a disk. */
+    /** Bytes written to the device after syncing the page cache, or NaN if there are no statistics, as on tmpfs. */
     private static double writtenBytes(Path directory) throws IOException, InterruptedException {
         if (!Files.exists(DEVICES)) {
             return Double.NaN;

@@ -5,19 +5,19 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Threads that append to a store.
+ * An append workload.
  *
- * @param threads how many
- * @param size bytes an element
- * @param batch elements a call
+ * @param threads number of threads
+ * @param size bytes per element
+ * @param batch elements per call
  */
 record Load(int threads, int size, int batch) {
     /**
-     * What came of it.
+     * The result of a run.
      *
-     * @param elements appended
-     * @param nanos from the first call to the last answer
-     * @param latencies of the calls, in nanoseconds
+     * @param elements number of elements appended
+     * @param nanos time from the first call to the last completion
+     * @param latencies call latencies in nanoseconds
      */
     record Outcome(long elements, long nanos, Histogram latencies) {
         double perSecond() {
@@ -25,29 +25,29 @@ record Load(int threads, int size, int batch) {
         }
     }
 
-    /** As fast as it goes; every thread makes one call at least, however long that takes. */
-    Outcome during(Store store, Duration duration) throws Exception {
-        return run(store, new Callers(threads, duration));
+    /** Appends as fast as possible. Each thread makes at least one call, however long that takes. */
+    Outcome runFor(Store store, Duration duration) throws Exception {
+        return run(store, new LoadGenerator(threads, duration));
     }
 
-    /** A number of elements, at least one call a thread. */
+    /** Appends a fixed number of elements, with at least one call per thread. */
     Outcome count(Store store, long elements) throws Exception {
-        return run(store, new Callers(threads, Duration.ofDays(1), Math.max(1, elements / threads / batch), 0));
+        return run(store, new LoadGenerator(threads, Duration.ofDays(1), Math.max(1, elements / threads / batch), 0));
     }
 
-    /** Calls that are due at a fixed rate, see {@link Callers#run}. */
+    /** Appends at a fixed rate; see {@link LoadGenerator#run}. */
     Outcome paced(Store store, Duration duration, long callsPerSecond) throws Exception {
-        return run(store, new Callers(threads, duration, Long.MAX_VALUE, callsPerSecond));
+        return run(store, new LoadGenerator(threads, duration, Long.MAX_VALUE, callsPerSecond));
     }
 
-    private Outcome run(Store store, Callers callers) throws Exception {
+    private Outcome run(Store store, LoadGenerator callers) throws Exception {
         Bodies[] bodies =
                 IntStream.range(0, threads).mapToObj(t -> new Bodies(size)).toArray(Bodies[]::new);
-        Callers.Outcome outcome = callers.run((thread, number) -> {
+        LoadGenerator.Outcome outcome = callers.run((thread, number) -> {
             if (batch == 1) {
-                store.append(bodies[thread].make(thread, number));
+                store.append(bodies[thread].create(thread, number));
             } else {
-                store.appendAll(bodies[thread].make(thread, number * batch, batch));
+                store.appendAll(bodies[thread].create(thread, number * batch, batch));
             }
         });
         return new Outcome(outcome.calls() * batch, outcome.nanos(), outcome.latencies());

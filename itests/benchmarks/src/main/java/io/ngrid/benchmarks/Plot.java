@@ -12,18 +12,18 @@ import org.knowm.xchart.VectorGraphicsEncoder;
 import org.knowm.xchart.VectorGraphicsEncoder.VectorGraphicsFormat;
 import org.knowm.xchart.style.Styler.LegendPosition;
 
-/** Figures a second of all cases as an SVG. */
+/** Renders benchmark results as an SVG chart. */
 public final class Plot {
     private Plot() {}
 
     /**
-     * Draws bars, on a logarithmic scale.
+     * Draws a bar chart with a logarithmic scale.
      *
-     * @param title what the figures are
-     * @param unit their unit
-     * @param cases the figures by case
-     * @param file where to
-     * @throws IOException if that cannot be written
+     * @param title the chart title
+     * @param unit the unit of the values
+     * @param cases the results by case
+     * @param file the output file
+     * @throws IOException if the file cannot be written
      */
     public static <C> void write(String title, String unit, Map<String, Rounds<C>> cases, Path file)
             throws IOException {
@@ -43,18 +43,18 @@ public final class Plot {
                 .flatMap(r -> r.contenders().stream())
                 .distinct()
                 .toList();
-        double least = cases.values().stream()
+        double min = cases.values().stream()
                 .flatMap(r -> r.contenders().stream().map(r::median))
                 .min(Double::compare)
                 .orElse(1.0);
-        chart.getStyler().setYAxisMin(Math.pow(10, Math.floor(Math.log10(least))));
+        chart.getStyler().setYAxisMin(Math.pow(10, Math.floor(Math.log10(min))));
         for (C contender : contenders) {
-            List<@Nullable Double> figures = new ArrayList<>();
+            List<@Nullable Double> values = new ArrayList<>();
             cases.values().forEach(rounds -> {
                 double median = rounds.median(contender);
-                figures.add(Double.isNaN(median) ? null : Double.valueOf(median));
+                values.add(Double.isNaN(median) ? null : Double.valueOf(median));
             });
-            chart.addSeries(contender.toString(), names, figures);
+            chart.addSeries(contender.toString(), names, values);
         }
         VectorGraphicsEncoder.saveVectorGraphic(chart, file.toString(), VectorGraphicsFormat.SVG);
     }

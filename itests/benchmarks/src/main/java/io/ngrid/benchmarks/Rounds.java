@@ -7,42 +7,43 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A figure of each contender, from several rounds. Ratios are taken within a round: what else ran then, hit both.
+ * One measurement per contender and round. Ratios are computed within a round, so that background noise affects both
+ * sides alike.
  *
- * @param <C> the contenders; their texts are their names
+ * @param <C> the contender type, whose {@code toString} is its name
  */
 public final class Rounds<C> {
-    private final Map<C, List<Double>> figures = new LinkedHashMap<>();
+    private final Map<C, List<Double>> samples = new LinkedHashMap<>();
 
-    /** Adds the figure of a round. */
-    public void add(C contender, double figure) {
-        figures.computeIfAbsent(contender, c -> new ArrayList<>()).add(figure);
+    /** Adds the measurement of one round. */
+    public void add(C contender, double value) {
+        samples.computeIfAbsent(contender, c -> new ArrayList<>()).add(value);
     }
 
-    /** All that have figures. */
+    /** The contenders that have measurements. */
     public List<C> contenders() {
-        return List.copyOf(figures.keySet());
+        return List.copyOf(samples.keySet());
     }
 
-    /** Median, NaN without a figure. */
+    /** The median, or NaN if there are no measurements. */
     public double median(C contender) {
-        return median(figures.getOrDefault(contender, List.of()).stream()
+        return median(samples.getOrDefault(contender, List.of()).stream()
                 .mapToDouble(d -> d)
                 .toArray());
     }
 
     String spread(C contender) {
-        double[] all = figures.getOrDefault(contender, List.of()).stream()
+        double[] all = samples.getOrDefault(contender, List.of()).stream()
                 .mapToDouble(d -> d)
                 .sorted()
                 .toArray();
         return all.length == 0 ? "" : Table.number(all[0]) + " .. " + Table.number(all[all.length - 1]);
     }
 
-    /** Median of the ratios to a contender of that name, NaN if it was not measured. */
+    /** The median of the per-round ratios to the named contender, or NaN if that was not measured. */
     public double ratio(C contender, String to) {
-        List<Double> own = figures.getOrDefault(contender, List.of());
-        List<Double> other = figures.entrySet().stream()
+        List<Double> own = samples.getOrDefault(contender, List.of());
+        List<Double> other = samples.entrySet().stream()
                 .filter(e -> e.getKey().toString().equals(to))
                 .map(Map.Entry::getValue)
                 .findAny()

@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How much is measured.
+ * The scope and duration of the storage benchmark.
  *
- * @param loads under which elements are appended
- * @param warms whether code is compiled by rounds that do not count
- * @param rounds interleaved rounds of each measurement
- * @param round how long a round is
- * @param paced how long a run at a fixed rate is
- * @param counted elements appended to count writes and fsyncs
+ * @param loads the append workloads
+ * @param warmUp whether to run unmeasured warm-up rounds for the JIT compiler
+ * @param rounds number of interleaved rounds per measurement
+ * @param round duration of a round
+ * @param paced duration of a fixed-rate run
+ * @param counted number of elements appended to count writes and fsyncs
  * @param scanned bytes that a scan reads
- * @param waiting elements that wait while memory is measured
- * @param restarted elements that are there at a restart
- * @param fillLimit how long a slow store may take to be filled
- * @param only parts and contenders that are wanted, all if empty
- * @param out where results and, meanwhile, the stores go
+ * @param waiting queue length at which memory is measured
+ * @param restarted queue length at which the restart is measured
+ * @param fillLimit time limit for filling a slow store
+ * @param only the selected parts and contenders, or empty for all
+ * @param out directory for results and temporary stores
  */
 record Settings(
         List<Load> loads,
-        boolean warms,
+        boolean warmUp,
         int rounds,
         Duration round,
         Duration paced,
@@ -35,7 +35,7 @@ record Settings(
         Duration fillLimit,
         List<String> only,
         Path out) {
-    /** Longer than the second by which MVStore puts off writing: else it would look faster than it writes. */
+    /** Longer than the one second by which MVStore defers writes. Shorter rounds would overstate its throughput. */
     private static final Duration FULL_ROUND = Duration.ofMillis(1_200);
 
     private static final Duration QUICK_ROUND = Duration.ofMillis(120);
@@ -86,20 +86,20 @@ record Settings(
                 out);
     }
 
-    /** The same with rounds of another length. */
+    /** A copy with a different round duration. */
     Settings withRound(Duration length) {
         return new Settings(
-                loads, warms, rounds, length, paced, counted, scanned, waiting, restarted, fillLimit, only, out);
+                loads, warmUp, rounds, length, paced, counted, scanned, waiting, restarted, fillLimit, only, out);
     }
 
-    /** Whether one of these parts, or all, is wanted. */
-    boolean wants(String part) {
+    /** Whether a part is selected. All are if none is named. */
+    boolean includes(String part) {
         List<String> parts = new ArrayList<>(only);
         parts.retainAll(PARTS);
         return parts.isEmpty() || parts.contains(part);
     }
 
-    List<Contender> wanted(List<Contender> contenders) {
+    List<Contender> select(List<Contender> contenders) {
         List<String> names = new ArrayList<>(only);
         names.removeAll(PARTS);
         return names.isEmpty()

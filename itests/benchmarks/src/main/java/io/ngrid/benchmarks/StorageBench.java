@@ -1,6 +1,6 @@
 package io.ngrid.benchmarks;
 
-import io.ngrid.benchmarks.Bodies.Check;
+import io.ngrid.benchmarks.Bodies.Verifier;
 import io.ngrid.benchmarks.Load.Outcome;
 import io.ngrid.benchmarks.peers.Contenders;
 import java.io.IOException;
@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /**
- * The measurements of stores. Whatever a store was given is read back and compared, in every round; a store that lost,
- * changed or reordered anything ends the run.
+ * The storage benchmark. In every round, everything appended is read back and verified. A store that loses, changes or
+ * reorders data aborts the run.
  */
 final class StorageBench {
     private static final int[] SIZES = {100, 1024};
@@ -23,46 +23,46 @@ final class StorageBench {
 
     private final Settings settings;
     private final List<Contender> contenders;
-    private final Workplace workplace;
+    private final Workspace workspace;
     private final Consumer<String> progress;
     private final Map<String, Rounds<Contender>> appends = new LinkedHashMap<>();
 
-    StorageBench(Settings settings, List<Contender> contenders, Workplace workplace, Consumer<String> progress) {
+    StorageBench(Settings settings, List<Contender> contenders, Workspace workspace, Consumer<String> progress) {
         this.settings = settings;
-        this.contenders = settings.wanted(contenders);
-        this.workplace = workplace;
+        this.contenders = settings.select(contenders);
+        this.workspace = workspace;
         this.progress = progress;
     }
 
-    /** Measures; each table is handed on once it is there. */
+    /** Runs the measurements, and passes on each table as soon as it is complete. */
     void run(Consumer<Table> tables) throws Exception {
-        if (settings.wants("append")) {
+        if (settings.includes("append")) {
             append(tables);
         }
-        if (settings.wants("latency")) {
+        if (settings.includes("latency")) {
             tables.accept(latency(1));
             tables.accept(latency(16));
         }
-        if (settings.wants("scan")) {
+        if (settings.includes("scan")) {
             for (int size : SIZES) {
                 tables.accept(scan(size));
             }
         }
-        if (settings.wants("cost")) {
+        if (settings.includes("cost")) {
             tables.accept(cost());
         }
-        if (settings.wants("waiting")) {
+        if (settings.includes("waiting")) {
             tables.accept(waiting());
         }
     }
 
-    /** Elements a second of each case, for the plot. */
+    /** Append throughput of each case, for the plot. */
     Map<String, Rounds<Contender>> appends() {
         return appends;
     }
 
     private void append(Consumer<Table> tables) throws Exception {
-        if (settings.warms()) {
+        if (settings.warmUp()) {
             progress.accept("append: warming up");
             for (Contender contender : contenders) {
                 round(contender, new Load(4, SMALL, 1), new Histogram(3));
@@ -81,7 +81,7 @@ final class StorageBench {
             progress.accept("append: " + load + ": round " + (round + 1) + " of " + settings.rounds());
             for (Contender contender : contenders) {
                 if (load.batch() > 1 && contender.syncingWrites()) {
-                    continue; // it has no batches: each element is written by itself, as in the case before
+                    continue; // it has no batch API, so the result would repeat the single-element case
                 }
                 Histogram all = latencies.computeIfAbsent(contender, c -> new Histogram(3));
                 rounds.add(contender, round(contender, load, all));
@@ -103,7 +103,7 @@ final class StorageBench {
             Histogram calls = latencies.getOrDefault(contender, new Histogram(3));
             table.row(
                     contender.name(),
-                    reached(contender),
+                    guarantee(contender),
                     Table.number(rounds.median(contender)),
                     rounds.spread(contender),
                     Table.number(rounds.ratio(contender, Contenders.BARE)),
@@ -116,33 +116,32 @@ final class StorageBench {
     }
 
     private double round(Contender contender, Load load, Histogram latencies) throws Exception {
-        Path directory = workplace.fresh();
+        Path directory = workspace.newDirectory();
         try {
             Outcome outcome;
             try (Store store = contender.opener().open(directory)) {
-                store.append(
-                        new Bodies(load.size()).make(-1, 0)); // its first file is made, outside of what is measured
-                outcome = load.during(store, settings.round());
+                store.append(new Bodies(load.size()).create(-1, 0)); // creates the first file outside the measurement
+                outcome = load.runFor(store, settings.round());
             }
             latencies.add(outcome.latencies());
             verify(contender, directory, load.size(), 1 + outcome.elements());
             return outcome.perSecond();
         } finally {
-            Workplace.delete(directory);
+            Workspace.delete(directory);
         }
     }
 
-    /** Opens it and reads all; returns how long the opening took, in nanoseconds. */
+    /** Opens a store and verifies its content. Returns the time needed to open it, in nanoseconds. */
     private static long verify(Contender contender, Path directory, int size, long elements) throws Exception {
-        Check check = new Check(size);
-        long began = System.nanoTime();
+        Verifier check = new Verifier(size);
+        long start = System.nanoTime();
         try (Store store = contender.opener().open(directory)) {
             long opened = System.nanoTime();
             store.scan(check);
             check.expect(elements);
-            return opened - began;
+            return opened - start;
         } catch (IllegalStateException e) {
-            throw new IllegalStateException(contender + " does not keep what it is given: " + e.getMessage(), e);
+            throw new IllegalStateException(contender + " failed verification: " + e.getMessage(), e);
         }
     }
 
@@ -161,20 +160,20 @@ final class StorageBench {
         for (int round = 0; round < settings.rounds(); round++) {
             progress.accept("latency: " + load + ": round " + (round + 1) + " of " + settings.rounds());
             for (Contender contender : contenders) {
-                Path directory = workplace.fresh();
+                Path directory = workspace.newDirectory();
                 try (Store store = contender.opener().open(directory)) {
-                    load.during(store, settings.round().dividedBy(2)); // files are made, code is compiled
+                    load.runFor(store, settings.round().dividedBy(2)); // warm-up: creates files and compiles code
                     Outcome outcome =
                             load.paced(store, settings.paced().dividedBy(settings.rounds()), CALLS_PER_SECOND);
                     latencies.computeIfAbsent(contender, c -> new Histogram(3)).add(outcome.latencies());
                 } finally {
-                    Workplace.delete(directory);
+                    Workspace.delete(directory);
                 }
             }
         }
         latencies.forEach((contender, calls) -> table.row(
                 contender.name(),
-                reached(contender),
+                guarantee(contender),
                 micros(calls, 50),
                 micros(calls, 99),
                 micros(calls, 99.9),
@@ -186,9 +185,9 @@ final class StorageBench {
         Map<Contender, Path> filled = new LinkedHashMap<>();
         Map<Contender, Long> elements = new LinkedHashMap<>();
         try {
-            for (Contender contender : Contenders.unlike(contenders)) {
+            for (Contender contender : Contenders.distinctFormats(contenders)) {
                 progress.accept("scan: " + size + " B: filling " + contender);
-                Path directory = workplace.fresh();
+                Path directory = workspace.newDirectory();
                 filled.put(contender, directory);
                 try (Store store = contender.opener().open(directory)) {
                     elements.put(contender, fill(store, size, settings.scanned() / size));
@@ -200,10 +199,10 @@ final class StorageBench {
                 progress.accept("scan: " + size + " B: round " + (round + 1) + " of " + settings.rounds());
                 for (Map.Entry<Contender, Path> entry : filled.entrySet()) {
                     Contender contender = entry.getKey();
-                    long began = System.nanoTime();
+                    long start = System.nanoTime();
                     long opening = verify(contender, entry.getValue(), size, elements.getOrDefault(contender, 0L));
                     openings.add(contender, opening / 1e6);
-                    rounds.add(contender, elements.getOrDefault(contender, 0L) * 1e9 / (System.nanoTime() - began));
+                    rounds.add(contender, elements.getOrDefault(contender, 0L) * 1e9 / (System.nanoTime() - start));
                 }
             }
             Table table = new Table(
@@ -228,7 +227,7 @@ final class StorageBench {
             return table;
         } finally {
             for (Path directory : filled.values()) {
-                Workplace.delete(directory);
+                Workspace.delete(directory);
             }
         }
     }
@@ -238,7 +237,7 @@ final class StorageBench {
         long until = System.nanoTime() + settings.fillLimit().toNanos();
         long done = 0;
         while (done < wanted && System.nanoTime() < until) {
-            store.appendAll(bodies.make(0, done, 100));
+            store.appendAll(bodies.create(0, done, 100));
             done += 100;
         }
         return done;
@@ -256,9 +255,9 @@ final class StorageBench {
                 "fsyncs, batches of 100");
         for (Contender contender : contenders) {
             progress.accept("cost: " + contender);
-            Cost one = Cost.of(contender, new Load(1, SMALL, 1), settings.counted(), workplace);
-            Cost sixteen = Cost.of(contender, new Load(16, SMALL, 1), settings.counted(), workplace);
-            Cost batches = Cost.of(contender, new Load(1, SMALL, 100), settings.counted(), workplace);
+            Cost one = Cost.of(contender, new Load(1, SMALL, 1), settings.counted(), workspace);
+            Cost sixteen = Cost.of(contender, new Load(16, SMALL, 1), settings.counted(), workspace);
+            Cost batches = Cost.of(contender, new Load(1, SMALL, 100), settings.counted(), workspace);
             table.row(
                     contender.name(),
                     Table.number(one.bytes()),
@@ -280,25 +279,25 @@ final class StorageBench {
                 "elements at start",
                 "start s",
                 "memory after it MiB");
-        List<Contender> started = new ArrayList<>(Contenders.unlike(contenders));
-        started.addAll(settings.wanted(List.of(Contenders.NODE)));
+        List<Contender> started = new ArrayList<>(Contenders.distinctFormats(contenders));
+        started.addAll(settings.select(List.of(Contenders.NODE)));
         for (Contender contender : started) {
             progress.accept("waiting: " + contender);
-            Waiting waiting = new Waiting(contender, SMALL, settings.fillLimit(), workplace);
-            Waiting.Figures figures = waiting.measure(settings.waiting(), settings.restarted());
+            BacklogBench waiting = new BacklogBench(contender, SMALL, settings.fillLimit(), workspace);
+            BacklogBench.Result result = waiting.measure(settings.waiting(), settings.restarted());
             table.row(
                     contender.name(),
-                    Table.number(figures.waiting()),
-                    Table.number(figures.moreMemory() / 1048576.0),
-                    Table.number(figures.restarted()),
-                    Table.number(figures.startMillis() / 1000.0),
-                    Table.number(figures.memoryAfterStart() / 1048576.0));
+                    Table.number(result.waiting()),
+                    Table.number(result.extraMemory() / 1048576.0),
+                    Table.number(result.restarted()),
+                    Table.number(result.startMillis() / 1000.0),
+                    Table.number(result.memoryAfterStart() / 1048576.0));
         }
         return table;
     }
 
-    private static String reached(Contender contender) {
-        return switch (contender.promise()) {
+    private static String guarantee(Contender contender) {
+        return switch (contender.guarantee()) {
             case DISK -> "the disk";
             case SYSTEM -> "the system";
             case PROCESS -> "nothing yet";

@@ -3,36 +3,36 @@ package io.ngrid.benchmarks;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A store of byte arrays under test, open in a directory of its own. Safe for any number of threads. */
+/** A store of byte arrays under test, opened in its own directory. Thread-safe. */
 public interface Store extends AutoCloseable {
     /**
-     * Appends an element; on return it is as durable as the contender promises.
+     * Appends an element. On return it is as durable as the contender guarantees.
      *
-     * @param body the element, not changed afterwards
-     * @throws Exception if it fails
+     * @param body the element, which the caller does not modify afterwards
+     * @throws Exception if the store fails
      */
     void append(byte[] body) throws Exception;
 
     /**
-     * Appends elements in one call, with the store's own means for that.
+     * Appends several elements with the store's batch API.
      *
      * @param bodies the elements
-     * @throws Exception if it fails
+     * @throws Exception if the store fails
      */
     void appendAll(List<byte[]> bodies) throws Exception;
 
     /**
-     * Reads all elements in their order, from a store just opened.
+     * Reads all elements of a newly opened store in order.
      *
-     * @param each sees each element
-     * @throws Exception if it fails
+     * @param each receives each element
+     * @throws Exception if the store fails
      */
     void scan(Consumer<byte[]> each) throws Exception;
 
     /**
-     * Fsyncs made by native code, that the JVM does not see.
+     * Counts the fsyncs made by native code, which the JVM cannot observe.
      *
-     * @return how many so far
+     * @return the number so far
      */
     default long nativeSyncs() {
         return 0;

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Rows under a heading, aligned. */
+/** A text table with aligned columns. */
 public final class Table {
     private final String title;
     private final List<List<String>> rows = new ArrayList<>();
 
-    /** A table without rows. */
+    /** Creates an empty table. */
     public Table(String title, String... heading) {
         this.title = title;
         rows.add(List.of(heading));
@@ -45,7 +45,7 @@ public final class Table {
         text.append("|\n");
     }
 
-    /** A figure for people; nothing for NaN. */
+    /** Formats a number for display. NaN gives an empty string. */
     public static String number(double value) {
         return Double.isNaN(value) ? "" : String.format(Locale.ROOT, value < 100 ? "%.2f" : "%,.0f", value);
     }

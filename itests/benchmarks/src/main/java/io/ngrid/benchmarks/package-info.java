@@ -1,4 +1,4 @@
-/** NGrid's parts beside their peers, in one run. */
+/** Benchmarks that compare NGrid's components with other products in the same run. */
 @NullMarked
 package io.ngrid.benchmarks;
 

@@ -3,7 +3,7 @@ package io.ngrid.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ngrid.benchmarks.Contender.Promise;
+import io.ngrid.benchmarks.Contender.Guarantee;
 import io.ngrid.benchmarks.peers.Contenders;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,23 +45,25 @@ class StorageBenchTest {
 
     @Test
     @Tag("full")
-    void everyContenderIsMeasuredAndGivesBackWhatItWasGiven() throws Exception {
+    void measuresAndVerifiesEveryContender() throws Exception {
         Bench.storage(tiny("append"), "smoke");
         String report = Files.readString(directory.resolve("storage.txt"));
         assertThat(Contenders.all()).allSatisfy(c -> assertThat(report).contains("| " + c.name() + " "));
         assertThat(directory.resolve("storage.svg")).content().contains("<svg");
     }
 
-    /** Else a disk that is slow for longer than a round, or a thread that begins late, would count as a store that does nothing. */
+    /**
+     * Otherwise a disk stall longer than a round, or a thread that starts late, would be reported as zero throughput.
+     */
     @Test
-    void aRoundThatIsShorterThanACallCountsThatCall() throws Exception {
-        Store store = new Liar(new ArrayList<>(), Lie.LOSES_ONE);
-        assertThat(new Load(1, 100, 10).during(store, Duration.ZERO).elements()).isEqualTo(10);
+    void roundShorterThanOneCallCountsThatCall() throws Exception {
+        Store store = new FaultyStore(new ArrayList<>(), Defect.LOSES_ONE);
+        assertThat(new Load(1, 100, 10).runFor(store, Duration.ZERO).elements()).isEqualTo(10);
     }
 
     @Test
     @Tag("full")
-    void latencyScansAndCostAreMeasured() throws Exception {
+    void measuresLatencyScansAndCost() throws Exception {
         Bench.storage(tiny("latency", "scan", "cost", "NQueue", "bare"), "smoke");
         assertThat(directory.resolve("storage.txt"))
                 .content()
@@ -70,16 +72,16 @@ class StorageBenchTest {
 
     @Test
     @Tag("full")
-    void memoryAndStartAreMeasuredInProcessesOfTheirOwn() throws Exception {
+    void measuresMemoryAndStartupInSeparateProcesses() throws Exception {
         Bench.storage(tiny("waiting", "NQueue", "bare"), "smoke");
         assertThat(directory.resolve("storage.txt")).content().contains("| NQueue os ", "2,000", "1,000");
     }
 
-    /** Stores that lie, each in its own way. */
-    enum Lie {
+    /** The ways in which a faulty store corrupts its content. */
+    enum Defect {
         LOSES_ONE(bodies -> bodies.subList(1, bodies.size())),
         LOSES_THE_LAST(bodies -> bodies.subList(0, bodies.size() - 1)),
-        DOUBLES_ONE(bodies -> {
+        DUPLICATES_ONE(bodies -> {
             bodies.add(bodies.get(0));
             return bodies;
         }),
@@ -87,51 +89,51 @@ class StorageBenchTest {
             Collections.swap(bodies, 1, 2);
             return bodies;
         }),
-        SPOILS_ONE(bodies -> {
+        CORRUPTS_ONE(bodies -> {
             bodies.get(1)[20] = 0;
             bodies.get(1)[99] ^= 1;
             return bodies;
         });
 
-        final UnaryOperator<List<byte[]>> spoil;
+        final UnaryOperator<List<byte[]>> corrupt;
 
-        Lie(UnaryOperator<List<byte[]>> spoil) {
-            this.spoil = spoil;
+        Defect(UnaryOperator<List<byte[]>> corrupt) {
+            this.corrupt = corrupt;
         }
     }
 
     @ParameterizedTest
-    @EnumSource(Lie.class)
-    void aStoreThatLiesEndsTheRun(Lie lie) throws Exception {
-        List<byte[]> kept = Collections.synchronizedList(new ArrayList<>());
-        Contender liar = new Contender("liar", Promise.DISK, d -> {
+    @EnumSource(Defect.class)
+    void faultyStoreAbortsRun(Defect defect) throws Exception {
+        List<byte[]> stored = Collections.synchronizedList(new ArrayList<>());
+        Contender faulty = new Contender("faulty", Guarantee.DISK, d -> {
             Files.createDirectories(d);
-            return new Liar(kept, lie);
+            return new FaultyStore(stored, defect);
         });
         StorageBench bench = new StorageBench(
                 tiny(List.of(new Load(1, 100, 10)), "append"),
-                List.of(liar),
-                new Workplace(directory),
-                text -> kept.clear());
+                List.of(faulty),
+                new Workspace(directory),
+                text -> stored.clear());
         assertThatThrownBy(() -> bench.run(table -> {}))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("liar does not keep what it is given");
+                .hasMessageStartingWith("faulty failed verification");
     }
 
-    private record Liar(List<byte[]> kept, Lie lie) implements Store {
+    private record FaultyStore(List<byte[]> stored, Defect defect) implements Store {
         @Override
         public void append(byte[] body) {
-            kept.add(body);
+            stored.add(body);
         }
 
         @Override
         public void appendAll(List<byte[]> bodies) {
-            kept.addAll(bodies);
+            stored.addAll(bodies);
         }
 
         @Override
         public void scan(Consumer<byte[]> each) {
-            lie.spoil.apply(new ArrayList<>(kept)).forEach(each);
+            defect.corrupt.apply(new ArrayList<>(stored)).forEach(each);
         }
 
         @Override

@@ -9,19 +9,19 @@ import java.util.List;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
-/** A key and a certificate for 127.0.0.1, which all nodes here share. */
+/** A key and a certificate for 127.0.0.1, shared by all nodes of the fuzzer. */
 record Certificates(Path certificate, Path key, Path trusted) {
-    static Certificates make(Path directory) {
+    static Certificates create(Path directory) {
         new CertificateAuthority().generate(directory, List.of("node@127.0.0.1"));
         Path node = directory.resolve("node");
         return new Certificates(node.resolve("certificate.pem"), node.resolve("key.pem"), node.resolve("trusted.pem"));
     }
 
-    /** Makes sockets of callers that prove who they are, or do not. */
-    SSLSocketFactory sockets(boolean isProved) throws SSLException {
+    /** Returns a factory for client sockets, with or without a client certificate. */
+    SSLSocketFactory sockets(boolean withClientCertificate) throws SSLException {
         SslContextBuilder context =
                 SslContextBuilder.forClient().sslProvider(SslProvider.JDK).trustManager(trusted.toFile());
-        if (isProved) {
+        if (withClientCertificate) {
             context.keyManager(certificate.toFile(), key.toFile());
         }
         return ((JdkSslContext) context.build()).context().getSocketFactory();

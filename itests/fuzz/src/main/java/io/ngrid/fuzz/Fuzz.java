@@ -15,22 +15,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one bad input after the other until time is up, or until something breaks. Each has a seed of its own. */
+/** Generates invalid inputs until the time limit or the first failure. Each input has its own seed. */
 public final class Fuzz implements AutoCloseable {
     private static final String USAGE = "usage: fuzz [--seconds N] [--seed S]";
 
     private static final int WORKERS = 16;
 
-    /** Each of the four nodes keeps up to 16 MiB of the end of its log in memory, which fill in some minutes. */
-    private static final long MOST_GROWTH = 4 * (16 << 20) + (64 << 20);
+    /** Each of the four nodes caches up to 16 MiB of its log tail, which takes a few minutes to fill. */
+    private static final long MAX_MEMORY_GROWTH = 4 * (16 << 20) + (64 << 20);
 
     private final Path directory;
     private final long first;
     private final long endNanos;
-    private final List<Pair> pairs = new ArrayList<>();
-    private final Impostor impostor = new Impostor();
+    private final List<NodePair> pairs = new ArrayList<>();
+    private final FakePeer fakePeer = new FakePeer();
     private final List<Target> targets = new ArrayList<>();
-    private final Texts texts;
+    private final TextTarget texts;
     private final AtomicLong next;
     private volatile @Nullable Failure failure;
 
@@ -38,25 +38,25 @@ public final class Fuzz implements AutoCloseable {
         this.directory = directory;
         this.first = seed;
         this.next = new AtomicLong(seed);
-        Parsers parsers = new Parsers();
-        Directories directories = new Directories(Files.createDirectory(directory.resolve("files")));
-        pairs.add(new Pair(directory.resolve("plain"), null));
-        pairs.add(new Pair(directory.resolve("tls"), Certificates.make(directory.resolve("certificates"))));
-        for (Pair pair : pairs) {
+        ParserTarget parsers = new ParserTarget();
+        DirectoryTarget directories = new DirectoryTarget(Files.createDirectory(directory.resolve("files")));
+        pairs.add(new NodePair(directory.resolve("plain"), null));
+        pairs.add(new NodePair(directory.resolve("tls"), Certificates.create(directory.resolve("certificates"))));
+        for (NodePair pair : pairs) {
             pair.awaitCalls();
-            Strangers strangers = new Strangers(pair, impostor);
-            Members members = new Members(pair, impostor);
-            targets.addAll(List.of(strangers, strangers, strangers, members, members));
+            HandshakeTarget handshakes = new HandshakeTarget(pair, fakePeer);
+            RequestTarget requests = new RequestTarget(pair, fakePeer);
+            targets.addAll(List.of(handshakes, handshakes, handshakes, requests, requests));
         }
-        texts = new Texts(pairs.get(0).honest(), directory.resolve("texts"));
+        texts = new TextTarget(pairs.get(0).clientNode(), directory.resolve("texts"));
         targets.addAll(List.of(parsers, parsers, directories, texts));
         this.endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     }
 
     /**
-     * The command.
+     * Entry point of {@code itests/bin/fuzz}.
      *
-     * @param arguments see the usage
+     * @param arguments see the usage text
      */
     public static void main(String[] arguments) throws IOException {
         long seconds = 60;
@@ -80,50 +80,51 @@ public final class Fuzz implements AutoCloseable {
     private static boolean run(long seed, long seconds) throws IOException {
         System.out.println("fuzz: seed=" + seed);
         Path directory = Files.createTempDirectory("ngrid-fuzz");
-        Log log = Log.begin(directory.resolve("log")); // before there is a logger
+        NodeLog log = NodeLog.redirectTo(directory.resolve("log")); // before any logger is created
         System.setProperty("io.netty.leakDetection.level", "paranoid");
         Failure failure;
-        String figures = "";
+        String summary = "";
         try (Fuzz fuzz = new Fuzz(directory, seed, seconds)) {
             failure = fuzz.run();
-            figures = fuzz.figures();
+            summary = fuzz.summary();
         } catch (Exception e) {
             failure = new Failure(seed, e);
         }
-        String complaint = log.complaint();
+        String complaint = log.firstForbiddenLine();
         if (failure == null && complaint != null) {
             failure = new Failure(seed, new IllegalStateException("the nodes have logged: " + complaint));
         }
         if (failure == null) {
-            Directories.delete(directory);
-            System.out.println("fuzz: PASS seed=" + seed + " " + figures);
+            DirectoryTarget.delete(directory);
+            System.out.println("fuzz: PASS seed=" + seed + " " + summary);
             return true;
         }
-        Printable.trace(failure.why()).printStackTrace(System.out);
+        Printable.trace(failure.cause()).printStackTrace(System.out);
         System.out.println("fuzz: FAIL files=" + directory + " repeat=\"itests/bin/fuzz --seed " + failure.seed()
                 + " --seconds " + seconds + "\"");
         return false;
     }
 
     /**
-     * What broke.
+     * The first failure.
      *
-     * @param seed of the input
+     * @param seed the seed of the input that caused it
      */
-    private record Failure(long seed, Throwable why) {}
+    private record Failure(long seed, Throwable cause) {}
 
     private @Nullable Failure run() throws InterruptedException {
         long memory = memory();
-        Workers.run("fuzz", WORKERS, this::work, this::figures);
-        Failure seen = failure;
+        Workers.run("fuzz", WORKERS, this::work, this::summary);
+        Failure firstFailure = failure;
         long growth = memory() - memory;
-        if (seen == null && growth > MOST_GROWTH) {
-            seen = new Failure(first, new IllegalStateException("the memory has grown by " + growth + " bytes"));
+        if (firstFailure == null && growth > MAX_MEMORY_GROWTH) {
+            firstFailure =
+                    new Failure(first, new IllegalStateException("memory use has grown by " + growth + " bytes"));
         }
-        return seen;
+        return firstFailure;
     }
 
-    /** Most inputs wait for a node: several are under way at a time. */
+    /** Most inputs block on a node, so several workers run concurrently. */
     private void work() {
         while (failure == null && System.nanoTime() - endNanos < 0) {
             long seed = next.getAndIncrement();
@@ -131,7 +132,7 @@ public final class Fuzz implements AutoCloseable {
             try {
                 SplittableRandom random = new SplittableRandom(seed);
                 targets.get(random.nextInt(targets.size())).attempt(random);
-                for (Pair pair : pairs) {
+                for (NodePair pair : pairs) {
                     pair.check();
                 }
 
@@ -141,27 +142,27 @@ public final class Fuzz implements AutoCloseable {
         }
     }
 
-    /** What is in use, on the heap and beside it. */
+    /** Heap and direct memory in use. */
     private static long memory() {
-        System.gc(); // also lets Netty find what was not released
+        System.gc(); // also lets Netty's leak detector find unreleased buffers
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()
                 + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
                         .mapToLong(BufferPoolMXBean::getMemoryUsed)
                         .sum();
     }
 
-    private String figures() {
+    private String summary() {
         return "inputs=" + (next.get() - first) + " calls="
-                + pairs.stream().mapToLong(Pair::calls).sum() + " slowest_call_ms="
-                + pairs.stream().mapToLong(Pair::slowestMillis).max().orElse(0);
+                + pairs.stream().mapToLong(NodePair::calls).sum() + " slowest_call_ms="
+                + pairs.stream().mapToLong(NodePair::slowestMillis).max().orElse(0);
     }
 
     @Override
     public void close() throws Exception {
         texts.close();
-        for (Pair pair : pairs) {
+        for (NodePair pair : pairs) {
             pair.close();
         }
-        impostor.close(); // last: nodes may still call it
+        fakePeer.close(); // last, because nodes may still connect to it
     }
 }

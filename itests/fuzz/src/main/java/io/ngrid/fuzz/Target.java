@@ -2,14 +2,14 @@ package io.ngrid.fuzz;
 
 import java.util.SplittableRandom;
 
-/** Something that gets bad input. */
+/** A component under fuzzing. */
 @FunctionalInterface
 interface Target {
     /**
-     * Gives it one input.
+     * Feeds it one input.
      *
-     * @param random decides what the input is
-     * @throws Exception if it did anything but take the input, or refuse it as it is documented
+     * @param random determines the input
+     * @throws Exception if the input was neither accepted nor rejected as documented
      */
     void attempt(SplittableRandom random) throws Exception;
 }

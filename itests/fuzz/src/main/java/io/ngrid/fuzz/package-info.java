@@ -1,4 +1,4 @@
-/** Bad input for parsers, for nodes on loopback, and in the files of nodes, all of it made here from a seed. */
+/** Seeded fuzzing of parsers, of nodes on loopback, and of their files. */
 @NullMarked
 package io.ngrid.fuzz;
 

@@ -13,9 +13,9 @@ class FuzzTest {
     @TempDir
     private Path directory;
 
-    /** In a process of its own, with little memory, and with Netty's leak detector from the beginning. */
+    /** Runs in a separate process, with a small heap and with Netty's leak detector enabled from the start. */
     @Test
-    void someSecondsOfBadInputBreakNothing() throws IOException {
+    void shortFuzzRunPasses() throws IOException {
         Process fuzz = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",

@@ -7,19 +7,19 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One question to TLC about the specification.
+ * One TLC run against the specification.
  *
- * @param name what is checked
- * @param search how it is searched
+ * @param name the name in the result table
+ * @param search the search strategy
  * @param nodes N
  * @param quorum W
- * @param changes of members and W
+ * @param changes the allowed changes of membership and W
  * @param epochs MaxEpoch
  * @param length MaxLen
- * @param parts parts of the protocol beside the core
- * @param mutant the planted fault, or "none"
- * @param script steps that come first
- * @param violation the invariant that must be found violated, null if none may be
+ * @param parts the optional parts of the protocol that are enabled
+ * @param mutant the injected bug, or "none"
+ * @param script steps to execute before the search starts
+ * @param violation the invariant that must be violated, or null if all must hold
  */
 record Check(
         String name,
@@ -33,15 +33,15 @@ record Check(
         String mutant,
         List<String> script,
         @Nullable String violation) {
-    /** All parts of the specification. */
+    /** All optional parts of the specification. */
     static final Set<String> ALL =
             Set.of("adopt", "down", "late", "fetch", "follow", "read", "point", "batch", "fetches", "install", "count");
 
     /**
-     * Changes of members and W.
+     * The allowed changes of membership and W.
      *
-     * @param voters so many nodes form the cluster, the first ones; the others are learners
-     * @param halves a set in TLA+: the voters and W that there may be later
+     * @param voters number of initial voters, which are the first nodes; the others are learners
+     * @param halves a TLA+ set of the voter sets, each with its W, that the cluster may change to
      */
     record Changes(int voters, String halves) {
         boolean any() {
@@ -49,18 +49,21 @@ record Check(
         }
     }
 
-    /** How states are visited. */
+    /** How the state space is explored. */
     sealed interface Search {
-        /** All of them, breadth first, nodes taken for symmetric. */
+        /** Breadth-first over all states, with symmetry reduction. */
         record Exhaustive() implements Search {}
 
-        /** As many as there is time for, breadth first, nodes taken for symmetric. */
+        /** Breadth-first until the time limit, with symmetry reduction. */
         record Bounded(int minutes) implements Search {}
 
-        /** Random walks, the same for the same seed; with minutes, as many as there is time for. */
+        /**
+         * Random walks that are reproducible from the seed. If {@code minutes} is positive, they stop at that time
+         * limit.
+         */
         record Walks(int number, int depth, long seed, int minutes) implements Search {}
 
-        /** How long it may take; 0 if it has to end by itself. */
+        /** The time limit, or 0 if the search must run to completion. */
         default int minutes() {
             return 0;
         }
@@ -73,7 +76,7 @@ record Check(
     }
 
     static Check bounded(int minutes, int nodes, int quorum, int epochs, int length, Set<String> parts) {
-        return exhaustive(nodes, quorum, epochs, length, parts).searching("search", new Search.Bounded(minutes));
+        return exhaustive(nodes, quorum, epochs, length, parts).withSearch("search", new Search.Bounded(minutes));
     }
 
     static Check walks(int number, int depth, int nodes, int quorum, int epochs, int length) {
@@ -82,23 +85,23 @@ record Check(
 
     static Check walks(int minutes, int number, int depth, int nodes, int quorum, int epochs, int length) {
         return exhaustive(nodes, quorum, epochs, length, ALL)
-                .searching("random walks", new Search.Walks(number, depth, 1, minutes));
+                .withSearch("random walks", new Search.Walks(number, depth, 1, minutes));
     }
 
-    private Check searching(String newName, Search newSearch) {
+    private Check withSearch(String newName, Search newSearch) {
         return new Check(newName, newSearch, nodes, quorum, changes, epochs, length, parts, mutant, script, violation);
     }
 
-    /** The same bounds, with a fault planted that has to be found. */
+    /** The same bounds with an injected bug that TLC must find. */
     Check mutant(String newMutant, String invariant) {
         String newName = "mutant " + newMutant;
         return new Check(newName, search, nodes, quorum, changes, epochs, length, parts, newMutant, script, invariant);
     }
 
-    /** The same bounds, with changes of members and W. */
-    Check changing(int voters, String halves) {
-        Changes some = new Changes(voters, halves);
-        return new Check(name, search, nodes, quorum, some, epochs, length, parts, mutant, script, violation);
+    /** The same bounds with changes of membership and W. */
+    Check withChanges(int voters, String halves) {
+        Changes allowed = new Changes(voters, halves);
+        return new Check(name, search, nodes, quorum, allowed, epochs, length, parts, mutant, script, violation);
     }
 
     Check after(List<String> steps) {
@@ -111,12 +114,12 @@ record Check(
     }
 
     String bounds() {
-        String some = parts.equals(ALL) ? "all" : parts.stream().sorted().collect(Collectors.joining(","));
+        String partNames = parts.equals(ALL) ? "all" : parts.stream().sorted().collect(Collectors.joining(","));
         return "N=" + nodes + (changes.voters() < nodes ? " voters=" + changes.voters() : "") + " W=" + quorum
                 + " epochs=" + epochs + " length=" + length
                 + (search instanceof Search.Walks walks ? " walks=" + walks.number() + " depth=" + walks.depth() : "")
                 + (changes.any() ? " changes" : "")
-                + (parts.isEmpty() ? "" : " parts=" + some)
+                + (parts.isEmpty() ? "" : " parts=" + partNames)
                 + (script.isEmpty() ? "" : " directed");
     }
 }

@@ -4,11 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What is asked of TLC: bounds that end in time, beyond them random walks, and every mutant of the specification. */
+/**
+ * The TLC checks: exhaustive searches within small bounds, random walks beyond them, and every mutant of the
+ * specification.
+ */
 final class Checks {
     private static final Set<String> NONE = Set.of();
 
-    /** Two elections after Raft's figure 8: n1 has an entry of epoch 1, n2 one of epoch 2, n3 voted for both. */
+    /**
+     * Two elections as in figure 8 of the Raft paper: n1 has an entry of epoch 1, n2 has one of epoch 2, and n3 voted
+     * for both.
+     */
     private static final List<String> TWO_ELECTIONS = List.of(
             "<<\"stand\", n1, 1>>",
             "<<\"grant\", n3, n1, 1>>",
@@ -17,7 +23,7 @@ final class Checks {
             "<<\"grant\", n3, n2, 2>>",
             "<<\"lead\", n2, 2, 1>>");
 
-    /** With its old entry and a no-op; n2 has given up. */
+    /** n1 leads again with its old entry and a no-op, after n2 has stepped down. */
     private static final List<String> N1_LEADS_AGAIN = with(
             TWO_ELECTIONS,
             "<<\"down\", n2, 2>>",
@@ -26,7 +32,7 @@ final class Checks {
             "<<\"grant\", n3, n1, 3>>",
             "<<\"lead\", n1, 3, 2>>");
 
-    /** n1 leads, has committed its no-op with n2, and has one more entry. */
+    /** n1 is the leader, has committed its no-op together with n2, and has one more entry. */
     private static final List<String> N1_HAS_TWO = List.of(
             "<<\"stand\", n1, 1>>",
             "<<\"grant\", n2, n1, 1>>",
@@ -41,7 +47,7 @@ final class Checks {
 
     private Checks() {}
 
-    /** Two minutes on two cores at most. */
+    /** Takes at most two minutes on two cores. */
     static List<Check> quick() {
         List<Check> checks = new ArrayList<>();
         checks.add(Check.exhaustive(2, 1, 2, 2, NONE));
@@ -57,11 +63,11 @@ final class Checks {
             checks.add(Check.walks(100, 100, 5, quorum, 4, 4));
         }
         checks.addAll(mutants());
-        checks.addAll(ChangeChecks.quick());
+        checks.addAll(MembershipChecks.quick());
         return checks;
     }
 
-    /** Every fault that can be planted, and the invariant that must break. */
+    /** Every bug that can be injected, with the invariant that it must violate. */
     private static List<Check> mutants() {
         Check small = Check.exhaustive(3, 2, 2, 1, NONE);
         return List.of(
@@ -127,7 +133,7 @@ final class Checks {
                 .after(with(N1_LEADS_AGAIN, "<<\"flush\", n1, 2>>", "<<\"ack\", n1, 3, 2>>"));
     }
 
-    /** Three of five have gone over to n3, which has committed there; n1 and n2 do not know it. */
+    /** Three of five nodes follow n3, which has committed an entry in its epoch. n1 and n2 do not know that. */
     private static Check staleLeader() {
         return Check.exhaustive(5, 3, 2, 2, Set.of("read"))
                 .after(List.of(
@@ -160,8 +166,8 @@ final class Checks {
     }
 
     /**
-     * n1 has committed with n2, in epoch 3, an entry of epoch 1, n3 has acknowledged no more than that one, and n4 has an
-     * entry of epoch 2 in its place.
+     * In epoch 3, n1 and n2 have committed an entry of epoch 1. n3 has acknowledged only that entry, and n4 has an
+     * entry of epoch 2 at the same index.
      */
     private static Check oldEntryOnManyDisks() {
         return Check.exhaustive(4, 3, 4, 2, Set.of("fetch"))
@@ -196,7 +202,7 @@ final class Checks {
         return all;
     }
 
-    /** About an hour on two cores. */
+    /** Takes about an hour on two cores. */
     static List<Check> deep() {
         List<Check> checks = new ArrayList<>();
         for (int quorum = 1; quorum <= 3; quorum++) {
@@ -210,7 +216,7 @@ final class Checks {
             }
         }
         checks.add(Check.exhaustive(3, 2, 1, 2, Set.of("count", "read")).after(N1_HAS_TWO));
-        checks.addAll(ChangeChecks.deep());
+        checks.addAll(MembershipChecks.deep());
         return checks;
     }
 }

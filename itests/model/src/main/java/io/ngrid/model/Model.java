@@ -8,8 +8,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * {@code itests/bin/model [--deep] [--only TEXT]}: the checks as a table; or {@code --replay A-B}: simulated runs against the
- * specification. Exit code 0 if all pass.
+ * {@code itests/bin/model [--deep] [--only TEXT]} runs the TLC checks and prints a table. {@code --replay A-B}
+ * validates simulated runs against the specification instead. Exits with 0 if everything passes.
  */
 public final class Model {
     private static final int HEAP_MEGABYTES = 512;
@@ -26,15 +26,16 @@ public final class Model {
     /**
      * Runs the checks.
      *
-     * @param arguments {@code --deep}: an hour instead of two minutes; {@code --only TEXT}: lines with that text only;
-     *     {@code --replay A-B}: instead of checks, seeds of simulated runs; {@code --trace}: what they do, message by message
-     * @throws Exception if a run cannot be started
+     * @param arguments {@code --deep} runs for an hour instead of two minutes; {@code --only TEXT} selects the checks
+     *     whose line contains the text; {@code --replay A-B} replays these seeds instead; {@code --trace} prints every
+     *     message of a replay
+     * @throws Exception if TLC cannot be started
      */
     public static void main(String[] arguments) throws Exception {
         boolean deep = false;
         String only = "";
         String replay = "";
-        RecordedRun.Traffic traffic = RecordedRun.Traffic.LITTLE;
+        RecordedRun.Traffic traffic = RecordedRun.Traffic.LIGHT;
         boolean traced = false;
         for (int i = 0; i < arguments.length; i++) {
             if (arguments[i].equals("--deep")) {
@@ -44,24 +45,24 @@ public final class Model {
             } else if (arguments[i].equals("--replay") && i + 1 < arguments.length) {
                 replay = arguments[++i];
             } else if (arguments[i].equals("--traffic")) {
-                traffic = RecordedRun.Traffic.MUCH;
+                traffic = RecordedRun.Traffic.HEAVY;
             } else if (arguments[i].equals("--trace")) {
                 traced = true;
             } else {
-                System.err.println("model: " + arguments[i]
-                        + " is not allowed: --deep, --only TEXT, --replay A-B [--traffic] [--trace], or nothing");
+                System.err.println("model: invalid argument " + arguments[i]
+                        + "; expected --deep, --only TEXT, --replay A-B [--traffic] [--trace], or no arguments");
                 System.exit(2);
             }
         }
         if (!replay.isEmpty()) {
-            System.exit(Replays.run(replay, traffic, traced, new Tlc(HEAP_MEGABYTES)));
+            System.exit(ReplayCommand.run(replay, traffic, traced, new Tlc(HEAP_MEGABYTES)));
         }
         System.exit(new Model(deep, only).run() ? 0 : 1);
     }
 
     private boolean run() throws InterruptedException, ExecutionException {
         long begin = System.nanoTime();
-        SpecificationCheck specification = new SpecificationCheck(new Tlc(deep ? DEEP_HEAP_MEGABYTES : HEAP_MEGABYTES));
+        CheckRunner specification = new CheckRunner(new Tlc(deep ? DEEP_HEAP_MEGABYTES : HEAP_MEGABYTES));
         List<Check> checks = new ArrayList<>(Checks.quick());
         if (deep) {
             checks.addAll(Checks.deep());

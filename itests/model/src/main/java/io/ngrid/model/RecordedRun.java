@@ -15,15 +15,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated run as steps of the specification.
+ * A simulated run, translated into steps of the specification.
  *
- * @param seed its seed
+ * @param seed the seed
  * @param nodes N
  * @param quorum W
- * @param highestEpoch highest epoch in it
- * @param steps its steps
- * @param end why the record ends where it does
- * @param broken what the simulator itself found broken, or null
+ * @param highestEpoch the highest epoch of the run
+ * @param steps the steps
+ * @param end why the recording stopped
+ * @param violation the violation that the simulator itself found, or null
  */
 record RecordedRun(
         long seed,
@@ -32,60 +32,58 @@ record RecordedRun(
         long highestEpoch,
         List<String> steps,
         String end,
-        @Nullable String broken) {
-    /** N and W, one after the other by the seed; W = 0 is a majority. */
+        @Nullable String violation) {
+    /** The pairs of N and W that successive seeds cycle through. W = 0 means a majority. */
     private static final int[][] SIZES = {{3, 0}, {3, 1}, {5, 0}, {3, 3}, {5, 2}};
 
     private static final long FAULTS_NANOS = 20_000_000_000L;
 
-    /** How much is going on in a run. */
+    /** The client load of a run. */
     enum Traffic {
-        /** Few calls: most steps are of elections and what follows them. */
-        LITTLE(8, 2_000),
-        /** As the simulator has it: logs are compacted, and followers behind them get snapshots. */
-        MUCH(1, 15_000);
+        /** Few calls, so that most steps belong to elections and their aftermath. */
+        LIGHT(8, 2_000),
+        /** The simulator's normal load. Logs are compacted, and lagging followers receive snapshots. */
+        HEAVY(1, 15_000);
 
-        private final int quiet;
+        private final int thinkTimeFactor;
         private final int maxSteps;
 
-        Traffic(int quiet, int maxSteps) {
-            this.quiet = quiet;
+        Traffic(int thinkTimeFactor, int maxSteps) {
+            this.thinkTimeFactor = thinkTimeFactor;
             this.maxSteps = maxSteps;
         }
     }
 
     /**
-     * Runs a seed and records it.
+     * Runs and records a seed.
      *
-     * @param traffic how much is going on
-     * @param parts what its nodes are made of
-     * @param listener hears every step, and every line of the run's trace, or null
+     * @param listener receives every step and every line of the trace, or null
      */
-    static RecordedRun of(long seed, Traffic traffic, Components parts, @Nullable Consumer<String> listener) {
+    static RecordedRun of(long seed, Traffic traffic, Components components, @Nullable Consumer<String> listener) {
         int[] size = SIZES[(int) Math.floorMod(seed, SIZES.length)];
         Set<NodeId> voters = IntStream.rangeClosed(1, size[0])
                 .mapToObj(number -> new NodeId("node-" + number))
                 .collect(Collectors.toSet());
         Steps steps = new Steps(voters, traffic.maxSteps, listener == null ? step -> {} : listener);
-        Components recorded = RecordedParts.of(parts, new Recording(steps));
-        Simulation.Outcome outcome =
-                Simulation.run(seed, new Options(size[0], size[1], FAULTS_NANOS, traffic.quiet, recorded), listener);
+        Components recorded = RecordingComponents.of(components, new Recording(steps));
+        Simulation.Outcome outcome = Simulation.run(
+                seed, new Options(size[0], size[1], FAULTS_NANOS, traffic.thinkTimeFactor, recorded), listener);
         return new RecordedRun(
                 seed,
                 size[0],
                 Quorums.of(size[0], size[1]).replication(),
                 steps.highestEpoch(),
                 steps.list(),
-                steps.whyItEnds(),
+                steps.endReason(),
                 outcome.rule() == null ? null : outcome.rule() + " " + outcome.message());
     }
 
-    /** Seeds that so many apart have the same N and W. */
+    /** Seeds that differ by a multiple of this number have the same N and W. */
     static int sizes() {
         return SIZES.length;
     }
 
-    /** How many steps of each kind there are. */
+    /** The number of steps of each kind. */
     Map<String, Long> kinds() {
         return steps.stream().collect(Collectors.groupingBy(Steps::name, TreeMap::new, Collectors.counting()));
     }

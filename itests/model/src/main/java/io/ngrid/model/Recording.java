@@ -22,40 +22,43 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what the cores of a run's nodes are told and decide, and what their storages do, into steps of the
- * specification. It sees the real things: promises when they are written, flushes when they have returned, logs as
- * restarts find them. A crash is recorded where the node starts again; until then the specification has it silent.
+ * Translates the events and effects of the nodes' cores, and the operations of their storages, into steps of the
+ * specification. It observes what really happens: votes when they are written, flushes when they return, and logs as
+ * they are recovered. A crash is recorded when the node restarts. Until then, the node just takes no steps.
  */
 final class Recording {
-    /** The read that is followed; the specification knows one at a time. */
+    /** The read being tracked. The specification models one read at a time. */
     private record Read(NodeId at, long epoch, long number, long round, Set<NodeId> echoed) {}
 
     private final Steps steps;
-    private final Map<NodeId, NodeRecord> nodes = new TreeMap<>();
+    private final Map<NodeId, RecordedNode> nodes = new TreeMap<>();
     private @Nullable Read read;
 
     Recording(Steps steps) {
         this.steps = steps;
     }
 
-    private NodeRecord node(NodeId id) {
-        return nodes.computeIfAbsent(id, created -> new NodeRecord());
+    private RecordedNode node(NodeId id) {
+        return nodes.computeIfAbsent(id, created -> new RecordedNode());
     }
 
     // ---- starts and storage
 
-    /** A member starts, from what it found. The first start of all is a restart from what forming left. */
+    /**
+     * Records a start from the recovered state. The very first start counts as a restart from the result of the
+     * formation.
+     */
     void started(Member self, Vote vote, LogReader log, long appliedIndex) {
         NodeId id = self.node();
-        NodeRecord node = node(id);
+        RecordedNode node = node(id);
         if (node.storage != null && !node.storage.equals(self.storage())) {
-            steps.end(id + " has another storage");
+            steps.end(id + " has a new storage");
         }
         node.storage = self.storage();
         node.restarted();
         dropReadOf(id);
         if (vote.equals(node.writing)) {
-            promised(id, vote);
+            recordVote(id, vote);
         }
         node.writing = null;
         LogPosition snapshot = node.installing;
@@ -68,12 +71,12 @@ final class Recording {
         for (long index = log.firstIndex(); index <= log.last().index(); index++) {
             found.add(log.epochAt(index));
         }
-        node.log.found(log.firstIndex(), found);
+        node.log.recovered(log.firstIndex(), found);
         node.commitIndex = appliedIndex;
         steps.add("crash", id, vote.epoch(), name(vote.votedFor()), log.firstIndex(), found, appliedIndex);
     }
 
-    /** A snapshot is about to be put in the place of the state: whether it was, the next start tells [C1]. */
+    /** Records that a snapshot is about to be installed. The next start shows whether that succeeded [C1]. */
     void installing(NodeId id, long index, long epoch) {
         node(id).installing = new LogPosition(epoch, index);
     }
@@ -83,20 +86,20 @@ final class Recording {
     }
 
     void written(NodeId id, Vote vote) {
-        NodeRecord node = node(id);
-        if (!node.takes) { // else it still counts as being written
+        RecordedNode node = node(id);
+        if (!node.adoptsEntries) { // otherwise the write is recorded together with the fetched entries
             node.writing = null;
-            promised(id, vote);
+            recordVote(id, vote);
         }
         node.written();
     }
 
-    private void promised(NodeId id, Vote vote) {
-        NodeRecord node = node(id);
-        if (vote.equals(node.promise) || node.degraded) {
+    private void recordVote(NodeId id, Vote vote) {
+        RecordedNode node = node(id);
+        if (vote.equals(node.vote) || node.degraded) {
             return;
         }
-        node.promise = vote;
+        node.vote = vote;
         steps.epoch(vote.epoch());
         NodeId votedFor = vote.votedFor();
         if (votedFor == null) {
@@ -106,12 +109,12 @@ final class Recording {
         } else {
             steps.add("grant", id, votedFor, vote.epoch());
         }
-        node.leads = 0;
+        node.leaderEpoch = 0;
         dropReadOf(id);
     }
 
     void flushed(NodeId id, long ticket) {
-        NodeRecord node = node(id);
+        RecordedNode node = node(id);
         if (node.log.disk.flushed(ticket) && !node.degraded) {
             steps.add("flush", id, node.log.disk.index());
         }
@@ -123,33 +126,33 @@ final class Recording {
 
     // ---- elections
 
-    /** It leads no more, and the specification has it silent until it starts again. */
+    /** A degraded node steps down, and takes no further steps until it restarts. */
     void degraded(NodeId id) {
-        NodeRecord node = node(id);
-        if (node.leads > 0) {
-            steps.add("down", id, node.leads);
+        RecordedNode node = node(id);
+        if (node.leaderEpoch > 0) {
+            steps.add("down", id, node.leaderEpoch);
         }
-        node.leads = 0;
+        node.leaderEpoch = 0;
         dropReadOf(id);
         node.degraded = true;
     }
 
     void decided(NodeId id, List<ElectionEffect> effects) {
-        NodeRecord node = node(id);
+        RecordedNode node = node(id);
         int writes = 0;
         for (ElectionEffect effect : effects) {
             if (effect instanceof ElectionEffect.PersistVote) {
                 writes++;
             } else if (effect instanceof ElectionEffect.AppendFetched) {
-                node.takes = writes > 0;
-            } else if (effect instanceof ElectionEffect.Send send && send.message() instanceof Heartbeat beat) {
-                Read followed = read;
-                if (followed != null
-                        && followed.at.equals(send.to())
-                        && beat.epoch() == followed.epoch
-                        && beat.echoEpoch() == followed.epoch
-                        && beat.echoRound() >= followed.round
-                        && followed.echoed.add(id)) {
+                node.adoptsEntries = writes > 0;
+            } else if (effect instanceof ElectionEffect.Send send && send.message() instanceof Heartbeat heartbeat) {
+                Read tracked = read;
+                if (tracked != null
+                        && tracked.at.equals(send.to())
+                        && heartbeat.epoch() == tracked.epoch
+                        && heartbeat.echoEpoch() == tracked.epoch
+                        && heartbeat.echoRound() >= tracked.round
+                        && tracked.echoed.add(id)) {
                     node.after(writes, () -> steps.add("echo", id));
                 }
             }
@@ -159,13 +162,13 @@ final class Recording {
     // ---- replication
 
     void decided(NodeId id, ReplicationEvent event, List<ReplicationEffect> effects) {
-        NodeRecord node = node(id);
-        long cutFrom = 0;
+        RecordedNode node = node(id);
+        long truncateFrom = 0;
         List<Long> appended = new ArrayList<>();
         for (ReplicationEffect effect : effects) {
             if (effect instanceof ReplicationEffect.Truncate cut) {
-                cutFrom = cut.fromIndex();
-                node.log.cut(cut.ticket(), cut.fromIndex());
+                truncateFrom = cut.fromIndex();
+                node.log.truncate(cut.ticket(), cut.fromIndex());
             } else if (effect instanceof ReplicationEffect.Append append) {
                 List<Long> epochs =
                         append.entries().stream().map(LogEntry::epoch).toList();
@@ -179,74 +182,77 @@ final class Recording {
             return;
         }
         if (event instanceof ReplicationEvent.Lead lead) {
-            node.leads = lead.epoch();
+            node.leaderEpoch = lead.epoch();
             node.noOpIndex = node.log.length();
             steps.add("lead", id, lead.epoch(), node.log.length());
         } else if (event instanceof ReplicationEvent.Follow follow) {
             follows(id, node, follow.epoch());
         } else if (event instanceof ReplicationEvent.Requested requested) {
-            requested(id, node, requested.request(), cutFrom, appended, effects);
-        } else if (event instanceof ReplicationEvent.LeaderCommit heard && node.leads == 0) {
-            heard(id, node, heard, effects);
+            requested(id, node, requested.request(), truncateFrom, appended, effects);
+        } else if (event instanceof ReplicationEvent.LeaderCommit heard && node.leaderEpoch == 0) {
+            commitHeard(id, node, heard, effects);
         } else if (event instanceof ReplicationEvent.Flushed flushed) {
-            node.log.told.flushed(flushed.ticket());
-            if (node.leads > 0) { // its own disk counts like anybody's [R2]
-                steps.add("ack", id, node.leads, node.log.told.index());
+            node.log.reported.flushed(flushed.ticket());
+            if (node.leaderEpoch > 0) { // the leader's own disk counts like any other [R2]
+                steps.add("ack", id, node.leaderEpoch, node.log.reported.index());
             }
-        } else if (node.leads > 0 && !appended.isEmpty()) { // proposed, or a tick
-            steps.add("offer", id, node.leads, appended.size());
+        } else if (node.leaderEpoch > 0 && !appended.isEmpty()) { // a proposal or a tick
+            steps.add("offer", id, node.leaderEpoch, appended.size());
         } else if (event instanceof ReplicationEvent.FetchReceived asked) {
-            answers(id, asked.from().node(), effects);
+            recordFetch(id, asked.from().node(), effects);
         } else if (event instanceof ReplicationEvent.EntriesFetched fetched) {
-            taken(id, node, fetched.entries().epoch(), cutFrom, appended);
+            recordAdoption(id, node, fetched.entries().epoch(), truncateFrom, appended);
         } else if (event instanceof ReplicationEvent.ReadRequested requested) {
-            follow(id, node, requested);
+            trackRead(id, node, requested);
         }
-        effects.forEach(effect -> told(id, node, effect));
+        effects.forEach(effect -> recordEffect(id, node, effect));
     }
 
-    private void follows(NodeId id, NodeRecord node, long epoch) {
-        if (node.leads == epoch) {
+    private void follows(NodeId id, RecordedNode node, long epoch) {
+        if (node.leaderEpoch == epoch) {
             steps.add("down", id, epoch);
         }
-        node.leads = 0;
+        node.leaderEpoch = 0;
         dropReadOf(id);
     }
 
-    private void answers(NodeId id, NodeId asker, List<ReplicationEffect> effects) {
+    private void recordFetch(NodeId id, NodeId requester, List<ReplicationEffect> effects) {
         for (ReplicationEffect effect : effects) {
             if (effect instanceof ReplicationEffect.Send send
                     && send.message() instanceof LogEntries answer
                     && !answer.entries().isEmpty()) {
                 LogPosition last = answer.last();
-                steps.add("fetch", asker, id, answer.epoch(), last.epoch(), last.index());
+                steps.add("fetch", requester, id, answer.epoch(), last.epoch(), last.index());
             }
         }
     }
 
-    /** Fetched entries, and the promise that was written for them; if they are refused, only that is left. */
-    private void taken(NodeId id, NodeRecord node, long sender, long cutFrom, List<Long> appended) {
-        Vote vote = node.takes ? node.writing : null;
-        node.takes = false;
+    /**
+     * Records fetched entries together with the vote written for them. If the entries were rejected, records only the
+     * vote.
+     */
+    private void recordAdoption(NodeId id, RecordedNode node, long sender, long truncateFrom, List<Long> appended) {
+        Vote vote = node.adoptsEntries ? node.writing : null;
+        node.adoptsEntries = false;
         node.writing = null;
         if (appended.isEmpty()) {
             if (vote != null) {
-                promised(id, vote);
+                recordVote(id, vote);
             }
             return;
         }
         if (vote != null) {
-            node.promise = vote;
+            node.vote = vote;
             steps.epoch(vote.epoch());
         }
-        steps.add("use", id, sender, node.promise.epoch(), cutFrom, appended);
+        steps.add("use", id, sender, node.vote.epoch(), truncateFrom, appended);
     }
 
     private void requested(
             NodeId id,
-            NodeRecord node,
+            RecordedNode node,
             ReplicationRequest request,
-            long cutFrom,
+            long truncateFrom,
             List<Long> appended,
             List<ReplicationEffect> effects) {
         boolean rejected = effects.stream()
@@ -263,15 +269,15 @@ final class Recording {
                     request.previous().index(),
                     request.entries().stream().map(LogEntry::epoch).toList(),
                     request.commitIndex(),
-                    cutFrom,
+                    truncateFrom,
                     appended,
                     node.commitIndex);
         }
     }
 
-    /** A commit index in a heartbeat is a request without entries behind nothing. */
-    private void heard(
-            NodeId id, NodeRecord node, ReplicationEvent.LeaderCommit heard, List<ReplicationEffect> effects) {
+    /** A commit index in a heartbeat is modelled as an empty request at position 0. */
+    private void commitHeard(
+            NodeId id, RecordedNode node, ReplicationEvent.LeaderCommit heard, List<ReplicationEffect> effects) {
         if (commit(node, effects)) {
             steps.add(
                     "replicate",
@@ -287,30 +293,30 @@ final class Recording {
         }
     }
 
-    private static boolean commit(NodeRecord node, List<ReplicationEffect> effects) {
-        boolean rose = false;
+    private static boolean commit(RecordedNode node, List<ReplicationEffect> effects) {
+        boolean advanced = false;
         for (ReplicationEffect effect : effects) {
             if (effect instanceof ReplicationEffect.Committed committed) {
                 node.commitIndex = committed.index();
-                rose = true;
+                advanced = true;
             }
         }
-        return rose;
+        return advanced;
     }
 
-    private void told(NodeId id, NodeRecord node, ReplicationEffect effect) {
+    private void recordEffect(NodeId id, RecordedNode node, ReplicationEffect effect) {
         if (effect instanceof ReplicationEffect.Send send
                 && send.message() instanceof ReplicationAck ack
                 && ack.accepted()) {
-            steps.add(node.leads > 0 ? "show" : "ack", id, ack.epoch(), ack.index());
-        } else if (effect instanceof ReplicationEffect.Committed committed && node.leads > 0) {
+            steps.add(node.leaderEpoch > 0 ? "show" : "ack", id, ack.epoch(), ack.index());
+        } else if (effect instanceof ReplicationEffect.Committed committed && node.leaderEpoch > 0) {
             node.commitIndex = committed.index();
-            steps.add("commit", id, node.leads, committed.index());
-        } else if (effect instanceof ReplicationEffect.Answerable answerable && node.leads == 0) {
+            steps.add("commit", id, node.leaderEpoch, committed.index());
+        } else if (effect instanceof ReplicationEffect.Answerable answerable && node.leaderEpoch == 0) {
             node.commitIndex = Math.max(node.commitIndex, answerable.index());
             steps.add("count", id, answerable.index());
         } else if (effect instanceof ReplicationEffect.Answerable answerable) {
-            steps.add("answer", id, node.leads, answerable.index());
+            steps.add("answer", id, node.leaderEpoch, answerable.index());
         } else if (effect instanceof ReplicationEffect.ReadConfirmed confirmed
                 && read != null
                 && read.at.equals(id)
@@ -322,10 +328,10 @@ final class Recording {
 
     // ---- reads
 
-    private void follow(NodeId id, NodeRecord node, ReplicationEvent.ReadRequested requested) {
-        if (read == null && node.leads > 0 && node.commitIndex >= node.noOpIndex) {
-            read = new Read(id, node.leads, requested.read(), requested.round(), new HashSet<>(Set.of(id)));
-            steps.add("read", id, node.leads);
+    private void trackRead(NodeId id, RecordedNode node, ReplicationEvent.ReadRequested requested) {
+        if (read == null && node.leaderEpoch > 0 && node.commitIndex >= node.noOpIndex) {
+            read = new Read(id, node.leaderEpoch, requested.read(), requested.round(), new HashSet<>(Set.of(id)));
+            steps.add("read", id, node.leaderEpoch);
         }
     }
 

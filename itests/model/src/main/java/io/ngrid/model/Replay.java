@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Puts recorded runs to TLC, all of the same N and W in one process: is every step one that the specification allows? */
+/**
+ * Validates recorded runs with TLC: the specification must allow every step. Runs with the same N and W share one TLC
+ * process.
+ */
 final class Replay {
     private static final Pattern PRINTED =
             Pattern.compile("\"(accepted|broken|rejected) (\\d+)(?: (\\d+) has (.*))?\"");
@@ -24,15 +27,15 @@ final class Replay {
     }
 
     /**
-     * What came of one run.
+     * The result for one run.
      *
      * @param run the run
-     * @param accepted whether all of it is allowed, and no invariant is broken at its end
-     * @param at number of the step that is not allowed, from 1; 0 if there is none
-     * @param result in words
+     * @param accepted whether all steps are allowed and all invariants hold at the end
+     * @param at number of the rejected step, from 1, or 0 if there is none
+     * @param result a description
      */
-    record Judgement(RecordedRun run, boolean accepted, int at, String result) {
-        /** Name of the step that is not allowed, or nothing. */
+    record Result(RecordedRun run, boolean accepted, int at, String result) {
+        /** The name of the rejected step, or an empty string. */
         String rejectedStep() {
             return at == 0 ? "" : Steps.name(run.steps().get(at - 1));
         }
@@ -43,49 +46,49 @@ final class Replay {
         }
     }
 
-    /** Judges runs, and returns the judgements in their order. */
-    List<Judgement> judge(List<RecordedRun> runs) throws IOException, InterruptedException {
-        Map<RecordedRun, Judgement> judgements = new HashMap<>();
-        for (List<RecordedRun> alike : runs.stream()
+    /** Validates runs, and returns their results in the same order. */
+    List<Result> validate(List<RecordedRun> runs) throws IOException, InterruptedException {
+        Map<RecordedRun, Result> results = new HashMap<>();
+        for (List<RecordedRun> group : runs.stream()
                 .collect(Collectors.groupingBy(run -> List.of(run.nodes(), run.quorum())))
                 .values()) {
-            Tlc.Output output = tlc.run(module(alike), configuration(alike), List.of("-fp", "0"), LIMIT_SECONDS);
-            for (int i = 0; i < alike.size(); i++) {
-                judgements.put(alike.get(i), judgement(alike.get(i), i + 1, output));
+            Tlc.Output output = tlc.run(module(group), configuration(group), List.of("-fp", "0"), LIMIT_SECONDS);
+            for (int i = 0; i < group.size(); i++) {
+                results.put(group.get(i), parse(group.get(i), i + 1, output));
             }
         }
-        List<Judgement> inOrder = new ArrayList<>();
-        runs.forEach(run -> inOrder.add(judgements.get(run)));
+        List<Result> inOrder = new ArrayList<>();
+        runs.forEach(run -> inOrder.add(results.get(run)));
         return inOrder;
     }
 
-    private static Judgement judgement(RecordedRun run, int number, Tlc.Output output) {
+    private static Result parse(RecordedRun run, int number, Tlc.Output output) {
         for (String line : output.lines()) {
             Matcher matcher = PRINTED.matcher(line);
             if (matcher.matches() && Integer.parseInt(matcher.group(2)) == number) {
-                return judgement(run, matcher);
+                return parse(run, matcher);
             }
         }
-        return new Judgement(run, false, 0, "TLC came to no judgement:\n" + String.join("\n", output.lines()));
+        return new Result(run, false, 0, "TLC printed no result:\n" + String.join("\n", output.lines()));
     }
 
-    private static Judgement judgement(RecordedRun run, Matcher printed) {
+    private static Result parse(RecordedRun run, Matcher printed) {
         if (printed.group(1).equals("accepted")) {
-            return new Judgement(run, true, 0, run.steps().size() + " steps allowed, up to " + run.end());
+            return new Result(run, true, 0, run.steps().size() + " steps allowed, up to " + run.end());
         }
         if (printed.group(1).equals("broken")) {
-            return new Judgement(run, false, 0, "all steps are allowed, but an invariant is broken behind the last");
+            return new Result(run, false, 0, "all steps are allowed, but an invariant is violated after the last one");
         }
         int at = Integer.parseInt(printed.group(3));
         String before = String.join("\n    ", run.steps().subList(Math.max(0, at - STEPS_SHOWN), at));
-        return new Judgement(
+        return new Result(
                 run,
                 false,
                 at,
                 "step " + at + " of " + run.steps().size()
-                        + " is not allowed, the last of these (NGridSteps.tla):\n    "
-                        + before + "\n  The specification has " + printed.group(4)
-                        + "\n  Again: itests/bin/model --replay "
+                        + " is not allowed; it is the last one below (see NGridSteps.tla):\n    "
+                        + before + "\n  State of the specification: " + printed.group(4)
+                        + "\n  To repeat: itests/bin/model --replay "
                         + run.seed() + " --trace");
     }
 

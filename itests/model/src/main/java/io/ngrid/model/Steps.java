@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The steps of one run, as {@code NGridSteps.tla} reads them, up to a limit. */
+/** The steps of one run in the format of {@code NGridSteps.tla}, up to a limit. */
 final class Steps {
     private final Set<NodeId> voters;
     private final int limit;
@@ -17,11 +17,9 @@ final class Steps {
     private String end = "";
 
     /**
-     * Begins a record.
-     *
-     * @param voters the nodes that the specification has
-     * @param limit so many steps are recorded
-     * @param listener hears every step
+     * @param voters the nodes that the specification models
+     * @param limit maximum number of steps to record
+     * @param listener receives every step
      */
     Steps(Set<NodeId> voters, int limit, Consumer<String> listener) {
         this.voters = voters;
@@ -30,11 +28,12 @@ final class Steps {
     }
 
     /**
-     * Adds a step: its name, the node that acts, and numbers, names of nodes, or lists of epochs. What a learner does
-     * is left out: nobody may count it, and the specification has no learners before the voters change.
+     * Adds a step with its name, the acting node, and arguments that are numbers, node names or lists of epochs. Steps
+     * of learners are omitted: they count towards no quorum, and the specification has no learners until the voters
+     * change.
      */
     void add(String name, NodeId node, Object... values) {
-        if (isOver() || !voters.contains(node)) {
+        if (isStopped() || !voters.contains(node)) {
             return;
         }
         StringBuilder step =
@@ -45,25 +44,25 @@ final class Steps {
         steps.add(step.append(">>").toString());
         listener.accept("step " + steps.size() + " " + step);
         if (steps.size() >= limit) {
-            end("enough steps");
+            end("the step limit");
         }
     }
 
-    /** An epoch occurs; the specification is given as many as there are. */
+    /** Records an epoch, so that the specification's bound can cover it. */
     void epoch(long epoch) {
-        if (!isOver()) {
+        if (!isStopped()) {
             highestEpoch = Math.max(highestEpoch, epoch);
         }
     }
 
-    /** The rest of the run is not recorded. */
+    /** Stops the recording. */
     void end(String reason) {
-        if (!isOver()) {
+        if (!isStopped()) {
             end = reason;
         }
     }
 
-    private boolean isOver() {
+    private boolean isStopped() {
         return !end.isEmpty();
     }
 
@@ -75,12 +74,11 @@ final class Steps {
         return highestEpoch;
     }
 
-    /** Why the record ends where it does. */
-    String whyItEnds() {
-        return isOver() ? end : "the run's end";
+    /** Why the recording stopped. */
+    String endReason() {
+        return isStopped() ? end : "the end of the run";
     }
 
-    /** The name of a step. */
     static String name(String step) {
         return step.substring(step.indexOf('"') + 1, step.indexOf('"', step.indexOf('"') + 1));
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** TLC, each run in a process and a directory of its own. */
+/** Runs TLC, each time in a separate process and a temporary directory. */
 final class Tlc {
     private static final String ROOT_PROPERTY = "ngrid.root";
 
@@ -19,10 +19,10 @@ final class Tlc {
     private final int heapMegabytes;
 
     /**
-     * Looks for the specification and for TLC.
+     * Locates the specification and TLC.
      *
-     * @param heapMegabytes heap of each process
-     * @throws IllegalStateException if one of them is missing
+     * @param heapMegabytes heap size of each process
+     * @throws IllegalStateException if either is missing
      */
     Tlc(int heapMegabytes) {
         this.specification = root().resolve("docs/spec");
@@ -30,7 +30,7 @@ final class Tlc {
         this.heapMegabytes = heapMegabytes;
     }
 
-    /** Where the sources are: this directory, or one above it. */
+    /** The project root: the working directory or one of its ancestors. */
     private static Path root() {
         String given = System.getProperty(ROOT_PROPERTY);
         Path start = Path.of(given == null ? "" : given).toAbsolutePath();
@@ -39,8 +39,8 @@ final class Tlc {
                 return path;
             }
         }
-        throw new IllegalStateException(
-                "docs/spec/NGrid.tla is neither in " + start + " nor above it; name its place by -D" + ROOT_PROPERTY);
+        throw new IllegalStateException("docs/spec/NGrid.tla not found in " + start
+                + " or its parents; set the project root with -D" + ROOT_PROPERTY);
     }
 
     private static Path jar() {
@@ -53,7 +53,7 @@ final class Tlc {
         }
     }
 
-    /** The invariants, as {@code NGrid.cfg} names them. */
+    /** The invariants listed in {@code NGrid.cfg}. */
     List<String> invariants() {
         try (Stream<String> lines = Files.lines(specification.resolve("NGrid.cfg"))) {
             return lines.filter(line -> line.startsWith("INVARIANT ")).toList();
@@ -62,17 +62,15 @@ final class Tlc {
         }
     }
 
-    /** What a run printed, and how it ended; the exit code is -1 if its time was up. */
+    /** The output and exit code of a run. The exit code is -1 after a timeout. */
     record Output(int exitCode, List<String> lines, long nanos) {}
 
     /**
-     * Runs a module.
+     * Runs TLC on a module.
      *
-     * @param module its text; its name is Run
+     * @param module the text of a module named Run
      * @param configuration the text of its cfg file
-     * @param arguments more arguments of TLC
-     * @param limitSeconds time limit
-     * @return what came of it
+     * @param arguments additional TLC arguments
      */
     Output run(String module, String configuration, List<String> arguments, long limitSeconds)
             throws IOException, InterruptedException {
@@ -110,7 +108,7 @@ final class Tlc {
                 "-metadir",
                 directory.resolve("states").toString()));
         if (limitSeconds <= 900) {
-            command.add(1, "-XX:TieredStopAtLevel=1"); // over before the second compiler pays
+            command.add(1, "-XX:TieredStopAtLevel=1"); // short runs end before the optimizing compiler pays off
         }
         command.addAll(arguments);
         command.add("Run.tla");
@@ -121,8 +119,8 @@ final class Tlc {
                 .redirectErrorStream(true)
                 .redirectOutput(printed.toFile())
                 .start();
-        Thread end = new Thread(process::destroyForcibly);
-        Runtime.getRuntime().addShutdownHook(end);
+        Thread killer = new Thread(process::destroyForcibly);
+        Runtime.getRuntime().addShutdownHook(killer);
         try {
             int code = process.waitFor(limitSeconds, TimeUnit.SECONDS) ? process.exitValue() : -1;
             long nanos = System.nanoTime() - begin;
@@ -130,15 +128,15 @@ final class Tlc {
             return new Output(code, Files.readAllLines(printed), nanos);
         } finally {
             process.destroyForcibly();
-            forget(end);
+            removeHook(killer);
         }
     }
 
-    private static void forget(Thread hook) {
+    private static void removeHook(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // this process is ending
+            // The JVM is already shutting down.
         }
     }
 

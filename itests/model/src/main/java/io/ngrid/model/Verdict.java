@@ -1,15 +1,15 @@
 package io.ngrid.model;
 
 /**
- * What came of a check, as a line of the table.
+ * The result of a check, as a row of the table.
  *
- * @param name what was checked
+ * @param name the name of the check
  * @param bounds its bounds
- * @param states states generated
- * @param distinct different ones among them, 0 if not counted
- * @param nanos time that it took
- * @param passed whether it came out as it must
- * @param result what came out
+ * @param states number of states generated
+ * @param distinct number of distinct states, or 0 if not counted
+ * @param nanos elapsed time
+ * @param passed whether the result was the expected one
+ * @param result a description of the result
  */
 record Verdict(String name, String bounds, long states, long distinct, long nanos, boolean passed, String result) {
     static String header() {

@@ -1,4 +1,6 @@
-/** Checks the TLA+ specification of the safety core with TLC, and recorded runs of the code against it. */
+/**
+ * Model-checks the TLA+ specification of the safety core with TLC, and validates recorded runs of the code against it.
+ */
 @NullMarked
 package io.ngrid.model;
 

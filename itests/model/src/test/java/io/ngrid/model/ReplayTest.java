@@ -10,12 +10,12 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Simulated runs of the real cores and storage, step by step against the specification. */
+/** Validates simulated runs of the real cores and storage against the specification, step by step. */
 @Tag("full")
 class ReplayTest {
     private static final long SEEDS = 20;
 
-    /** What every such number of runs has. */
+    /** The kinds of step that this many runs must include. */
     private static final Set<String> KINDS = Set.of(
             "stand",
             "grant",
@@ -36,30 +36,34 @@ class ReplayTest {
             "down",
             "drop");
 
-    /** [C1] A run with so much traffic that a log no longer reaches a follower. Which seeds have one changes with the code. */
+    /**
+     * [C1] Needs a run with enough traffic that a follower falls behind the start of the log. Which seeds qualify
+     * changes with the code.
+     */
     @Test
-    void itAllowsSnapshotsToo() throws Exception {
+    void specificationAllowsSnapshotInstallation() throws Exception {
         RecordedRun run = LongStream.range(30, 30 + SEEDS)
-                .mapToObj(seed -> RecordedRun.of(seed, RecordedRun.Traffic.MUCH, Components.real(), null))
-                .filter(one -> one.broken() != null || one.kinds().containsKey("install"))
+                .mapToObj(seed -> RecordedRun.of(seed, RecordedRun.Traffic.HEAVY, Components.real(), null))
+                .filter(candidate ->
+                        candidate.violation() != null || candidate.kinds().containsKey("install"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("none of these seeds installs a snapshot"));
-        List<Replay.Judgement> judgements = new Replay(new Tlc(512)).judge(List.of(run));
-        System.out.println(judgements + " " + run.kinds());
+        List<Replay.Result> results = new Replay(new Tlc(512)).validate(List.of(run));
+        System.out.println(results + " " + run.kinds());
         assertThat(run.kinds()).containsKey("install");
-        assertThat(judgements).allMatch(Replay.Judgement::accepted);
-        assertThat(run.broken()).isNull();
+        assertThat(results).allMatch(Replay.Result::accepted);
+        assertThat(run.violation()).isNull();
     }
 
     @Test
-    void theSpecificationAllowsEveryStepOfRunsOfTheCode() throws Exception {
+    void specificationAllowsEveryRecordedStep() throws Exception {
         List<RecordedRun> runs = LongStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed -> RecordedRun.of(seed, RecordedRun.Traffic.LITTLE, Components.real(), null))
+                .mapToObj(seed -> RecordedRun.of(seed, RecordedRun.Traffic.LIGHT, Components.real(), null))
                 .toList();
-        List<Replay.Judgement> judgements = new Replay(new Tlc(512)).judge(runs);
-        judgements.forEach(System.out::println);
-        assertThat(judgements).allMatch(Replay.Judgement::accepted);
-        assertThat(runs).as("what the simulator itself finds").allMatch(run -> run.broken() == null);
+        List<Replay.Result> results = new Replay(new Tlc(512)).validate(runs);
+        results.forEach(System.out::println);
+        assertThat(results).allMatch(Replay.Result::accepted);
+        assertThat(runs).as("runs pass the simulator's own checks").allMatch(run -> run.violation() == null);
         Set<String> kinds = new HashSet<>();
         runs.forEach(run -> kinds.addAll(run.kinds().keySet()));
         assertThat(kinds).as("kinds of steps in these runs").containsAll(KINDS);

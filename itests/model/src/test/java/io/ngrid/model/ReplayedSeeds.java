@@ -7,25 +7,25 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
- * Replays some seeds, from a first one on, with the classes of its own class loader; says which step is not allowed
- * first, and why, or nothing.
+ * Replays a few seeds, starting at the given one, with the classes of its own class loader. Returns the first rejected
+ * step and the reason, or an empty string.
  */
 public final class ReplayedSeeds implements LongFunction<String> {
-    /** So many, of one N and W. */
+    /** Number of seeds, all with the same N and W. */
     static final int SEEDS = 3;
 
     @Override
     public String apply(long first) {
         List<RecordedRun> runs = LongStream.range(0, SEEDS)
                 .mapToObj(i -> RecordedRun.of(
-                        first + i * RecordedRun.sizes(), RecordedRun.Traffic.LITTLE, Components.real(), null))
+                        first + i * RecordedRun.sizes(), RecordedRun.Traffic.LIGHT, Components.real(), null))
                 .toList();
         try {
             return new Replay(new Tlc(512))
-                    .judge(runs).stream()
-                            .filter(judgement -> !judgement.accepted())
+                    .validate(runs).stream()
+                            .filter(result -> !result.accepted())
                             .findFirst()
-                            .map(judgement -> judgement.rejectedStep() + " " + judgement)
+                            .map(result -> result.rejectedStep() + " " + result)
                             .orElse("");
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);

@@ -13,22 +13,25 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** The specification at small bounds and by random walks, and the faults that TLC must find in it. */
+/**
+ * Checks the specification exhaustively within small bounds and by random walks, and checks that TLC finds every
+ * injected bug.
+ */
 @Tag("full")
 class SpecificationTest {
-    private static final ExecutorService TWO = Executors.newFixedThreadPool(2);
+    private static final ExecutorService EXECUTOR = Executors.newFixedThreadPool(2);
 
     @AfterAll
     static void stop() {
-        TWO.shutdownNow();
+        EXECUTOR.shutdownNow();
     }
 
     @TestFactory
     Stream<DynamicTest> checks() {
-        SpecificationCheck specification = new SpecificationCheck(new Tlc(512));
+        CheckRunner specification = new CheckRunner(new Tlc(512));
         List<Check> checks = Checks.quick();
         List<Future<Verdict>> verdicts = checks.stream()
-                .map(check -> TWO.submit(() -> specification.run(check)))
+                .map(check -> EXECUTOR.submit(() -> specification.run(check)))
                 .toList();
         return IntStream.range(0, checks.size())
                 .mapToObj(i -> DynamicTest.dynamicTest(

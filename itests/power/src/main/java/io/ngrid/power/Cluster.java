@@ -50,16 +50,16 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Sends a command without waiting for its answer. */
-    void tell(String node, String command) throws IOException {
+    /** Sends a command without waiting for its reply. */
+    void send(String node, String command) throws IOException {
         events.forget(node, firstWord(command));
         Objects.requireNonNull(running.get(node)).send(command);
     }
 
-    /** Sends a command to the nodes, which execute it concurrently, and returns the words of their answers. */
+    /** Sends a command to several nodes, which execute it concurrently, and returns the words of their replies. */
     Map<String, List<String>> ask(List<String> nodes, String command) throws IOException, InterruptedException {
         for (String node : nodes) {
-            tell(node, command);
+            send(node, command);
         }
         String word = firstWord(command);
         Map<String, List<String>> answers = new LinkedHashMap<>();
@@ -74,7 +74,7 @@ final class Cluster implements AutoCloseable {
         return Objects.requireNonNull(ask(List.of(node), command).get(node));
     }
 
-    /** Cuts the power of all nodes at once, so that no survivor can supply what another node has lost. */
+    /** Cuts the power of all nodes simultaneously, so that no survivor can supply what another node has lost. */
     void cutPower(Writeback writeback, RandomGenerator random) throws IOException, InterruptedException {
         List<Object> stop = new ArrayList<>(List.of("kill", "-STOP"));
         running.values().forEach(process -> stop.add(process.pid()));

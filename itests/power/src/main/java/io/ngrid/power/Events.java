@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Events implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    /** Conditions that no event announces are checked at this interval. */
+    /** Polling interval for conditions that no event signals. */
     private static final long RECHECK_MILLIS = 5;
 
     private record Event(String node, String line) {}
@@ -36,7 +36,7 @@ final class Events implements AutoCloseable {
         this.history = Files.newBufferedWriter(history);
     }
 
-    /** The receiver of a node's output, for any thread. */
+    /** Returns a thread-safe receiver for a node's output. */
     Consumer<String> of(String node) {
         return line -> pending.add(new Event(node, line));
     }

@@ -13,10 +13,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Records the calls since the last audit, and checks the content after a cut against them. A call that was not acknowledged may
- * or may not have taken effect. The audit settles that: its result is the baseline of the next one.
+ * Records the calls since the last audit, and checks the content after a power cut against them. An unacknowledged call
+ * may or may not have taken effect. The audit resolves that, and its result is the baseline for the next audit.
  *
- * <p>An element ID is {@code producer:sequence}. Each producer offers one element at a time, and one caller polls and puts.
+ * <p>An element ID is {@code producer:sequence}. Each producer offers one element at a time, and a single caller polls
+ * and puts.
  */
 final class Ledger {
     private static final int IDS_SHOWN = 5;
@@ -94,12 +95,15 @@ final class Ledger {
         pendingPuts.clear();
     }
 
-    /** Only an unacknowledged poll explains missing elements, and it takes those between the last polled one and the head. */
+    /**
+     * Only an unacknowledged poll can explain missing elements, and only those between the last polled element and the
+     * head.
+     */
     private void checkLoss(List<String> queue, List<String> observed) {
         Set<String> missing = new LinkedHashSet<>(concat(baseline, acknowledgedOffers));
         missing.removeAll(Set.copyOf(observed));
         if (missing.size() > pendingPollSize) {
-            refuse("LOST", "acknowledged elements are missing", missing);
+            failIfAny("LOST", "acknowledged elements are missing", missing);
         }
         for (String id : missing) {
             for (List<String> order : knownOrders()) {
@@ -107,7 +111,7 @@ final class Ledger {
                 if (at >= 0
                         && (order.subList(0, at).stream().anyMatch(queue::contains)
                                 || order.subList(at, order.size()).stream().anyMatch(polled::contains))) {
-                    refuse("LOST", "an acknowledged element is missing, and was not at the head", List.of(id));
+                    failIfAny("LOST", "an acknowledged element is missing, and was not at the head", List.of(id));
                 }
             }
         }
@@ -118,16 +122,16 @@ final class Ledger {
         Stream<String> returned = Stream.concat(
                 observed.stream().filter(polledBeforeBaseline::contains),
                 queue.stream().filter(justPolled::contains));
-        refuse("RETURNED", "polled elements came back", returned.toList());
+        failIfAny("RETURNED", "polled elements came back", returned.toList());
 
         Set<String> once = new HashSet<>();
-        refuse(
+        failIfAny(
                 "DUPLICATED",
                 "elements appeared twice",
                 observed.stream().filter(id -> !once.add(id)).toList());
 
         knownOrders().forEach(order -> order.forEach(once::remove));
-        refuse("INVENTED", "elements were never offered, or were absent at an earlier audit", once);
+        failIfAny("INVENTED", "elements were never offered, or were absent at an earlier audit", once);
     }
 
     private void checkOrder(List<String> observed) {
@@ -163,7 +167,7 @@ final class Ledger {
                 .toList();
     }
 
-    private static void refuse(String rule, String what, Collection<String> ids) {
+    private static void failIfAny(String rule, String what, Collection<String> ids) {
         if (!ids.isEmpty()) {
             throw new Violation(
                     rule,

@@ -37,7 +37,7 @@ record Options(long seed, int cuts, int nodes, Durability durability) {
         return value;
     }
 
-    /** The arguments that make the same choices again. */
+    /** The arguments that reproduce this run's choices. */
     String arguments() {
         return "--seed " + seed + " --cuts " + cuts + " --nodes " + nodes + " --durability "
                 + durability.name().toLowerCase(Locale.ROOT);

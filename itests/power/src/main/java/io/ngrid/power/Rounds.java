@@ -18,7 +18,10 @@ final class Rounds {
     /** Large elements fill segments after a few calls. */
     private static final int LARGE_ELEMENT_CHARS = 32 << 10;
 
-    /** Small elements share pages, and make checkpoints rare, whose fsyncs could hide a missing one of the log. */
+    /**
+     * Small elements share pages and make checkpoints rare. A checkpoint's fsyncs could hide a missing fsync of the
+     * log.
+     */
     private static final int SMALL_ELEMENT_CHARS = 256;
 
     /** About eight log segments of large elements: enough to reuse segments from before the last start. */
@@ -31,7 +34,10 @@ final class Rounds {
     private final Tally tally;
     private final Audit audit;
 
-    /** The step to cut at is drawn below this bound. For snapshots and recovery, it is the length of the last complete one. */
+    /**
+     * Upper bound for the randomly chosen step to cut at. For snapshots and recovery it is the length of the last
+     * complete run of that phase.
+     */
     private final Map<Phase, Integer> stepBounds =
             new EnumMap<>(Map.of(Phase.REUSE, 24, Phase.CHECKPOINT, 24, Phase.SNAPSHOT, 40, Phase.RECOVERY, 20));
 
@@ -55,7 +61,10 @@ final class Rounds {
         tally.checkCoverage();
     }
 
-    /** Every phase equally often, in random order. The first round forms the cluster, so it has nothing to recover or send. */
+    /**
+     * Schedules every phase equally often, in random order. The first round forms the cluster, so it has nothing to
+     * recover or send.
+     */
     private List<Phase> plan(Random random) {
         List<Phase> phases = new ArrayList<>(List.of(Phase.values()));
         if (options.nodes() == 1) {
@@ -114,14 +123,14 @@ final class Rounds {
         cluster.ask(others, "compacted " + (index + 1));
         arm(late, Phase.SNAPSHOT, random);
         cluster.ask(late, "start");
-        cluster.tell(late, "applied " + (index + 1));
+        cluster.send(late, "applied " + (index + 1));
         return awaitStepOrEnd(late, Phase.SNAPSHOT, "applied");
     }
 
     private @Nullable String aimAtRecovery(List<String> nodes, Random random) throws IOException, InterruptedException {
         for (String node : nodes) {
             arm(node, Phase.RECOVERY, random);
-            cluster.tell(node, "start");
+            cluster.send(node, "start");
         }
         List<String> hits = new ArrayList<>();
         for (String node : nodes) {
@@ -133,7 +142,7 @@ final class Rounds {
         return hits.isEmpty() ? null : String.join("; ", hits);
     }
 
-    /** For a phase that happens once. The answer {@code end} shows that it has ended before the chosen step. */
+    /** For a phase that occurs only once. The reply {@code end} shows that it ended before the chosen step. */
     private @Nullable String awaitStepOrEnd(String node, Phase phase, String end)
             throws IOException, InterruptedException {
         events.await(
@@ -163,7 +172,7 @@ final class Rounds {
 
     private void arm(String node, Phase phase, Random random) throws IOException {
         int skip = (int) (random.nextDouble() * stepBounds.getOrDefault(phase, 0));
-        cluster.tell(node, "arm " + phase.name() + " " + skip);
+        cluster.send(node, "arm " + phase.name() + " " + skip);
     }
 
     private @Nullable String heldStep(String node) {
@@ -174,10 +183,10 @@ final class Rounds {
     private void startLoad(int cut, List<String> nodes, int maxChars) throws IOException {
         for (String node : nodes) {
             for (int producer = 1; producer <= PRODUCERS_PER_NODE; producer++) {
-                cluster.tell(node, "produce r" + cut + node + "p" + producer + " " + maxChars);
+                cluster.send(node, "produce r" + cut + node + "p" + producer + " " + maxChars);
             }
         }
-        cluster.tell(nodes.get(0), "consume r" + cut);
+        cluster.send(nodes.get(0), "consume r" + cut);
     }
 
     private static <T> T oneOf(List<T> choices, Random random) {

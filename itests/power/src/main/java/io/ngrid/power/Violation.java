@@ -1,6 +1,6 @@
 package io.ngrid.power;
 
-/** A check has failed. */
+/** Thrown when a check fails. */
 final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1;
 

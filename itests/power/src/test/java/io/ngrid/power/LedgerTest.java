@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LedgerTest {
     private final Ledger ledger = new Ledger();
 
-    /** The acknowledged offers are a:1 to a:3, b:1 and b:2; a:4 has no answer. */
+    /** The acknowledged offers are a:1 to a:3, b:1 and b:2. The offer a:4 is pending. */
     @ParameterizedTest(name = "polled [{0}], pending poll of {1}, queue [{2}]: {3}")
     @CsvSource(textBlock = """
             '',      0, a:1 a:2 a:3 b:1 b:2,         OK
@@ -32,7 +32,7 @@ class LedgerTest {
             '',      0, a:1 a:2 a:4 a:3 b:1 b:2,     REORDERED
             a:2,     0, a:1 a:3 b:1 b:2,             REORDERED
             """)
-    void theQueueMustFollowFromTheCalls(String polled, int pendingPoll, String queue, String verdict) {
+    void queueMustBeConsistentWithCalls(String polled, int pendingPoll, String queue, String verdict) {
         offer("a:1 a:2 a:3 b:1 b:2");
         ledger.offering("a:4");
         ledger.polling(2);
@@ -44,7 +44,7 @@ class LedgerTest {
         assertThat(audit(queue, Map.of())).isEqualTo(verdict);
     }
 
-    /** The first audit finds that the unanswered offer b:1 has taken effect, and that a:3 and the unanswered poll have not. */
+    /** The first audit finds that the pending offer b:1 took effect, and that a:3 and the pending poll did not. */
     @ParameterizedTest(name = "queue [{0}]: {1}")
     @CsvSource(textBlock = """
             a:2 b:1 c:1,     OK
@@ -55,7 +55,7 @@ class LedgerTest {
             b:1 a:2 c:1,     REORDERED
             a:2 c:1 b:1,     REORDERED
             """)
-    void anAuditSettlesTheUnansweredCalls(String queue, String verdict) {
+    void auditResolvesPendingCalls(String queue, String verdict) {
         offer("a:1 a:2");
         ledger.offering("a:3");
         ledger.offering("b:1");
@@ -69,7 +69,7 @@ class LedgerTest {
 
     @ParameterizedTest
     @CsvSource({"k, old, LOST", "k, acknowledged, OK", "k, unanswered, OK", "other, acknowledged, LOST"})
-    void aKeyHasItsLastAcknowledgedValueOrAnUnansweredOne(String key, String value, String verdict) {
+    void keyHasLastAcknowledgedOrPendingValue(String key, String value, String verdict) {
         ledger.put("k", "old");
         ledger.put("k", "acknowledged");
         ledger.putting("k", "unanswered");
@@ -78,7 +78,7 @@ class LedgerTest {
     }
 
     @Test
-    void anUnansweredPutThatAnAuditHasSeenMustStay() {
+    void pendingPutSeenByAuditMustPersist() {
         ledger.putting("k", "v");
 
         assertThat(audit("", Map.of("k", "v"))).isEqualTo("OK");
@@ -86,7 +86,7 @@ class LedgerTest {
     }
 
     @Test
-    void anUnansweredPutThatAnAuditHasNotSeenMustNotAppear() {
+    void pendingPutNotSeenByAuditMustNotAppear() {
         ledger.putting("k", "v");
 
         assertThat(audit("", Map.of())).isEqualTo("OK");

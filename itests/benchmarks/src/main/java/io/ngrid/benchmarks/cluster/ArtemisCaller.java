@@ -17,18 +17,18 @@ import org.apache.activemq.artemis.api.core.client.ClientSessionFactory;
 import org.apache.activemq.artemis.api.core.client.ServerLocator;
 import org.jspecify.annotations.Nullable;
 
-/** A client of ActiveMQ Artemis on the network. A session is for one thread, so there are as many as there are calls at a time. */
-final class ArtemisCaller implements Caller, AutoCloseable {
-    /** A consumer asks for one message at a time, as a poll does; else it would hold some that others wait for. */
+/** A network client of ActiveMQ Artemis. Sessions are single-threaded, so it pools one per concurrent call. */
+final class ArtemisCaller implements Client, AutoCloseable {
+    /** No prefetch, to match a poll. Otherwise a consumer would hold messages that others are waiting for. */
     private static final int CONSUMER_WINDOW = 0;
 
     private static final int CONFIRMATION_WINDOW = 1 << 20;
     private static final long POLL_MILLIS = 10_000;
 
-    /** One thread's means of sending, with an answer each or a transaction at a time. */
+    /** One thread's producer, either with blocking sends or transacted. */
     private record Sender(ClientSession session, ClientProducer producer) {}
 
-    /** One thread's means of receiving. */
+    /** One thread's consumer. */
     private record Receiver(ClientSession session, ClientConsumer consumer) {}
 
     private final ServerLocator locator;
@@ -56,8 +56,8 @@ final class ArtemisCaller implements Caller, AutoCloseable {
         clear();
     }
 
-    private Sender sender(boolean answersEach) throws ActiveMQException {
-        ClientSession session = connection.createSession(answersEach, answersEach);
+    private Sender sender(boolean autoCommit) throws ActiveMQException {
+        ClientSession session = connection.createSession(autoCommit, autoCommit);
         return new Sender(session, session.createProducer());
     }
 
@@ -113,15 +113,15 @@ final class ArtemisCaller implements Caller, AutoCloseable {
 
     @Override
     public Object put(String key, byte[] value) {
-        throw new UnsupportedOperationException("it has no maps");
+        throw new UnsupportedOperationException("Artemis has no maps");
     }
 
     @Override
     public Object get(String key) {
-        throw new UnsupportedOperationException("it has no maps");
+        throw new UnsupportedOperationException("Artemis has no maps");
     }
 
-    /** Goes on with another queue. */
+    /** Switches to a new queue. */
     @Override
     public void clear() throws Exception {
         for (Receiver receiver = receivers.poll(); receiver != null; receiver = receivers.poll()) {

@@ -17,11 +17,11 @@ import org.apache.activemq.artemis.core.server.JournalType;
 import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
 
 /**
- * A primary and a backup of ActiveMQ Artemis. A send is answered when the primary has synced its journal and the backup has received it;
- * the backup does not sync.
+ * An ActiveMQ Artemis primary with one backup. A send is acknowledged once the primary has synced its journal and the
+ * backup has received the message. The backup does not sync.
  */
 final class ArtemisCluster implements Cluster {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ActiveMQServer primary;
     private final ActiveMQServer backup;
@@ -34,7 +34,7 @@ final class ArtemisCluster implements Cluster {
                 config(directory.resolve("backup"), ports[1], ports[0], new ReplicaPolicyConfiguration()));
         primary.start();
         backup.start();
-        await("a backup that has everything").atMost(LIMIT).until(primary::isReplicaSync);
+        await("the backup to be in sync").atMost(TIMEOUT).until(primary::isReplicaSync);
         caller = new ArtemisCaller(url(ports[0]));
     }
 
@@ -65,12 +65,12 @@ final class ArtemisCluster implements Cluster {
     }
 
     @Override
-    public Caller follower() {
+    public Client follower() {
         return caller;
     }
 
     @Override
-    public String complaint() {
+    public String healthProblem() {
         return primary.isReplicaSync() ? "" : "the backup has lost the primary";
     }
 

@@ -22,14 +22,14 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ceiling on this machine: operations are answered when two of three disks have them, and nothing else is done. What has come while
- * a disk was at work is its next batch. Every operation costs the same here, whatever it would do.
+ * The upper bound on this machine: a replicated log that acknowledges an operation once two of three disks have it, and
+ * does nothing else. Operations that arrive during an fsync form the next batch. All kinds of operation cost the same.
  */
-final class BareCluster implements Cluster, Caller {
+final class BareCluster implements Cluster, Client {
     private static final int BUFFER = 8 << 20;
     private static final long RING = 256L << 20;
 
-    /** A file that was filled before, written round and round. */
+    /** A preallocated file, written as a ring buffer. */
     private static final class Disk implements AutoCloseable {
         private final FileChannel file;
         private long at;
@@ -56,21 +56,21 @@ final class BareCluster implements Cluster, Caller {
         }
     }
 
-    /** What one thread does until its connection ends. */
+    /** The body of a thread, which runs until its connection closes. */
     @FunctionalInterface
-    private interface Work {
+    private interface Task {
         void run() throws IOException, InterruptedException;
     }
 
     private final List<AutoCloseable> open = new ArrayList<>();
     private final SocketChannel toLeader;
-    private final Deque<CompletableFuture<Boolean>> underWay = new ArrayDeque<>();
+    private final Deque<CompletableFuture<Boolean>> inFlight = new ArrayDeque<>();
     private ByteBuffer outgoing = ByteBuffer.allocate(BUFFER);
 
-    /** Operations on each disk; the leader's first. Guarded by itself. */
+    /** Number of operations on each disk, the leader's first. Guarded by its own monitor. */
     private final long[] onDisk = new long[3];
 
-    private long told;
+    private long acknowledged;
 
     BareCluster(Path directory, int[] ports) throws IOException {
         Files.createDirectories(directory);
@@ -78,20 +78,20 @@ final class BareCluster implements Cluster, Caller {
         toLeader = caller[0];
         List<SocketChannel> followers = new ArrayList<>();
         for (int i = 1; i <= 2; i++) {
-            SocketChannel[] line = pair();
+            SocketChannel[] link = pair();
             int number = i;
-            followers.add(line[0]);
-            Disk disk = keep(new Disk(directory.resolve("follower-" + i)));
-            start(() -> follow(line[1], disk));
-            start(() -> counts(line[0], count -> reached(number, count, caller[1])));
+            followers.add(link[0]);
+            Disk disk = register(new Disk(directory.resolve("follower-" + i)));
+            start(() -> follow(link[1], disk));
+            start(() -> readCounts(link[0], count -> reached(number, count, caller[1])));
         }
-        Disk own = keep(new Disk(directory.resolve("leader")));
+        Disk own = register(new Disk(directory.resolve("leader")));
         start(() -> lead(caller[1], followers, own));
         start(this::send);
-        start(() -> counts(toLeader, this::answer));
+        start(() -> readCounts(toLeader, this::completeUpTo));
     }
 
-    private <T extends AutoCloseable> T keep(T resource) {
+    private <T extends AutoCloseable> T register(T resource) {
         open.add(resource);
         return resource;
     }
@@ -99,20 +99,20 @@ final class BareCluster implements Cluster, Caller {
     private SocketChannel[] pair() throws IOException {
         try (ServerSocketChannel server =
                 ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
-            SocketChannel one = keep(SocketChannel.open(server.getLocalAddress()));
-            SocketChannel other = keep(server.accept());
+            SocketChannel one = register(SocketChannel.open(server.getLocalAddress()));
+            SocketChannel other = register(server.accept());
             one.setOption(StandardSocketOptions.TCP_NODELAY, true);
             other.setOption(StandardSocketOptions.TCP_NODELAY, true);
             return new SocketChannel[] {one, other};
         }
     }
 
-    private static void start(Work work) {
+    private static void start(Task task) {
         Thread thread = new Thread(() -> {
             try {
-                work.run();
+                task.run();
             } catch (EOFException | ClosedChannelException | InterruptedException e) {
-                // the cluster is closed
+                // The cluster was closed.
             } catch (IOException e) {
                 throw new IllegalStateException(e);
             }
@@ -133,8 +133,8 @@ final class BareCluster implements Cluster, Caller {
         }
     }
 
-    /** Each operation is a length and so many bytes; returns how many are whole, and ends the buffer behind them. */
-    private static int whole(ByteBuffer bytes) {
+    /** Counts the complete length-prefixed operations in a buffer, and sets its limit after the last one. */
+    private static int countComplete(ByteBuffer bytes) {
         int count = 0;
         int end = bytes.position();
         while (bytes.limit() - end >= Integer.BYTES && bytes.limit() - end - Integer.BYTES >= bytes.getInt(end)) {
@@ -156,7 +156,7 @@ final class BareCluster implements Cluster, Caller {
             read(caller, in);
             int end = in.position();
             in.flip();
-            count += whole(in);
+            count += countComplete(in);
             if (in.hasRemaining()) {
                 checksum(in);
                 for (SocketChannel follower : followers) {
@@ -177,7 +177,7 @@ final class BareCluster implements Cluster, Caller {
             read(leader, in);
             int end = in.position();
             in.flip();
-            int more = whole(in);
+            int more = countComplete(in);
             if (more > 0) {
                 checksum(in);
                 disk.write(in);
@@ -189,13 +189,13 @@ final class BareCluster implements Cluster, Caller {
         }
     }
 
-    /** Hears of counts. */
+    /** Receives acknowledged counts. */
     @FunctionalInterface
-    private interface Counted {
+    private interface CountListener {
         void reached(long count) throws IOException;
     }
 
-    private static void counts(SocketChannel from, Counted counted) throws IOException {
+    private static void readCounts(SocketChannel from, CountListener listener) throws IOException {
         ByteBuffer in = ByteBuffer.allocateDirect(1 << 13);
         while (true) {
             read(from, in);
@@ -206,20 +206,22 @@ final class BareCluster implements Cluster, Caller {
             }
             in.compact();
             if (last > 0) {
-                counted.reached(last);
+                listener.reached(last);
             }
         }
     }
 
-    /** Two of three disks have as many as the one in the middle. */
+    /** Acknowledges up to the median count, which two of the three disks have reached. */
     private void reached(int disk, long count, SocketChannel caller) throws IOException {
         synchronized (onDisk) {
             onDisk[disk] = count;
             long[] sorted = onDisk.clone();
             java.util.Arrays.sort(sorted);
-            if (sorted[1] > told) {
-                told = sorted[1];
-                write(caller, ByteBuffer.allocate(Long.BYTES).putLong(told).flip());
+            if (sorted[1] > acknowledged) {
+                acknowledged = sorted[1];
+                write(
+                        caller,
+                        ByteBuffer.allocate(Long.BYTES).putLong(acknowledged).flip());
             }
         }
     }
@@ -228,9 +230,9 @@ final class BareCluster implements Cluster, Caller {
         ByteBuffer spare = ByteBuffer.allocate(BUFFER);
         while (true) {
             ByteBuffer full;
-            synchronized (underWay) {
+            synchronized (inFlight) {
                 while (outgoing.position() == 0) {
-                    underWay.wait();
+                    inFlight.wait();
                 }
                 full = outgoing;
                 outgoing = spare;
@@ -240,30 +242,30 @@ final class BareCluster implements Cluster, Caller {
         }
     }
 
-    private long answered;
+    private long completed;
 
-    private void answer(long upTo) {
+    private void completeUpTo(long upTo) {
         List<CompletableFuture<Boolean>> done = new ArrayList<>();
-        synchronized (underWay) {
-            for (; answered < upTo; answered++) {
-                done.add(underWay.remove());
+        synchronized (inFlight) {
+            for (; completed < upTo; completed++) {
+                done.add(inFlight.remove());
             }
         }
         done.forEach(call -> call.complete(true));
     }
 
     @Override
-    public Caller follower() {
+    public Client follower() {
         return this;
     }
 
     @Override
     public CompletableFuture<?> offer(byte[] element) {
         CompletableFuture<Boolean> call = new CompletableFuture<>();
-        synchronized (underWay) {
+        synchronized (inFlight) {
             outgoing.putInt(element.length).put(element);
-            underWay.add(call);
-            underWay.notifyAll();
+            inFlight.add(call);
+            inFlight.notifyAll();
         }
         return call;
     }
@@ -288,7 +290,7 @@ final class BareCluster implements Cluster, Caller {
 
     @Override
     public @Nullable Object get(String key) {
-        throw new UnsupportedOperationException("it has no state");
+        throw new UnsupportedOperationException("the bare log has no state");
     }
 
     @Override

@@ -1,26 +1,29 @@
 package io.ngrid.benchmarks.cluster;
 
-/** The nodes of one product, all in this JVM. */
+/** A cluster of one product, with all nodes in this JVM. */
 interface Cluster extends AutoCloseable {
-    /** A program on a node that does not lead, or on none. */
-    Caller follower();
+    /** A client on a follower, or a remote client if the product has no embedded ones. */
+    Client follower();
 
-    /** A program on one more such node. */
-    default Caller another() {
+    /** A client on a second follower. */
+    default Client secondFollower() {
         return follower();
     }
 
-    /** A program on the node that leads. */
-    default Caller leader() {
-        throw new UnsupportedOperationException("its callers are never where the leader is");
+    /** A client on the leader. */
+    default Client leader() {
+        throw new UnsupportedOperationException("this product has no clients on the leader");
     }
 
-    /** What is wrong with the nodes, if anything: a cluster that limps would be measured as a slow one. */
-    default String complaint() throws Exception {
+    /**
+     * Describes any health problem, or returns an empty string. An unhealthy cluster would otherwise be measured as a
+     * slow one.
+     */
+    default String healthProblem() throws Exception {
         return "";
     }
 
-    /** Fails unless all nodes are well and have the same. */
+    /** Fails unless all nodes are healthy and have the same state. */
     default void verify() throws Exception {}
 
     @Override

@@ -1,7 +1,7 @@
 package io.ngrid.benchmarks.cluster;
 
 import io.ngrid.benchmarks.Bench;
-import io.ngrid.benchmarks.Workplace;
+import io.ngrid.benchmarks.Workspace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,48 +14,49 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Clusters of three nodes beside each other: each peer in a JVM of its own, all of them at once, one at work at a time.
+ * Compares three-node clusters of several products. Each runs in its own JVM. All are up throughout the benchmark, but
+ * only one is under load at a time.
  *
- * @param selection what is measured
- * @param pace how long
- * @param out where results go, and the nodes' data meanwhile
+ * @param selection what to measure
+ * @param pace how long to measure
+ * @param out directory for results and temporary node data
  */
 public record ClusterBench(Selection selection, Pace pace, Path out) {
     /**
-     * Measures, and prints tables, plots and a file for programs.
+     * Runs the benchmark, and writes tables, plots and a CSV file.
      *
-     * @param command the command's arguments
-     * @throws Exception if a peer fails, or NGrid's nodes end in different states
+     * @param command the command-line arguments, for the report
+     * @throws Exception if a product fails, or if NGrid's nodes end in different states
      */
     public void run(String command) throws Exception {
-        Path data = Workplace.empty(out.resolve("clusters"));
+        Path data = Workspace.empty(out.resolve("clusters"));
         Progress progress = new Progress();
         ClusterReport report = new ClusterReport(selection.peers());
         Map<Peer, PeerProcess> processes = new EnumMap<>(Peer.class);
         try {
-            progress.say("starts " + selection.peers());
+            progress.report("starting " + selection.peers());
             for (Peer peer : selection.peers()) {
                 processes.put(peer, new PeerProcess(peer, data.resolve(peer.name())));
             }
             processes.values().forEach(PeerProcess::awaitReady);
             for (Peer peer : selection.peers()) {
-                progress.say("warms up " + peer);
+                progress.report("warming up " + peer);
                 attempt(peer, processes, progress, process -> process.warmUp(selection.works(), 3 * pace.warmMillis()));
             }
-            for (Work work : selection.works()) {
-                progress.say(work.toString());
+            for (Workload work : selection.works()) {
+                progress.report(work.toString());
                 measure(work, processes, data, report, progress);
             }
             processes.values().forEach(PeerProcess::verify);
         } finally {
             processes.values().forEach(PeerProcess::close);
-            Workplace.delete(data);
+            Workspace.delete(data);
         }
         report.write(Bench.header(command, out, pace.rounds(), pace.roundMillis()), out);
     }
 
     private void measure(
-            Work work, Map<Peer, PeerProcess> processes, Path data, ClusterReport report, Progress progress)
+            Workload work, Map<Peer, PeerProcess> processes, Path data, ClusterReport report, Progress progress)
             throws Exception {
         List<Peer> order = new ArrayList<>(processes.keySet());
         for (Peer peer : order) {
@@ -63,19 +64,19 @@ public record ClusterBench(Selection selection, Pace pace, Path out) {
         }
         for (int i = 1; i <= pace.rounds(); i++) {
             int round = i;
-            Collections.shuffle(order, new Random(round)); // each may leave the disk busy for the next one
+            Collections.shuffle(order, new Random(round)); // a product may leave the disk busy for the next one
             for (Peer peer : order) {
                 attempt(peer, processes, progress, process -> measure(work, peer, process, round, report));
             }
             Duration tenth = Duration.ofMillis(pace.roundMillis() / 10);
-            report.addFsync(round, Machine.fsync(data, tenth));
-            report.addRoundTrip(round, Machine.roundTrip(tenth));
+            report.addFsync(round, MachineBaseline.fsync(data, tenth));
+            report.addRoundTrip(round, MachineBaseline.roundTrip(tenth));
         }
     }
 
-    private void measure(Work work, Peer peer, PeerProcess process, int round, ClusterReport report) {
-        ProcessorTime before = process.time();
-        Optional<Figures> figures = process.run(work, pace.roundMillis());
+    private void measure(Workload work, Peer peer, PeerProcess process, int round, ClusterReport report) {
+        CpuTime before = process.time();
+        Optional<Measurement> figures = process.run(work, pace.roundMillis());
         if (figures.isPresent()) {
             report.add(work, peer, round, figures.get());
         }
@@ -85,7 +86,10 @@ public record ClusterBench(Selection selection, Pace pace, Path out) {
         }
     }
 
-    /** NGrid must not fail, with any settings. Of a peer that does, what was measured until then counts, and the others go on. */
+    /**
+     * A failure of NGrid, in any configuration, aborts the run. A failed competitor keeps its results so far and is
+     * dropped.
+     */
     private static void attempt(
             Peer peer, Map<Peer, PeerProcess> processes, Progress progress, Consumer<PeerProcess> part) {
         PeerProcess process = processes.get(peer);
@@ -99,7 +103,7 @@ public record ClusterBench(Selection selection, Pace pace, Path out) {
             }
             processes.remove(peer);
             process.close();
-            progress.say(peer + " is left out from here on: " + e.getMessage());
+            progress.report(peer + " is skipped from now on: " + e.getMessage());
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Figures of all rounds, as tables, plots and lines for programs. */
+/** The results of all rounds, as tables, plots and CSV. */
 final class ClusterReport {
     private static final String FSYNC = "fsync of 4 KiB";
     private static final String ROUND_TRIP = "loopback round trip of 100 B";
@@ -25,57 +25,57 @@ final class ClusterReport {
     private final List<String> lines =
             new ArrayList<>(List.of("work,peer,round,calls_per_second,p50_us,p99_us,p999_us"));
 
-    /** By work, then by peer or machine. */
+    /** By workload, then by product or machine. */
     private final Map<String, Rounds<Object>> rates = new LinkedHashMap<>();
 
     private final Map<String, Rounds<Object>> p50 = new LinkedHashMap<>();
     private final Map<String, Rounds<Object>> p99 = new LinkedHashMap<>();
     private final Map<String, Rounds<Object>> p999 = new LinkedHashMap<>();
 
-    /** Microseconds of a call of NGrid's, by what uses them. */
+    /** CPU microseconds per NGrid call, by thread group. */
     private final Map<String, Rounds<Object>> processors = new LinkedHashMap<>();
 
     ClusterReport(List<Peer> peers) {
         this.peers = peers;
     }
 
-    void add(Work work, Peer peer, int round, Figures figures) {
+    void add(Workload work, Peer peer, int round, Measurement figures) {
         add(work.toString(), peer, round, figures);
     }
 
-    /** Adds what so many of NGrid's calls used of the processors. */
-    void add(Work work, ProcessorTime used, double calls) {
-        for (ProcessorTime.Part part : ProcessorTime.Part.values()) {
+    /** Adds the CPU time used by a number of NGrid calls. */
+    void add(Workload work, CpuTime used, double calls) {
+        for (CpuTime.Part part : CpuTime.Part.values()) {
             put(processors, work.toString(), part, used.micros(part, calls));
         }
         put(processors, work.toString(), BUSY, used.busy());
     }
 
-    void addFsync(int round, Figures figures) {
+    void addFsync(int round, Measurement figures) {
         add(FSYNC, MACHINE, round, figures);
     }
 
-    void addRoundTrip(int round, Figures figures) {
+    void addRoundTrip(int round, Measurement figures) {
         add(ROUND_TRIP, MACHINE, round, figures);
     }
 
-    private void add(String work, Object who, int round, Figures figures) {
-        lines.add(String.format(Locale.ROOT, "\"%s\",\"%s\",%d,%s", work, who, round, figures));
-        put(rates, work, who, figures.perSecond());
-        put(p50, work, who, figures.micros50());
-        put(p99, work, who, figures.micros99());
-        put(p999, work, who, figures.micros999());
+    private void add(String work, Object subject, int round, Measurement figures) {
+        lines.add(String.format(Locale.ROOT, "\"%s\",\"%s\",%d,%s", work, subject, round, figures));
+        put(rates, work, subject, figures.perSecond());
+        put(p50, work, subject, figures.micros50());
+        put(p99, work, subject, figures.micros99());
+        put(p999, work, subject, figures.micros999());
     }
 
-    private static void put(Map<String, Rounds<Object>> all, String work, Object who, double figure) {
-        all.computeIfAbsent(work, w -> new Rounds<>()).add(who, figure);
+    private static void put(Map<String, Rounds<Object>> all, String work, Object subject, double value) {
+        all.computeIfAbsent(work, w -> new Rounds<>()).add(subject, value);
     }
 
     private static Rounds<Object> of(Map<String, Rounds<Object>> all, String work) {
         return all.getOrDefault(work, new Rounds<>());
     }
 
-    /** Prints the tables, and writes all of it. */
+    /** Prints the tables and writes all result files. */
     void write(String header, Path out) throws IOException {
         String text = header + "\n\n" + tables();
         System.out.print(text);
@@ -121,7 +121,7 @@ final class ClusterReport {
         if (processors.isEmpty()) {
             return "";
         }
-        List<Object> columns = new ArrayList<>(List.of(ProcessorTime.Part.values()));
+        List<Object> columns = new ArrayList<>(List.of(CpuTime.Part.values()));
         columns.add(BUSY);
         Table table = new Table(
                 "What a call of NGrid's uses of the processors in us, on all three nodes",
@@ -157,13 +157,13 @@ final class ClusterReport {
         return table.toString();
     }
 
-    /** Calls that are due at a rate come at that rate. */
+    /** Omits the throughput of the fixed-rate workload, which is just that rate. */
     private String rate(String work, Peer peer) {
-        return work.equals(Work.PACED.toString()) ? "" : number(rates, work, peer, 1);
+        return work.equals(Workload.PACED.toString()) ? "" : number(rates, work, peer, 1);
     }
 
     private String rateRatio(String work, Peer peer) {
-        return work.equals(Work.PACED.toString()) ? "" : ratio(rates, work, peer);
+        return work.equals(Workload.PACED.toString()) ? "" : ratio(rates, work, peer);
     }
 
     private static String ratio(Map<String, Rounds<Object>> all, String work, Peer peer) {

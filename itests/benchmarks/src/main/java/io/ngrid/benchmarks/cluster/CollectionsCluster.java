@@ -12,27 +12,27 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes of a product whose queues and maps are Java's.
+ * A cluster of a product that implements the Java collection interfaces.
  *
- * @param <N> a node
+ * @param <N> the node type
  */
 abstract class CollectionsCluster<N> implements Cluster {
     private final List<N> nodes = new ArrayList<>();
-    private @Nullable Caller leader;
-    private final List<Caller> followers = new ArrayList<>();
+    private @Nullable Client leader;
+    private final List<Client> followers = new ArrayList<>();
 
-    /** Starts so many nodes, counted from 0. */
+    /** Starts {@code count} nodes, numbered from 0. */
     CollectionsCluster(int count, IntFunction<N> start) {
         for (int i = 0; i < count; i++) {
             nodes.add(start.apply(i));
         }
     }
 
-    /** Opens the queue and the map on all nodes, when it is known who leads. */
-    final void open(N leading, Function<N, Caller> opener) {
+    /** Opens the queue and the map on all nodes, once the leader is known. */
+    final void open(N leaderNode, Function<N, Client> opener) {
         for (N node : nodes) {
-            Caller caller = opener.apply(node);
-            if (node == leading) {
+            Client caller = opener.apply(node);
+            if (node == leaderNode) {
                 leader = caller;
             } else {
                 followers.add(caller);
@@ -45,7 +45,7 @@ abstract class CollectionsCluster<N> implements Cluster {
     }
 
     @Override
-    public final Caller leader() {
+    public final Client leader() {
         if (leader == null) {
             throw new IllegalStateException("the cluster has not been opened");
         }
@@ -53,12 +53,12 @@ abstract class CollectionsCluster<N> implements Cluster {
     }
 
     @Override
-    public final Caller follower() {
+    public final Client follower() {
         return followers.isEmpty() ? leader() : followers.get(0);
     }
 
     @Override
-    public final Caller another() {
+    public final Client secondFollower() {
         return followers.isEmpty() ? leader() : followers.get(followers.size() - 1);
     }
 
@@ -70,15 +70,15 @@ abstract class CollectionsCluster<N> implements Cluster {
     }
 
     /**
-     * A queue and a map.
+     * A client backed by a queue and a map.
      *
      * @param queue the queue
      * @param map the map
-     * @param asynchronous offers an element without waiting
+     * @param asynchronous offers an element without blocking
      */
-    record OfCollections(
+    record CollectionsClient(
             Queue<byte[]> queue, Map<String, byte[]> map, Function<byte[], CompletableFuture<?>> asynchronous)
-            implements Caller {
+            implements Client {
         private static final Duration LEASE = Duration.ofMinutes(1);
 
         @Override
@@ -105,10 +105,10 @@ abstract class CollectionsCluster<N> implements Cluster {
 
         @Override
         public void receiveAndAck() throws Exception {
-            if (!(queue instanceof DistributedQueue<byte[]> lending)) {
-                throw new UnsupportedOperationException("it lends no elements");
+            if (!(queue instanceof DistributedQueue<byte[]> leasing)) {
+                throw new UnsupportedOperationException("leases are not supported");
             }
-            lending.receive(Duration.ZERO, LEASE).orElseThrow().ack();
+            leasing.receive(Duration.ZERO, LEASE).orElseThrow().ack();
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.ngrid.benchmarks.cluster;
 import static org.awaitility.Awaitility.await;
 
 import io.ngrid.benchmarks.Bench;
-import io.ngrid.benchmarks.Workplace;
+import io.ngrid.benchmarks.Workspace;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,87 +17,87 @@ import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
 /**
- * How long callers wait when the leader's process is killed: three nodes with default settings, each in a process of its own. The time
- * runs from the kill to the answer to an offer that a survivor's program makes then.
+ * Measures how long callers wait after the leader's process is killed. Uses three nodes with default settings, each in
+ * its own process. The time runs from the kill until an offer made then on a surviving node completes.
  *
- * @param kills how often the leader is killed, and started again
- * @param out where results go, and the nodes' data meanwhile
+ * @param kills number of times the leader is killed and restarted
+ * @param out directory for results and temporary node data
  */
 public record FailoverBench(int kills, Path out) {
     private static final int NODES = 3;
     private static final int HIGHEST_MILLIS = 60_000;
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int[] RANGES = {50, 100, 200, 500, 1_000, 2_000, 3_000, HIGHEST_MILLIS};
 
     /**
-     * Measures, and prints a histogram and a file for programs.
+     * Runs the benchmark, and writes a histogram and a CSV file.
      *
-     * @param command the command's arguments
-     * @throws Exception if a node or a call fails, or the nodes end in different states
+     * @param command the command-line arguments, for the report
+     * @throws Exception if a node or a call fails, or if the nodes end in different states
      */
     public void run(String command) throws Exception {
-        Path data = Workplace.empty(out.resolve("clusters"));
+        Path data = Workspace.empty(out.resolve("clusters"));
         int[] ports = Ports.free(NODES);
         Progress progress = new Progress();
-        List<Child> nodes = new ArrayList<>();
+        List<ChildJvm> nodes = new ArrayList<>();
         List<Long> millis = new ArrayList<>();
         try {
             for (int i = 0; i < NODES; i++) {
                 nodes.add(start(data, ports, i));
             }
-            nodes.forEach(Child::awaitReady);
+            nodes.forEach(ChildJvm::awaitReady);
             for (int kill = 1; kill <= kills; kill++) {
                 int leader = awaitLeader(nodes);
-                Child survivor = nodes.get((leader + 1 + kill % (NODES - 1)) % NODES);
+                ChildJvm survivor = nodes.get((leader + 1 + kill % (NODES - 1)) % NODES);
                 long killed = System.nanoTime();
                 nodes.get(leader).kill();
                 survivor.ask(FailoverNode.WRITE);
                 millis.add(Duration.ofNanos(System.nanoTime() - killed).toMillis());
-                nodes.get(leader).awaitEnd();
+                nodes.get(leader).awaitExit();
                 nodes.set(leader, start(data, ports, leader).awaitReady());
-                progress.say("kill " + kill + ": " + millis.get(kill - 1) + " ms");
+                progress.report("kill " + kill + ": " + millis.get(kill - 1) + " ms");
             }
             verify(nodes);
         } finally {
-            nodes.forEach(Child::close);
-            Workplace.delete(data);
+            nodes.forEach(ChildJvm::close);
+            Workspace.delete(data);
         }
         report(Bench.header(command, out), millis);
     }
 
-    private static Child start(Path data, int[] ports, int number) throws IOException {
+    private static ChildJvm start(Path data, int[] ports, int number) throws IOException {
         List<String> arguments = new ArrayList<>(
                 List.of(String.valueOf(number), data.toAbsolutePath().toString()));
         Arrays.stream(ports).mapToObj(String::valueOf).forEach(arguments::add);
-        return new Child(
+        return new ChildJvm(
                 FailoverNode.class,
                 List.of("-Xmx256m"),
                 data.resolve("process-" + (number + 1)),
                 arguments.toArray(String[]::new));
     }
 
-    /** Waits until all nodes are well and follow one leader, and returns its number. */
-    private static int awaitLeader(List<Child> nodes) {
+    /** Waits until all nodes are healthy and follow one leader, and returns its number. */
+    private static int awaitLeader(List<ChildJvm> nodes) {
         String leader = await("one leader")
-                .atMost(LIMIT)
+                .atMost(TIMEOUT)
                 .until(
-                        () -> answers(nodes, FailoverNode.LEADER),
+                        () -> askAll(nodes, FailoverNode.LEADER),
                         leaders -> leaders.size() == 1 && !leaders.contains(FailoverNode.NONE))
                 .iterator()
                 .next();
         return Integer.parseInt(leader.substring(leader.indexOf('-') + 1)) - 1;
     }
 
-    private static void verify(List<Child> nodes) {
+    private static void verify(List<ChildJvm> nodes) {
         awaitLeader(nodes);
-        answers(nodes, FailoverNode.STOP);
-        await("one state of all nodes")
-                .atMost(LIMIT)
-                .until(() -> answers(nodes, FailoverNode.STATE).size() == 1);
+        askAll(nodes, FailoverNode.STOP);
+        await("all nodes to have the same state")
+                .atMost(TIMEOUT)
+                .until(() -> askAll(nodes, FailoverNode.STATE).size() == 1);
     }
 
-    private static Set<String> answers(List<Child> nodes, String order) {
-        return nodes.stream().map(node -> node.ask(order)).collect(Collectors.toSet());
+    private static Set<String> askAll(List<ChildJvm> nodes, String request) {
+        return nodes.stream().map(node -> node.ask(request)).collect(Collectors.toSet());
     }
 
     private void report(String header, List<Long> millis) throws IOException {

@@ -14,18 +14,18 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** A node of NGrid with default settings in a process of its own, whose program writes all the time. */
+/** A process with one NGrid node, on default settings, and a client that writes continuously. */
 public final class FailoverNode {
-    /** Offers an element, and answers when that is done. */
+    /** Offers an element, and replies when the offer has completed. */
     static final String WRITE = "write";
 
-    /** Answers with the leader, {@link #NONE} if the node knows none or is not well. */
+    /** Replies with the leader, or with {@link #NONE} if the node knows none or is unhealthy. */
     static final String LEADER = "leader";
 
-    /** Answers with the index and the hash of the state. */
+    /** Replies with the applied index and the state hash. */
     static final String STATE = "state";
 
-    /** Ends the program, and answers when its last call is done. */
+    /** Stops the client, and replies when its last call has completed. */
     static final String STOP = "stop";
 
     static final String NONE = "-";
@@ -36,28 +36,28 @@ public final class FailoverNode {
     private FailoverNode() {}
 
     /**
-     * Is the node.
+     * Runs the node.
      *
-     * @param arguments its number from 0, the directory, all ports
-     * @throws Exception if it fails
+     * @param arguments node number from 0, data directory, ports of all nodes
+     * @throws Exception if the node fails
      */
     public static void main(String[] arguments) throws Exception {
-        Orders orders = new Orders();
+        CommandLoop commands = new CommandLoop();
         int[] ports =
                 Arrays.stream(arguments).skip(2).mapToInt(Integer::parseInt).toArray();
-        ScheduledExecutorService program = Executors.newSingleThreadScheduledExecutor();
+        ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor();
         try (NGridNode node =
                 NGridNodes.start(NGridCluster.config(Path.of(arguments[1]), ports, Integer.parseInt(arguments[0])))) {
             DistributedQueue<byte[]> queue = node.queue("bench", Codecs.bytes());
             Future<?> writing =
-                    program.scheduleWithFixedDelay(() -> write(queue), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-            orders.obey(order -> switch (order[0]) {
+                    client.scheduleWithFixedDelay(() -> write(queue), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            commands.run(command -> switch (command[0]) {
                 case WRITE -> {
                     queue.offer(new byte[100]);
                     yield WRITE;
                 }
                 case STOP -> {
-                    stop(program, writing);
+                    stop(client, writing);
                     yield STOP;
                 }
                 case LEADER ->
@@ -73,11 +73,11 @@ public final class FailoverNode {
         System.exit(0);
     }
 
-    /** Fails if one of the program's calls has failed: then it has not called since. */
-    private static void stop(ExecutorService program, Future<?> writing) throws Exception {
+    /** Throws if one of the client's calls has failed, which would have ended its periodic task. */
+    private static void stop(ExecutorService client, Future<?> writing) throws Exception {
         boolean wasWriting = writing.cancel(false);
-        program.shutdown();
-        if (!program.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+        client.shutdown();
+        if (!client.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
             throw new IllegalStateException("the last call takes longer than " + STOP_SECONDS + " s");
         }
         if (!wasWriting) {

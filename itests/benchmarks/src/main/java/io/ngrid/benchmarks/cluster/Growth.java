@@ -2,7 +2,7 @@ package io.ngrid.benchmarks.cluster;
 
 import io.ngrid.api.Delivery;
 import io.ngrid.api.DistributedQueue;
-import io.ngrid.benchmarks.Callers.Call;
+import io.ngrid.benchmarks.LoadGenerator.Call;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.stream.IntStream;
 
-/** What may grow in a cluster of NGrid, and the call that could become dearer by it. */
+/** A dimension in which an NGrid cluster can grow, with the call whose cost might depend on it. */
 public enum Growth {
-    /** Voters of the cluster. */
+    /** Number of voters. */
     NODES("growth: nodes", 1, 3, 5, 7) {
         @Override
         Call prepare(NGridCluster cluster, int size) {
             return (thread, number) -> cluster.follower().offerOne(element());
         }
     },
-    /** Elements in the queue that is used. */
+    /** Number of elements in the queue. */
     WAITING("growth: waiting elements", 1_000, 10_000, 100_000, 1_000_000, 10_000_000) {
         @Override
         Call prepare(NGridCluster cluster, int size) throws Exception {
@@ -28,7 +28,7 @@ public enum Growth {
             return offerAndPoll(List.of(cluster.queue("bench")));
         }
     },
-    /** Elements of the queue that is used which consumers have received and not acknowledged. */
+    /** Number of elements that consumers have received but not acknowledged. */
     LEASED("growth: leased elements", 1_000, 10_000, 100_000, 1_000_000) {
         @Override
         Call prepare(NGridCluster cluster, int size) throws Exception {
@@ -45,7 +45,7 @@ public enum Growth {
             };
         }
     },
-    /** Entries of the map that is used. */
+    /** Number of entries in the map. */
     ENTRIES("growth: map entries", 1_000, 10_000, 100_000, 1_000_000) {
         @Override
         Call prepare(NGridCluster cluster, int size) {
@@ -58,7 +58,7 @@ public enum Growth {
             return (thread, number) -> map.put("key-" + (number * THREADS + thread) * SCATTER % size, element());
         }
     },
-    /** Queues that are used, each as often as every other. */
+    /** Number of queues, all used equally. */
     QUEUES("growth: queues", 1, 10, 100, 1_000) {
         @Override
         Call prepare(NGridCluster cluster, int size) {
@@ -72,7 +72,7 @@ public enum Growth {
 
     private static final int BATCH = 1_000;
 
-    /** A prime, so that keys come in no order, and all of them do. */
+    /** A prime, so that all keys are visited in scattered order. */
     private static final long SCATTER = 7_919;
 
     private final String title;
@@ -95,10 +95,10 @@ public enum Growth {
         };
     }
 
-    /** Makes it so large, and returns what is then called in as many threads. */
+    /** Grows the cluster to a size, and returns the call to measure. */
     abstract Call prepare(NGridCluster cluster, int size) throws Exception;
 
-    /** From the smallest to the largest. */
+    /** The sizes up to a limit, in ascending order. */
     List<Integer> sizes(int largest) {
         return Arrays.stream(sizes).filter(size -> size <= largest).boxed().toList();
     }

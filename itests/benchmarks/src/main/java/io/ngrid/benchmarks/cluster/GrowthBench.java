@@ -4,7 +4,7 @@ import io.ngrid.benchmarks.Bench;
 import io.ngrid.benchmarks.Plot;
 import io.ngrid.benchmarks.Rounds;
 import io.ngrid.benchmarks.Table;
-import io.ngrid.benchmarks.Workplace;
+import io.ngrid.benchmarks.Workspace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,19 +14,19 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * How much dearer a call to NGrid becomes when a cluster has more of something: clusters of all sizes beside each other, one at work
- * at a time.
+ * Measures how the cost of an NGrid call scales. Clusters of all sizes are up at the same time, but only one is under
+ * load.
  *
- * @param growths what grows
- * @param pace how long each is measured, and how large the largest is
- * @param out where results go, and the nodes' data meanwhile
+ * @param growths the dimensions to measure
+ * @param pace how long to measure, and the largest size
+ * @param out directory for results and temporary node data
  */
 public record GrowthBench(List<Growth> growths, Pace pace, Path out) {
     /**
-     * Measures, and prints tables, a plot and a file for programs.
+     * Runs the benchmark, and writes tables, a plot and a CSV file.
      *
-     * @param command the command's arguments
-     * @throws Exception if a node fails, or the nodes end in different states
+     * @param command the command-line arguments, for the report
+     * @throws Exception if a node fails, or if the nodes end in different states
      */
     public void run(String command) throws Exception {
         Files.createDirectories(out);
@@ -36,10 +36,10 @@ public record GrowthBench(List<Growth> growths, Pace pace, Path out) {
         System.out.print(text);
         Map<String, Rounds<Integer>> rates = new LinkedHashMap<>();
         for (Growth growth : growths) {
-            progress.say(growth.toString());
-            Rounds<Integer> own = measure(growth, lines);
-            rates.put(growth.toString(), own);
-            Table table = table(growth, own);
+            progress.report(growth.toString());
+            Rounds<Integer> growthRates = measure(growth, lines);
+            rates.put(growth.toString(), growthRates);
+            Table table = table(growth, growthRates);
             System.out.print(table);
             text.append(table);
         }
@@ -53,7 +53,7 @@ public record GrowthBench(List<Growth> growths, Pace pace, Path out) {
     }
 
     private Rounds<Integer> measure(Growth growth, List<String> lines) throws Exception {
-        Path data = Workplace.empty(out.resolve("clusters"));
+        Path data = Workspace.empty(out.resolve("clusters"));
         Rounds<Integer> rates = new Rounds<>();
         Map<Integer, GrowthProcess> processes = new LinkedHashMap<>();
         try {
@@ -64,7 +64,7 @@ public record GrowthBench(List<Growth> growths, Pace pace, Path out) {
             processes.values().forEach(process -> process.run(pace.warmMillis() / 2));
             for (int round = 1; round <= pace.rounds(); round++) {
                 for (Map.Entry<Integer, GrowthProcess> process : processes.entrySet()) {
-                    Figures figures = process.getValue().run(pace.roundMillis());
+                    Measurement figures = process.getValue().run(pace.roundMillis());
                     rates.add(process.getKey(), figures.perSecond());
                     lines.add(String.format(Locale.ROOT, "\"%s\",%d,%d,%s", growth, process.getKey(), round, figures));
                 }
@@ -72,7 +72,7 @@ public record GrowthBench(List<Growth> growths, Pace pace, Path out) {
             processes.values().forEach(GrowthProcess::verify);
         } finally {
             processes.values().forEach(GrowthProcess::close);
-            Workplace.delete(data);
+            Workspace.delete(data);
         }
         return rates;
     }

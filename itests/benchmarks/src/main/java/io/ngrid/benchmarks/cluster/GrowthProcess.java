@@ -1,23 +1,23 @@
 package io.ngrid.benchmarks.cluster;
 
-import io.ngrid.benchmarks.Callers;
-import io.ngrid.benchmarks.Callers.Call;
+import io.ngrid.benchmarks.LoadGenerator;
+import io.ngrid.benchmarks.LoadGenerator.Call;
 import io.ngrid.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A cluster of NGrid in which something has grown, in a JVM of its own. */
+/** An NGrid cluster of a given size in one {@link Growth} dimension, in a separate JVM. */
 public final class GrowthProcess implements AutoCloseable {
     private static final String VERIFY = "verify";
     private static final int NODES = 3;
 
-    private final Child child;
+    private final ChildJvm child;
 
-    /** Starts it; {@link #awaitReady} tells when all is in it. */
+    /** Starts the process. {@link #awaitReady} returns once the cluster is populated. */
     GrowthProcess(Growth growth, int size, Path directory) throws IOException {
-        this.child = new Child(
+        this.child = new ChildJvm(
                 GrowthProcess.class,
                 List.of("-Xmx4g"),
                 directory,
@@ -30,11 +30,11 @@ public final class GrowthProcess implements AutoCloseable {
         child.awaitReady();
     }
 
-    Figures run(long millis) {
-        return Figures.parse(child.ask(String.valueOf(millis)));
+    Measurement run(long millis) {
+        return Measurement.parse(child.ask(String.valueOf(millis)));
     }
 
-    /** Fails unless all nodes are well and have the same. */
+    /** Fails unless all nodes are healthy and have the same state. */
     void verify() {
         child.ask(VERIFY);
     }
@@ -45,25 +45,26 @@ public final class GrowthProcess implements AutoCloseable {
     }
 
     /**
-     * Is the cluster.
+     * Runs the cluster.
      *
-     * @param arguments what has grown, its size, the directory
-     * @throws Exception if it fails
+     * @param arguments dimension, size, data directory
+     * @throws Exception if the cluster fails
      */
     public static void main(String[] arguments) throws Exception {
-        Orders orders = new Orders();
+        CommandLoop commands = new CommandLoop();
         Growth growth = Growth.valueOf(arguments[0]);
         int size = Integer.parseInt(arguments[1]);
         int[] ports = Ports.free(growth == Growth.NODES ? size : NODES);
         try (NGridCluster cluster = new NGridCluster(Path.of(arguments[2]), ports)) {
             Call call = growth.prepare(cluster, size);
-            orders.obey(order -> {
-                if (order[0].equals(VERIFY)) {
+            commands.run(command -> {
+                if (command[0].equals(VERIFY)) {
                     cluster.verify();
                     return VERIFY;
                 }
-                Callers callers = new Callers(Growth.THREADS, Duration.ofMillis(Long.parseLong(order[0])));
-                return Figures.of(callers.run(call)).toString();
+                LoadGenerator callers =
+                        new LoadGenerator(Growth.THREADS, Duration.ofMillis(Long.parseLong(command[0])));
+                return Measurement.of(callers.run(call)).toString();
             });
         }
     }

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Hazelcast, which keeps everything in memory, on two nodes. Its queue lives on one, which counts as the leader, and has no asynchronous
- * offers.
+ * Hazelcast, which keeps all data in memory on two nodes. The node that owns the queue counts as the leader. The queue
+ * has no asynchronous offer.
  */
 final class HazelcastCluster extends CollectionsCluster<HazelcastInstance> {
     HazelcastCluster(Path directory, int[] ports) {
@@ -23,8 +23,8 @@ final class HazelcastCluster extends CollectionsCluster<HazelcastInstance> {
         String queue = name;
         open(
                 owner,
-                node -> new OfCollections(node.getQueue(queue), node.getMap("bench"), element -> {
-                    throw new UnsupportedOperationException("its queue has no asynchronous offers");
+                node -> new CollectionsClient(node.getQueue(queue), node.getMap("bench"), element -> {
+                    throw new UnsupportedOperationException("Hazelcast has no asynchronous offer");
                 }));
     }
 

@@ -48,16 +48,16 @@ import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
 
-/** JGroups-RAFT whose nodes sync their log. It has no queue: a deque and a map in its state machine stand for both. */
+/** JGroups-RAFT with fsync enabled. It has no queue or map, so its state machine holds a deque and a hash map. */
 final class JGroupsCluster implements Cluster {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int OFFER = 1;
     private static final int OFFER_ALL = 2;
     private static final int POLL = 3;
     private static final int PUT = 4;
     private static final int CLEAR = 5;
 
-    /** It listens on loopback only, its diagnostics port included. */
+    /** A transport that listens only on loopback, with the diagnostics port disabled. */
     private static final class Loopback extends TCP {
         Loopback(int port) throws Exception {
             diag_handler = new DiagnosticsHandler().setEnabled(false);
@@ -65,7 +65,7 @@ final class JGroupsCluster implements Cluster {
             setBindPort(port);
             setPortRange(0);
             setBundlerType("transfer-queue");
-            tcpNodelay(true); // else some answers take the 40 ms of a delayed acknowledgement
+            tcpNodelay(true); // otherwise some responses wait 40 ms for a delayed ACK
         }
     }
 
@@ -104,15 +104,15 @@ final class JGroupsCluster implements Cluster {
         public void writeContentTo(DataOutput out) {}
     }
 
-    /** Writes what comes behind the code of a command. */
+    /** Writes the arguments that follow a command's opcode. */
     @FunctionalInterface
     private interface Content {
         void write(DataOutputStream out) throws IOException;
     }
 
     private final List<JChannel> channels = new ArrayList<>();
-    private final Caller leader;
-    private final List<Caller> followers;
+    private final Client leader;
+    private final List<Client> followers;
 
     JGroupsCluster(Path directory, int[] ports) throws Exception {
         List<RaftHandle> handles = new ArrayList<>();
@@ -124,12 +124,12 @@ final class JGroupsCluster implements Cluster {
             channels.add(channel);
             channel.connect("bench");
         }
-        await("a leader").atMost(LIMIT).until(() -> handles.stream().anyMatch(RaftHandle::isLeader));
-        leader = new OnNode(
+        await("a leader").atMost(TIMEOUT).until(() -> handles.stream().anyMatch(RaftHandle::isLeader));
+        leader = new NodeClient(
                 handles.stream().filter(RaftHandle::isLeader).findFirst().orElseThrow());
         followers = handles.stream()
                 .filter(handle -> !handle.isLeader())
-                .<Caller>map(OnNode::new)
+                .<Client>map(NodeClient::new)
                 .toList();
         leader.clear();
     }
@@ -183,17 +183,17 @@ final class JGroupsCluster implements Cluster {
     }
 
     @Override
-    public Caller follower() {
+    public Client follower() {
         return followers.get(0);
     }
 
     @Override
-    public Caller another() {
+    public Client secondFollower() {
         return followers.get(followers.size() - 1);
     }
 
     @Override
-    public Caller leader() {
+    public Client leader() {
         return leader;
     }
 
@@ -202,7 +202,7 @@ final class JGroupsCluster implements Cluster {
         channels.forEach(JChannel::close);
     }
 
-    private record OnNode(RaftHandle node) implements Caller {
+    private record NodeClient(RaftHandle node) implements Client {
         private CompletableFuture<byte[]> send(int code, Content content) throws Exception {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             DataOutputStream out = new DataOutputStream(bytes);
@@ -244,7 +244,7 @@ final class JGroupsCluster implements Cluster {
 
         @Override
         public @Nullable Object get(String key) {
-            throw new UnsupportedOperationException("it has no linearizable reads of a state machine of one's own");
+            throw new UnsupportedOperationException("JGroups-RAFT has no linearizable reads of a custom state machine");
         }
 
         @Override

@@ -20,45 +20,47 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** NGrid with its default settings, but room for a map of a million entries. */
+/** NGrid with default settings, except for enough map memory for a million entries. */
 final class NGridCluster extends CollectionsCluster<NGridNode> {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final long MAPS = 512L << 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final long MAP_MEMORY_BYTES = 512L << 20;
 
-    private final NGridNode caller;
-    private final NGridNode leading;
+    private final NGridNode followerNode;
+    private final NGridNode leaderNode;
 
-    /** Waits until the node with the highest ID leads, since the leadership would be handed to it during the work. */
+    /**
+     * Waits until the node with the highest ID is the leader, so that leadership is not transferred during a
+     * measurement.
+     */
     NGridCluster(Path directory, int[] ports) {
         this(ports, number -> NGridNodes.start(config(directory, ports, number)));
     }
 
     private NGridCluster(int[] ports, IntFunction<NGridNode> starter) {
         super(ports.length, starter);
-        caller = nodes().get(0);
-        leading = nodes().get(ports.length - 1);
-        await("all nodes follow " + leading.id()).atMost(LIMIT).until(this::isSteady);
-        open(leading, node -> {
+        followerNode = nodes().get(0);
+        leaderNode = nodes().get(ports.length - 1);
+        await("all nodes follow " + leaderNode.id()).atMost(TIMEOUT).until(this::isSteady);
+        open(leaderNode, node -> {
             DistributedQueue<byte[]> queue = node.queue("bench", Codecs.bytes());
-            return new OfCollections(queue, node.map("bench", Codecs.string(), Codecs.bytes()), queue::offerAsync);
+            return new CollectionsClient(queue, node.map("bench", Codecs.string(), Codecs.bytes()), queue::offerAsync);
         });
     }
 
     private boolean isSteady() {
-        return nodes().stream().allMatch(node -> node.leader().equals(Optional.of(leading.id())));
+        return nodes().stream().allMatch(node -> node.leader().equals(Optional.of(leaderNode.id())));
     }
 
-    /** A queue as a follower's program sees it. */
+    /** A queue, opened on a follower. */
     DistributedQueue<byte[]> queue(String name) {
-        return caller.queue(name, Codecs.bytes());
+        return followerNode.queue(name, Codecs.bytes());
     }
 
-    /** A map as a follower's program sees it. */
+    /** A map, opened on a follower. */
     Map<String, byte[]> map(String name) {
-        return caller.map(name, Codecs.string(), Codecs.bytes());
+        return followerNode.map(name, Codecs.string(), Codecs.bytes());
     }
 
-    /** What a node is started with. */
     static NGridConfig config(Path directory, int[] ports, int number) {
         return builder(directory, ports, number).build();
     }
@@ -72,10 +74,10 @@ final class NGridCluster extends CollectionsCluster<NGridNode> {
                         .mapToObj(port -> "127.0.0.1:" + port)
                         .toArray(String[]::new))
                 .dataDirectory(directory.resolve(id))
-                .mapsMemoryMax(MAPS);
+                .mapsMemoryMax(MAP_MEMORY_BYTES);
     }
 
-    /** The same with other settings. */
+    /** Starts a cluster with modified settings. */
     static NGridCluster with(Path directory, int[] ports, UnaryOperator<NGridConfig.Builder> settings) {
         return new NGridCluster(
                 ports,
@@ -83,17 +85,17 @@ final class NGridCluster extends CollectionsCluster<NGridNode> {
                         settings.apply(builder(directory, ports, number)).build()));
     }
 
-    /** The same with TLS. */
+    /** Starts a cluster with TLS. */
     static NGridCluster withTls(Path directory, int[] ports) {
-        Path made = directory.resolve("certificates");
-        new CertificateAuthority().generate(made, List.of("all@127.0.0.1"));
-        Path own = made.resolve("all");
+        Path certificates = directory.resolve("certificates");
+        new CertificateAuthority().generate(certificates, List.of("all@127.0.0.1"));
+        Path credentials = certificates.resolve("all");
         return with(
                 directory,
                 ports,
-                all -> all.tlsCertificate(own.resolve("certificate.pem"))
-                        .tlsKey(own.resolve("key.pem"))
-                        .tlsTrusted(own.resolve("trusted.pem")));
+                all -> all.tlsCertificate(credentials.resolve("certificate.pem"))
+                        .tlsKey(credentials.resolve("key.pem"))
+                        .tlsTrusted(credentials.resolve("trusted.pem")));
     }
 
     @Override
@@ -102,9 +104,9 @@ final class NGridCluster extends CollectionsCluster<NGridNode> {
     }
 
     @Override
-    public String complaint() {
+    public String healthProblem() {
         if (!isSteady()) {
-            return leading.id() + " leads no longer";
+            return leaderNode.id() + " is no longer the leader";
         }
         return nodes().stream()
                 .filter(node -> !node.reason().isEmpty())
@@ -112,17 +114,17 @@ final class NGridCluster extends CollectionsCluster<NGridNode> {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The nodes publish their status a little later than they apply the last entry. */
+    /** Polls, because nodes publish their status shortly after they apply the last entry. */
     @Override
     public void verify() {
         try {
-            await().atMost(LIMIT)
-                    .until(() -> complaint().isEmpty()
+            await().atMost(TIMEOUT)
+                    .until(() -> healthProblem().isEmpty()
                             && states().stream().distinct().count() == 1);
         } catch (ConditionTimeoutException e) {
             throw new IllegalStateException(
-                    "NGrid's nodes do not have one state " + LIMIT.toSeconds() + " s after the last call: " + states()
-                            + " " + complaint(),
+                    "NGrid's nodes still differ " + TIMEOUT.toSeconds() + " s after the last call: " + states() + " "
+                            + healthProblem(),
                     e);
         }
     }

@@ -3,33 +3,32 @@ package io.ngrid.benchmarks.cluster;
 import io.ngrid.api.Durability;
 import java.nio.file.Path;
 
-/** What is measured. */
+/** The products and configurations under test. */
 public enum Peer {
-    /** Two of three disks. */
+    /** Acknowledges once two of three disks have a write. */
     NGRID("NGrid", NGridCluster::new),
-    /** The same over TLS. */
+    /** Like {@link #NGRID}, over TLS. */
     NGRID_TLS("NGrid with TLS", NGridCluster::withTls),
-    /** Three of three disks. */
+    /** Acknowledges once all three disks have a write. */
     NGRID_ALL(
             "NGrid with replication.quorum = 3",
             (directory, ports) -> NGridCluster.with(directory, ports, all -> all.replicationQuorum(3))),
-    /** No disk is waited for. */
+    /** Does not wait for fsync. */
     NGRID_OS(
             "NGrid with durability = os",
             (directory, ports) -> NGridCluster.with(directory, ports, all -> all.durability(Durability.OS))),
-    /** Two of three disks: each node syncs its log. */
+    /** Acknowledges once two of three nodes have synced their log. */
     JGROUPS_RAFT("JGroups-RAFT, fsync", JGroupsCluster::new),
-    /** The primary's disk and the backup's memory: a backup does not sync. */
+    /** Acknowledges once a write is on the primary's disk and in the backup's memory. */
     ARTEMIS("Artemis, replicated pair", ArtemisCluster::new),
-    /** Two of three disks, and nothing else: no elections, state, sessions or recovery. */
+    /** Waits for two of three disks, but has no elections, state, sessions or recovery. */
     BARE("bare log", BareCluster::new),
-    /** No disk at all: two of three memories. */
+    /** Uses no disk: a write is in the memory of two of the three nodes. */
     HAZELCAST("Hazelcast, in memory", HazelcastCluster::new);
 
-    /** Starts a cluster. */
     @FunctionalInterface
     interface Starter {
-        /** Starts a node on each port. */
+        /** Starts one node on each port. */
         Cluster start(Path directory, int[] ports) throws Exception;
     }
 
@@ -45,7 +44,7 @@ public enum Peer {
         return starter.start(directory, ports);
     }
 
-    /** Whether it is NGrid with another setting: measured only if it is named. */
+    /** Whether this is a non-default NGrid configuration, which is measured only if selected by name. */
     boolean isVariant() {
         return this != NGRID && name().startsWith(NGRID.name());
     }

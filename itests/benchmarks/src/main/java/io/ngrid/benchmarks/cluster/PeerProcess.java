@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A peer's cluster in a JVM of its own. */
+/** One product's cluster in a separate JVM. */
 public final class PeerProcess implements AutoCloseable {
     private static final String NONE = "none";
     private static final String VERIFY = "verify";
@@ -17,14 +17,14 @@ public final class PeerProcess implements AutoCloseable {
 
     private static final long SLICE_MILLIS = 2_000;
 
-    /** A JVM that spends less than this part of its time compiling is warm. */
-    private static final double LITTLE = 0.05;
+    /** A JVM counts as warm once it spends less than this fraction of its time compiling. */
+    private static final double WARM_THRESHOLD = 0.05;
 
-    private final Child child;
+    private final ChildJvm child;
 
-    /** Starts it; {@link #awaitReady} tells when it can be used. */
+    /** Starts the process. Call {@link #awaitReady} before using it. */
     PeerProcess(Peer peer, Path directory) throws IOException {
-        this.child = new Child(
+        this.child = new ChildJvm(
                 PeerProcess.class,
                 List.of("-Xms2g", "-Xmx2g"),
                 directory,
@@ -36,40 +36,40 @@ public final class PeerProcess implements AutoCloseable {
         child.awaitReady();
     }
 
-    /** Does some work; empty if the peer cannot do it. */
-    Optional<Figures> run(Work work, long millis) {
-        String answer = child.ask(work.name() + " " + millis);
-        return answer.equals(NONE) ? Optional.empty() : Optional.of(Figures.parse(answer));
+    /** Runs a workload. Returns empty if the product does not support it. */
+    Optional<Measurement> run(Workload work, long millis) {
+        String reply = child.ask(work.name() + " " + millis);
+        return reply.equals(NONE) ? Optional.empty() : Optional.of(Measurement.parse(reply));
     }
 
-    /** Does these works in turn until its JVM compiles little meanwhile, and no longer than so many milliseconds. */
-    void warmUp(List<Work> works, long mostMillis) {
+    /** Runs the workloads in turn until the JIT compiler is mostly idle or the time limit is reached. */
+    void warmUp(List<Workload> works, long maxMillis) {
         boolean warm = false;
-        for (long left = mostMillis; left > 0 && !warm; ) {
+        for (long remaining = maxMillis; remaining > 0 && !warm; ) {
             long before = compiledMillis();
             long spent = 0;
-            for (Work work : works) {
-                long slice = Math.min(left - spent, SLICE_MILLIS);
+            for (Workload work : works) {
+                long slice = Math.min(remaining - spent, SLICE_MILLIS);
                 if (slice > 0 && run(work, slice).isPresent()) {
                     spent += slice;
                 }
             }
-            warm = compiledMillis() - before < spent * LITTLE || spent == 0;
-            left -= spent;
+            warm = compiledMillis() - before < spent * WARM_THRESHOLD || spent == 0;
+            remaining -= spent;
         }
     }
 
-    /** How long its JVM has compiled until now. */
+    /** Total JIT compilation time so far. */
     private long compiledMillis() {
         return Long.parseLong(child.ask(COMPILED));
     }
 
-    /** What it has used of the processors until now. */
-    ProcessorTime time() {
-        return ProcessorTime.parse(child.ask(TIME));
+    /** CPU time used so far. */
+    CpuTime time() {
+        return CpuTime.parse(child.ask(TIME));
     }
 
-    /** Fails unless all nodes are well and have the same. */
+    /** Fails unless all nodes are healthy and have the same state. */
     void verify() {
         child.ask(VERIFY);
     }
@@ -80,38 +80,38 @@ public final class PeerProcess implements AutoCloseable {
     }
 
     /**
-     * Is the peer.
+     * Runs the cluster.
      *
-     * @param arguments the peer, its directory
-     * @throws Exception if it fails
+     * @param arguments product, data directory
+     * @throws Exception if the cluster fails
      */
     public static void main(String[] arguments) throws Exception {
-        Orders orders = new Orders();
+        CommandLoop commands = new CommandLoop();
         try (Cluster cluster = Peer.valueOf(arguments[0]).start(Path.of(arguments[1]), Ports.free(NODES))) {
-            orders.obey(order -> {
-                if (order[0].equals(VERIFY)) {
+            commands.run(command -> {
+                if (command[0].equals(VERIFY)) {
                     cluster.verify();
                     return VERIFY;
                 }
-                if (order[0].equals(TIME)) {
-                    return ProcessorTime.now().toString();
+                if (command[0].equals(TIME)) {
+                    return CpuTime.now().toString();
                 }
-                if (order[0].equals(COMPILED)) {
+                if (command[0].equals(COMPILED)) {
                     return String.valueOf(
                             ManagementFactory.getCompilationMXBean().getTotalCompilationTime());
                 }
-                return answer(cluster, Work.valueOf(order[0]), Long.parseLong(order[1]));
+                return measure(cluster, Workload.valueOf(command[0]), Long.parseLong(command[1]));
             });
         }
-        System.exit(0); // peers leave threads
+        System.exit(0); // some competitors leave non-daemon threads running
     }
 
-    private static String answer(Cluster cluster, Work work, long millis) throws Exception {
+    private static String measure(Cluster cluster, Workload work, long millis) throws Exception {
         try {
-            Figures figures = work.run(cluster, millis);
-            String complaint = cluster.complaint();
-            if (!complaint.isEmpty()) {
-                throw new IllegalStateException("after " + work + ": " + complaint);
+            Measurement figures = work.run(cluster, millis);
+            String problem = cluster.healthProblem();
+            if (!problem.isEmpty()) {
+                throw new IllegalStateException("after " + work + ": " + problem);
             }
             return figures.toString();
         } catch (UnsupportedOperationException e) {

@@ -3,11 +3,11 @@ package io.ngrid.benchmarks.cluster;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Tells people what is under way, and since when all of it is. */
+/** Prints progress messages with the elapsed time. */
 final class Progress {
-    private final Instant began = Instant.now();
+    private final Instant start = Instant.now();
 
-    void say(String what) {
-        System.err.printf("[%4d s] %s%n", Duration.between(began, Instant.now()).toSeconds(), what);
+    void report(String message) {
+        System.err.printf("[%4d s] %s%n", Duration.between(start, Instant.now()).toSeconds(), message);
     }
 }

@@ -7,28 +7,28 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What is measured.
+ * The parts of the cluster benchmark to run.
  *
  * @param peers the products
- * @param works what each of them does
- * @param growths how NGrid grows
+ * @param works the workloads
+ * @param growths the scaling dimensions
  */
-public record Selection(List<Peer> peers, List<Work> works, List<Growth> growths) {
+public record Selection(List<Peer> peers, List<Workload> works, List<Growth> growths) {
     /**
-     * What is named, and NGrid beside it.
+     * Selects everything that matches, and always NGrid for comparison.
      *
-     * @param only parts of names; without any, all is measured
+     * @param only substrings of names, or empty for everything
      * @return the selection
-     * @throws IllegalArgumentException if nothing has such a name
+     * @throws IllegalArgumentException if a substring matches nothing
      */
     public static Selection of(List<String> only) {
         List<Peer> peers = named(Peer.values(), only);
-        List<Work> works = named(Work.values(), only);
+        List<Workload> works = named(Workload.values(), only);
         List<Growth> growths = named(Growth.values(), only);
         for (String text : only) {
             if (Stream.of(peers, works, growths).flatMap(List::stream).noneMatch(isNamed(List.of(text)))) {
-                throw new IllegalArgumentException("nothing is called '" + text + "'; there are "
-                        + Stream.of((Object[]) Peer.values(), Work.values(), Growth.values())
+                throw new IllegalArgumentException("nothing matches '" + text + "'; available: "
+                        + Stream.of((Object[]) Peer.values(), Workload.values(), Growth.values())
                                 .flatMap(Arrays::stream)
                                 .map(Object::toString)
                                 .toList());
@@ -37,7 +37,7 @@ public record Selection(List<Peer> peers, List<Work> works, List<Growth> growths
         boolean allRows = works.isEmpty() && growths.isEmpty();
         return new Selection(
                 peers.isEmpty() ? products() : withNGrid(peers),
-                allRows ? List.of(Work.values()) : works,
+                allRows ? List.of(Workload.values()) : works,
                 only.isEmpty() ? List.of(Growth.values()) : growths);
     }
 
@@ -54,7 +54,8 @@ public record Selection(List<Peer> peers, List<Work> works, List<Growth> growths
     }
 
     private static Predicate<Object> isNamed(List<String> only) {
-        return thing -> only.stream()
-                .anyMatch(text -> thing.toString().toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)));
+        return candidate -> only.stream()
+                .anyMatch(
+                        text -> candidate.toString().toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)));
     }
 }

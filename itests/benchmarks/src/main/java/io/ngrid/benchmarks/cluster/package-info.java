@@ -1,4 +1,4 @@
-/** Clusters of three nodes beside each other: NGrid, its peers, and a bare replicated log as the ceiling. */
+/** Compares three-node clusters: NGrid, other products, and a bare replicated log as the upper bound. */
 @NullMarked
 package io.ngrid.benchmarks.cluster;
 

@@ -14,8 +14,8 @@ import org.apache.activemq.artemis.core.journal.RecordInfo;
 import org.apache.activemq.artemis.core.journal.impl.JournalImpl;
 
 /**
- * The journal of ActiveMQ Artemis with the broker's sizes, ASYNCIO where libaio is there, else NIO. The buffer's time-out
- * is what the broker's installer would set for a disk that syncs in a tenth of a millisecond.
+ * The ActiveMQ Artemis journal with the broker's default sizes. Uses ASYNCIO if libaio is available, and NIO otherwise.
+ * The buffer timeout is what the broker's installer would choose for a disk that syncs in 0.1 ms.
  */
 public final class ArtemisStore implements Store {
     private static final int FILE = 10 << 20;
@@ -38,7 +38,7 @@ public final class ArtemisStore implements Store {
         loaded.forEach(record -> next.accumulateAndGet(record.id + 1, Math::max));
     }
 
-    /** Whether libaio is there. */
+    /** Whether libaio is available. */
     public static boolean asynchronous() {
         return AIOSequentialFileFactory.isSupported();
     }

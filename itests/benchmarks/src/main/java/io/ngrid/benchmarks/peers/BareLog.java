@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The least that does group commit: one thread takes what has queued, writes lengths and bytes behind each other in one
- * write, calls fsync, and answers. No checksums, no numbers, no segments: what the disk and the hand-over cost.
+ * A minimal group commit, which shows the cost of the disk and the thread handoff alone. One thread takes the queued
+ * elements, writes them length-prefixed in one write, calls fsync and completes the calls. There are no checksums,
+ * sequence numbers or segments.
  */
 final class BareLog implements Store {
     private static final int BUFFER = 1 << 20;

@@ -11,7 +11,9 @@ import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import net.openhft.chronicle.wire.DocumentContext;
 
-/** Chronicle Queue with default settings: memory-mapped, never synced. One appender a thread, as it asks for. */
+/**
+ * Chronicle Queue with default settings: memory-mapped and never synced. Uses one appender per thread, as it requires.
+ */
 final class ChronicleStore implements Store {
     private final ChronicleQueue queue;
     private final ThreadLocal<ExcerptAppender> appender;

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
-/** One thread takes what has queued, has it written and made durable, and answers. */
+/** Group commit on a single thread: it takes all queued requests, makes them durable together, and completes them. */
 final class GroupCommit implements AutoCloseable {
-    /** Writes the elements of some calls and calls fsync, in their order. */
+    /** Writes the elements of several calls in order, and calls fsync. */
     @FunctionalInterface
     interface Writer {
         void write(List<List<byte[]>> calls) throws Exception;
@@ -27,7 +27,7 @@ final class GroupCommit implements AutoCloseable {
         thread.start();
     }
 
-    /** Returns when they are on disk. */
+    /** Blocks until the elements are durable. */
     void append(List<byte[]> bodies) throws Exception {
         Request request = new Request(bodies, new CompletableFuture<>());
         requests.add(request);

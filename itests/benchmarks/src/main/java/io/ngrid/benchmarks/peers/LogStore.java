@@ -19,7 +19,10 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** The changelog of a node, alone: one thread stages what has queued, flushes, and answers, as a node's threads do. */
+/**
+ * A node's changelog in isolation. One thread stages the queued entries, flushes and completes the calls, as a node's
+ * lanes do.
+ */
 final class LogStore implements Store {
     private static final NodeId NODE = new NodeId("node-1");
     private static final int READ_BYTES = 1 << 20;
@@ -67,7 +70,7 @@ final class LogStore implements Store {
     @Override
     public void scan(Consumer<byte[]> each) {
         long end = log.last().index();
-        for (long index = 2; index <= end; ) { // behind the configuration that it was formed with
+        for (long index = 2; index <= end; ) { // skip the initial configuration entry
             List<LogEntry> entries = log.entries(index, READ_BYTES);
             entries.forEach(entry -> each.accept(entry.payload()));
             index += entries.size();

@@ -11,8 +11,8 @@ import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 
 /**
- * H2's MVStore, a map from a rising number as a queue. Left to itself it writes within a second; or each call commits
- * and syncs.
+ * H2's MVStore, used as a queue through increasing keys. By default it writes within a second; with {@code sync}, each
+ * call commits and syncs.
  */
 final class MvStore implements Store {
     private final MVStore store;
@@ -34,7 +34,7 @@ final class MvStore implements Store {
     @Override
     public synchronized void append(byte[] body) {
         map.append(next++, body);
-        afterwards();
+        syncIfEnabled();
     }
 
     @Override
@@ -42,10 +42,10 @@ final class MvStore implements Store {
         for (byte[] body : bodies) {
             map.append(next++, body);
         }
-        afterwards();
+        syncIfEnabled();
     }
 
-    private void afterwards() {
+    private void syncIfEnabled() {
         if (sync) {
             store.commit();
             store.sync();
@@ -54,10 +54,10 @@ final class MvStore implements Store {
 
     @Override
     public synchronized void scan(Consumer<byte[]> each) {
-        Cursor<Long, byte[]> all = map.cursor(null);
-        while (all.hasNext()) {
-            all.next();
-            each.accept(all.getValue());
+        Cursor<Long, byte[]> cursor = map.cursor(null);
+        while (cursor.hasNext()) {
+            cursor.next();
+            each.accept(cursor.getValue());
         }
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** NQueue as it comes. */
+/** NQueue with default options. */
 final class NQueueStore implements Store {
     private final NQueue queue;
 

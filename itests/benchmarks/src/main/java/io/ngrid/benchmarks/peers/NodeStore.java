@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A queue of a whole node, a cluster of one: what is offered is in its log, durable, and applied. */
+/** A queue of a single-node cluster. When an offer returns, it is durable in the log and applied. */
 final class NodeStore implements Store {
     private final NGridNode node;
     private final DistributedQueue<byte[]> queue;

@@ -15,7 +15,7 @@ import org.rocksdb.TickerType;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** RocksDB with rising keys and default settings. */
+/** RocksDB with increasing keys and default settings. */
 final class RocksStore implements Store {
     private final Statistics statistics = new Statistics();
     private final Options options = new Options().setCreateIfMissing(true).setStatistics(statistics);

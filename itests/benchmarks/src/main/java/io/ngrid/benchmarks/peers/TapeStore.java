@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Square's tape2: a ring file whose every write is synchronous. It is for one thread, so callers take turns. */
+/** Square's tape2, a ring file in which every write is synchronous. It is not thread-safe, so calls are serialized. */
 final class TapeStore implements Store {
     private final QueueFile file;
 

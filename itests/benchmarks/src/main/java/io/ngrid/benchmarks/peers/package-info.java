@@ -1,4 +1,4 @@
-/** The stores that are measured, each behind {@link io.ngrid.benchmarks.Store}. */
+/** Adapters that implement {@link io.ngrid.benchmarks.Store} for each store under test. */
 @NullMarked
 package io.ngrid.benchmarks.peers;
 

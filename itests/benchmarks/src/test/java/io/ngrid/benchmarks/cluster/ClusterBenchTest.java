@@ -18,10 +18,10 @@ class ClusterBenchTest {
     Path directory;
 
     @Test
-    void peersAreMeasuredSideBySide() throws Exception {
+    void measuresProductsSideBySide() throws Exception {
         Selection selection = new Selection(
                 List.of(Peer.NGRID, Peer.JGROUPS_RAFT, Peer.ARTEMIS),
-                List.of(Work.OFFER_16, Work.GET_16, Work.PACED),
+                List.of(Workload.OFFER_16, Workload.GET_16, Workload.PACED),
                 List.of());
         new ClusterBench(selection, SHORT, directory).run("smoke");
         assertThat(directory.resolve("cluster.txt"))
@@ -34,33 +34,34 @@ class ClusterBenchTest {
         assertThat(directory.resolve("cluster.svg")).content().contains("<svg");
         assertThat(directory.resolve("cluster-p99.svg")).content().contains("<svg");
         assertThat(Files.readAllLines(directory.resolve("cluster.csv")))
-                .as("a heading, and a line a round; one peer has such reads, and two rows are the machine's")
+                .as(
+                        "a header and one line per round; only one product supports reads, and two rows are the machine baseline")
                 .hasSize(1 + 2 * (3 + 1 + 3) + 3 * 2 * 2);
         assertThat(directory.resolve("clusters")).doesNotExist();
     }
 
     @Test
-    void costIsComparedWithThatOfTheSmallest() throws Exception {
+    void comparesCostWithSmallestSize() throws Exception {
         new GrowthBench(List.of(Growth.NODES, Growth.QUEUES), SHORT, directory).run("smoke");
         assertThat(directory.resolve("growth.txt")).content().contains("growth: nodes", "growth: queues", "| 3 ");
         assertThat(Files.readAllLines(directory.resolve("growth.csv")))
-                .as("a heading, and a line a round of clusters of one and three nodes, and of one queue")
+                .as("a header and one line per round for one node, three nodes and one queue")
                 .hasSize(1 + 2 * 2 + 2);
     }
 
     @Test
-    void callersGoOnAfterTheLeaderIsKilled() throws Exception {
+    void callsResumeAfterLeaderIsKilled() throws Exception {
         new FailoverBench(2, directory).run("smoke");
         assertThat(directory.resolve("failover.txt")).content().contains("2 times: p50 ");
         assertThat(directory.resolve("failover.csv")).content().startsWith("kill,ms\n1,");
     }
 
     @Test
-    void aSelectionTakesWhatIsNamed() {
+    void selectsByName() {
         assertThat(Selection.of(List.of("ngrid", "batches")))
                 .isEqualTo(new Selection(
                         List.of(Peer.NGRID, Peer.NGRID_TLS, Peer.NGRID_ALL, Peer.NGRID_OS),
-                        List.of(Work.BATCHES),
+                        List.of(Workload.BATCHES),
                         List.of()));
         assertThat(Selection.of(List.of("growth")))
                 .isEqualTo(new Selection(
@@ -68,9 +69,9 @@ class ClusterBenchTest {
                         List.of(),
                         List.of(Growth.values())));
         Selection one = Selection.of(List.of("bare"));
-        assertThat(one.works()).containsExactly(Work.values());
+        assertThat(one.works()).containsExactly(Workload.values());
         assertThat(one.peers()).containsExactly(Peer.NGRID, Peer.BARE);
         assertThatThrownBy(() -> Selection.of(List.of("fast")))
-                .hasMessageContaining("nothing is called 'fast'; there are [NGrid, ");
+                .hasMessageContaining("nothing matches 'fast'; available: [NGrid, ");
     }
 }

@@ -29,11 +29,11 @@ final class Callers {
         Random lengths = new Random(name.hashCode()); // so that records end anywhere in a page
         for (long sequence = 1; ; sequence++) {
             String id = name + ":" + sequence;
-            Output.say("offering " + id);
+            Output.send("offering " + id);
             if (!queue.offer(body(id, lengths.nextInt(maxChars)))) {
                 throw new IllegalStateException("the unbounded queue refused " + id);
             }
-            Output.say("offered " + id);
+            Output.send("offered " + id);
         }
     }
 
@@ -42,12 +42,12 @@ final class Callers {
         for (long sequence = 1; ; sequence++) {
             String key = "k" + sequence % KEYS;
             String value = name + ":" + sequence;
-            Output.say("putting " + key + " " + value);
+            Output.send("putting " + key + " " + value);
             map.put(key, value);
-            Output.say("put " + key + " " + value);
+            Output.send("put " + key + " " + value);
             if (queue.size() > BACKLOG) {
-                Output.say("polling " + POLL_BATCH);
-                Output.say("polled " + ids(queue.pollBatch(POLL_BATCH)));
+                Output.send("polling " + POLL_BATCH);
+                Output.send("polled " + ids(queue.pollBatch(POLL_BATCH)));
             }
         }
     }

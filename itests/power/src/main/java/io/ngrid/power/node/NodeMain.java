@@ -65,7 +65,7 @@ public final class NodeMain {
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             String[] command = line.split(" ", -1);
             try {
-                Output.say(command[0] + " " + main.execute(command));
+                Output.send(command[0] + " " + main.execute(command));
             } catch (RuntimeException e) {
                 fail(command[0].equals("start") ? "NO_START" : "ERROR", e);
             }
@@ -133,7 +133,7 @@ public final class NodeMain {
     private static void checkState(NGridNode node) {
         NodeState state = node.state();
         if (state == NodeState.DEGRADED || state == NodeState.REFUSED) {
-            Output.say("failed " + state + " " + node.reason());
+            Output.send("failed " + state + " " + node.reason());
         }
     }
 
@@ -146,7 +146,7 @@ public final class NodeMain {
     private void verify() {
         for (FileCheck file : ((NodeView) node()).verify().files()) {
             if (file.verdict() == FileCheck.Verdict.CORRUPT) {
-                Output.say("failed CORRUPT " + file);
+                Output.send("failed CORRUPT " + file);
             }
         }
     }
@@ -168,7 +168,7 @@ public final class NodeMain {
 
     private static void fail(String rule, Throwable cause) {
         cause.printStackTrace(System.err);
-        Output.say("failed " + rule + " " + cause);
+        Output.send("failed " + rule + " " + cause);
     }
 
     private static <T> T load(Class<T> type) {

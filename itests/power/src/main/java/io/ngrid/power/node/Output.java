@@ -7,7 +7,7 @@ final class Output {
     private Output() {}
 
     /** Uses one write for the line, so that a kill does not leave half an acknowledgement. */
-    static synchronized void say(String event) {
+    static synchronized void send(String event) {
         byte[] line = (event.replace('\n', ' ') + "\n").getBytes(StandardCharsets.UTF_8);
         System.out.write(line, 0, line.length);
         System.out.flush();

@@ -43,7 +43,7 @@ final class Tripwire {
      */
     void before(String step, boolean reuse) {
         if (trips(currentPhase(reuse))) {
-            Output.say("held " + step);
+            Output.send("held " + step);
             while (true) {
                 LockSupport.park();
             }

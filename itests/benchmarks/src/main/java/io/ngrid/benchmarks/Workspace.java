@@ -1,0 +1,44 @@
+package io.ngrid.benchmarks;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** Hands out single-use directories for stores. */
+public final class Workspace {
+    private final Path root;
+    private int next;
+
+    Workspace(Path root) throws IOException {
+        this.root = root;
+        Files.createDirectories(root);
+    }
+
+    Path root() {
+        return root;
+    }
+
+    Path newDirectory() {
+        return root.resolve("store-" + next++);
+    }
+
+    /** Creates an empty directory, deleting anything that an earlier run left in it. */
+    public static Path empty(Path directory) throws IOException {
+        delete(directory);
+        return Files.createDirectories(directory);
+    }
+
+    /** Deletes a directory recursively, if it exists. */
+    public static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+    }
+}
