@@ -12,7 +12,7 @@
   <artifactId>ngrid-architecture</artifactId>
 
   <name>NGrid :: Integration tests :: Architecture</name>
-  <description>Rules for the dependencies between bundles, and for what the documentation names</description>
+  <description>Checks the dependencies between bundles, and the manual against the code</description>
 
   <dependencies>
     <dependency>
@@ -80,7 +80,7 @@
       <artifactId>ngrid-demo</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Reads the files of etc in Karaf. -->
+    <!-- Karaf's parser for the files in etc. -->
     <dependency>
       <groupId>org.apache.felix</groupId>
       <artifactId>org.apache.felix.fileinstall</artifactId>
@@ -90,6 +90,12 @@
     <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>osgi.core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Used by the examples of the manual. -->
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.service.component.annotations</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -31,17 +31,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** docs/configuration.md, the shipped files, the metatype annotations and the code name the same keys and defaults. */
+/** docs/configuration.md, the shipped files, the metatype annotations and the code agree on keys and defaults. */
 class ConfigurationPageTest {
-    /** The annotation leaves it empty: the container's directory is known only where the node runs. */
+    /** Has no default in the annotation, because the container's directory is known only at run time. */
     private static final String DIRECTORY = "data.directory";
 
     private static final Pattern ROW = Pattern.compile("^\\| `([a-z.]+)` \\| (?:`([^`]*)` )?\\|");
     private static final Pattern SET = Pattern.compile("^([a-z][a-z.]*) *=(.*)$");
-    private static final Pattern SET_OR_SHOWN = Pattern.compile("^(?:# )?([a-z][a-z.]*) *=(.*)$");
+    private static final Pattern SET_OR_COMMENTED = Pattern.compile("^(?:# )?([a-z][a-z.]*) *=(.*)$");
 
     @Test
-    void theNodesKeysAndDefaultsAreTheSameEverywhere() throws Exception {
+    void nodeKeysAndDefaultsAgree() throws Exception {
         Map<String, String> file = file("io.ngrid.node.cfg", SET);
         Map<String, String> metatype = metatype("io.ngrid.node.osgi.NodeKeys");
         metatype.replace(DIRECTORY, file.getOrDefault(DIRECTORY, ""));
@@ -49,42 +49,42 @@ class ConfigurationPageTest {
         NGridConfig built =
                 NGridConfig.builder().dataDirectory(shipped.dataDirectory()).build();
 
-        Map<String, Map<String, String>> places = new LinkedHashMap<>();
-        places.put("features/src/main/etc/io.ngrid.node.cfg", file);
-        places.put("docs/configuration.md, section The node", page("The node"));
-        places.put("NodeKeys", metatype);
-        assertThat(differences(places)).isEmpty();
+        Map<String, Map<String, String>> sources = new LinkedHashMap<>();
+        sources.put("features/src/main/etc/io.ngrid.node.cfg", file);
+        sources.put("docs/configuration.md, section The node", page("The node"));
+        sources.put("NodeKeys", metatype);
+        assertThat(differences(sources)).isEmpty();
 
         Map<String, Map<String, String>> code = new LinkedHashMap<>();
         code.put("NGridConfig.Builder", components(built));
         code.put("features/src/main/etc/io.ngrid.node.cfg, as NodeSettings reads it", components(shipped));
         assertThat(differences(code)).isEmpty();
 
-        places.put("NGridConfig", components(built));
-        places.put("NodeSettings.parse", keysRead());
-        assertThat(missing(places)).isEmpty();
+        sources.put("NGridConfig", components(built));
+        sources.put("NodeSettings.parse", allowedKeys());
+        assertThat(missing(sources)).isEmpty();
     }
 
-    /** Names the place that was forgotten, for each key that any place has. */
-    private static List<String> missing(Map<String, Map<String, String>> places) {
+    /** Reports each key that one source has and another lacks. */
+    private static List<String> missing(Map<String, Map<String, String>> sources) {
         Set<String> keys = new TreeSet<>();
-        places.values().forEach(place -> keys.addAll(place.keySet()));
+        sources.values().forEach(source -> keys.addAll(source.keySet()));
         return keys.stream()
-                .flatMap(key -> places.entrySet().stream()
-                        .filter(place -> !place.getValue().containsKey(key))
-                        .map(place -> key + " is missing in " + place.getKey()))
+                .flatMap(key -> sources.entrySet().stream()
+                        .filter(source -> !source.getValue().containsKey(key))
+                        .map(source -> key + " is missing in " + source.getKey()))
                 .toList();
     }
 
-    /** What is missing, and where a default is another one than in the first place. */
-    private static List<String> differences(Map<String, Map<String, String>> places) {
-        List<String> found = new ArrayList<>(missing(places));
+    /** Reports missing keys, and defaults that differ from those of the first source. */
+    private static List<String> differences(Map<String, Map<String, String>> sources) {
+        List<String> found = new ArrayList<>(missing(sources));
         Map.Entry<String, Map<String, String>> first =
-                places.entrySet().iterator().next();
-        places.forEach((place, defaults) -> defaults.forEach((key, value) -> {
+                sources.entrySet().iterator().next();
+        sources.forEach((source, defaults) -> defaults.forEach((key, value) -> {
             String expected = first.getValue().getOrDefault(key, value);
             if (!expected.equals(value)) {
-                found.add("the default of " + key + " is " + value + " in " + place + ", and " + expected + " in "
+                found.add("the default of " + key + " is " + value + " in " + source + ", and " + expected + " in "
                         + first.getKey());
             }
         }));
@@ -92,30 +92,30 @@ class ConfigurationPageTest {
     }
 
     @Test
-    void aForgottenPlaceIsNamed() {
-        Map<String, Map<String, String>> places = new LinkedHashMap<>();
-        places.put("A", Map.of("some.limit", "1", "other", "2"));
-        places.put("B", Map.of("other", "3"));
+    void reportsMissingKeysAndDifferentDefaults() {
+        Map<String, Map<String, String>> sources = new LinkedHashMap<>();
+        sources.put("A", Map.of("some.limit", "1", "other", "2"));
+        sources.put("B", Map.of("other", "3"));
 
-        assertThat(differences(places))
+        assertThat(differences(sources))
                 .containsExactly("some.limit is missing in B", "the default of other is 3 in B, and 2 in A");
     }
 
     @ParameterizedTest
     @CsvSource({"Queues, io.ngrid.queue-default.cfg, QueueKeys", "Maps, io.ngrid.map-default.cfg, MapKeys"})
-    void theKeysOfQueuesAndMapsAreTheSameEverywhere(String section, String file, String keys) throws Exception {
+    void queueAndMapKeysAgree(String section, String file, String keys) throws Exception {
         Map<String, String> metatype = metatype("io.ngrid.services.SettingsFile$" + keys);
 
         assertThat(page(section)).as("docs/configuration.md").isEqualTo(metatype);
-        assertThat(file(file, SET_OR_SHOWN).keySet()).as(file).isEqualTo(metatype.keySet());
+        assertThat(file(file, SET_OR_COMMENTED).keySet()).as(file).isEqualTo(metatype.keySet());
         Map<String, String> set = file(file, SET);
         set.remove("name");
         assertThat(metatype).as(file).containsAllEntriesOf(set);
     }
 
-    /** A Karaf may have its etc elsewhere; without their access control, these files would protect nothing. */
+    /** Karaf's etc can be relocated, and an access list installed elsewhere would have no effect. */
     @Test
-    void theFeatureInstallsTheFilesWhereKarafReadsThem() throws IOException {
+    void featureInstallsFilesWhereKarafReadsThem() throws IOException {
         String feature = Files.readString(root().resolve("features/src/main/feature/feature.xml"));
         Matcher names = Pattern.compile("finalname=\"([^\"]*)\"").matcher(feature);
         List<String> files = names.results().map(name -> name.group(1)).toList();
@@ -130,7 +130,7 @@ class ConfigurationPageTest {
         }
     }
 
-    /** The tables of a section: the first column is the key, the second one its default. */
+    /** Reads the keys and defaults from the first two columns of a section's tables. */
     private static Map<String, String> page(String section) throws IOException {
         String page = Files.readString(root().resolve("docs/configuration.md"));
         String text = page.split("\n## " + section + "\n", 2)[1].split("\n## ", 2)[0];
@@ -156,7 +156,7 @@ class ConfigurationPageTest {
         return settings;
     }
 
-    /** Names become keys as Declarative Services has it: an underscore stands for a dot. */
+    /** Maps method names to keys as Declarative Services does: underscores become dots. */
     private static Map<String, String> metatype(String annotation) throws ClassNotFoundException {
         Map<String, String> settings = new TreeMap<>();
         for (Method key : Class.forName(annotation).getDeclaredMethods()) {
@@ -174,8 +174,8 @@ class ConfigurationPageTest {
         return (NGridConfig) parse.invoke(null, new ConfigFile(delivered));
     }
 
-    /** The keys that are allowed, as a refusal names them. */
-    private static Map<String, String> keysRead() throws ReflectiveOperationException {
+    /** Extracts the allowed keys from the error for an unknown key. */
+    private static Map<String, String> allowedKeys() throws ReflectiveOperationException {
         try {
             read(Map.of("no.such.key", "x"));
         } catch (InvocationTargetException e) {
@@ -183,10 +183,10 @@ class ConfigurationPageTest {
             assertThat(message).as(e.getCause().getMessage()).hasSize(2);
             return Arrays.stream(message[1].split(", ")).collect(Collectors.toMap(key -> key, key -> ""));
         }
-        throw new AssertionError("an unknown key was taken");
+        throw new AssertionError("an unknown key was accepted");
     }
 
-    /** The components of the settings by their keys: an upper-case letter stands for a dot. */
+    /** Maps record components to keys: camel case becomes dotted lower case. */
     private static Map<String, String> components(NGridConfig config) throws ReflectiveOperationException {
         Map<String, String> settings = new TreeMap<>();
         addComponents(config, "", settings);

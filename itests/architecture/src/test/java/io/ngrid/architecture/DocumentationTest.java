@@ -1,99 +1,160 @@
 package io.ngrid.architecture;
 
+import static io.ngrid.architecture.Manual.ROOT;
+import static io.ngrid.architecture.Manual.matches;
+import static io.ngrid.architecture.Manual.read;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What README.md and docs refer to exists: files and headings behind links, and the classes on the architecture page. */
+/** The links, class names and messages in the documentation refer to things that exist. */
 class DocumentationTest {
-    private static final Path ROOT = ConfigurationPageTest.root();
     private static final Path ARCHITECTURE = ROOT.resolve("docs/internals/architecture.md");
 
-    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```$");
-    private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
+    private static final Pattern LINK = Pattern.compile("(?m)(?:]\\(|^\\[[\\w-]+]: )([^)\\s]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
 
-    /** A name in backquotes with small and capital letters: only capitals make a constant or a message. */
+    /** A path from the repository root, as written in comments and messages. */
+    private static final Pattern PAGE_PATH =
+            Pattern.compile("(?<![\\w/.-])(?:docs|bundles|itests)/[\\w/-]+\\.md(?:#[\\w-]+)?");
+
+    /** A mixed-case name in backticks; upper-case names are constants or message types. */
     private static final Pattern CLASS = Pattern.compile("`([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?`");
 
-    /** A row of a table whose last cell has nothing but the names of bundles. */
+    /** A table row whose last cell lists only bundle names. */
     private static final Pattern ROW_OF_BUNDLES = Pattern.compile("\\|(.*)\\| ((?:`[a-z-]+`(?:, )?)+) \\|");
 
+    private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| (.*?) \\|");
+    private static final Pattern QUOTATION = Pattern.compile("`([^`]+)`");
+    private static final Pattern LOG_KEY = Pattern.compile("(?:event|state)=(\\w+)");
+
     @Test
-    void everyLinkLeadsSomewhere() throws IOException {
-        List<String> broken = new ArrayList<>();
-        for (Path page : pages()) {
-            broken.addAll(brokenLinks(page, Files.readString(page)));
-        }
-        assertThat(broken).isEmpty();
+    void linksResolve() {
+        List<Path> pages = Manual.files("README\\.md|(docs|bundles|itests)/.*\\.md");
+
+        assertThat(pages).contains(ARCHITECTURE);
+        assertThat(pages.stream().flatMap(page -> brokenLinks(page, read(page)).stream()))
+                .isEmpty();
     }
 
     @Test
-    void everyClassOnTheArchitecturePageIsWhereThePageSays() throws IOException {
-        assertThat(missingClasses(Files.readString(ARCHITECTURE))).isEmpty();
+    void pagePathsInSourcesResolve() {
+        List<Path> files = Manual.files(
+                "(bundles|docs|features|itests|karaf-assembly)/(.*\\.(java|md|xml|cfg|bnd|txt|tla|yaml|service|env)"
+                        + "|(.*/)?(bin/[\\w-]+|Dockerfile))|pom\\.xml");
+
+        assertThat(files).contains(ROOT.resolve("itests/bin/bench"));
+        assertThat(files.stream().flatMap(file -> brokenPagePaths(file, read(file)).stream()))
+                .isEmpty();
     }
 
     @Test
-    void whatDoesNotExistIsFound() throws IOException {
+    void readmeLinksToEveryUserPage() {
+        assertThat(read("README.md"))
+                .contains(Manual.files("docs/[^/]+\\.md").stream()
+                        .map(page -> "(" + Manual.name(page) + ")")
+                        .toList());
+    }
+
+    @Test
+    void architecturePageNamesExistingClasses() {
+        assertThat(missingClasses(read(ARCHITECTURE))).isEmpty();
+    }
+
+    @Test
+    void troubleshootingQuotesExistingMessages() {
+        assertThat(missingMessages(read("docs/troubleshooting.md"))).isEmpty();
+    }
+
+    @Test
+    void reportsBrokenLinks() {
         String page = """
                 # One, `two` & three
-                [a](#one-two--three) [b](#four) [c](storage.md#files) [d](storage.md#none) [e](none.md) [f](https://none)
+                [a](#one-two--three) [b](#four) [c](../maps.md#listeners) [d](storage.md#none) [e](none.md) [f](https://none)
                 ```
                 [g](none)
                 ```
-                | `Leader`, `SegmentedLog` | `replication`, `nqueue-storage` |
-                | `Leader` | `node` |
-                `NoSuchClass` `NGridNodes.start` `NGridNodes.none` `CURRENT`
+                [h]: ../none.java
                 """;
 
         assertThat(brokenLinks(ARCHITECTURE, page))
                 .containsExactly(
                         "docs/internals/architecture.md: #four",
                         "docs/internals/architecture.md: storage.md#none",
-                        "docs/internals/architecture.md: none.md");
+                        "docs/internals/architecture.md: none.md",
+                        "docs/internals/architecture.md: ../none.java");
+    }
+
+    @Test
+    void reportsBrokenPagePaths() {
+        // Concatenated so that the scan of this file does not find the broken paths.
+        String comment = String.join(" docs/", "See", "maps.md.", "maps.md#listeners", "maps.md#none", "none.md");
+
+        assertThat(brokenPagePaths(ROOT.resolve("pom.xml"), comment))
+                .satisfiesExactly(
+                        anchor -> assertThat(anchor).startsWith("pom.xml: ").endsWith("maps.md#none"),
+                        file -> assertThat(file).endsWith("none.md"));
+    }
+
+    @Test
+    void reportsMissingClasses() {
+        String page = """
+                | `Leader`, `SegmentedLog` | `replication`, `nqueue-storage` |
+                | `Leader` | `node` |
+                `NoSuchClass` `NGridNodes.start` `NGridNodes.none` `CURRENT`
+                """;
+
         assertThat(missingClasses(page)).containsExactly("NoSuchClass", "NGridNodes.none", "Leader in node");
     }
 
-    private static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.concat(
-                            Stream.of(ROOT.resolve("README.md")),
-                            docs.filter(page -> page.toString().endsWith(".md")))
-                    .toList();
-        }
+    @Test
+    void reportsMissingMessages() {
+        String page = """
+                | `state=degraded`, `state=no_such_state` | `ignored outside the first column` |
+                | `storage full: ... no such message` | |
+                """;
+
+        assertThat(missingMessages(page)).containsExactly("state=no_such_state", "no such message");
     }
 
-    private static List<String> brokenLinks(Path page, String text) throws IOException {
-        List<String> broken = new ArrayList<>();
-        for (MatchResult link : matches(LINK, CODE_BLOCK.matcher(text).replaceAll(""))) {
-            String target = link.group(1);
-            String[] parts = target.split("#", 2);
-            Path file = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-            boolean found = target.matches("https?://.*")
-                    || Files.exists(file)
-                            && (parts.length == 1
-                                    || anchors(file.equals(page) ? text : Files.readString(file))
-                                            .contains(parts[1]));
-            if (!found) {
-                broken.add(ROOT.relativize(page) + ": " + target);
-            }
-        }
-        return broken;
+    private static List<String> brokenLinks(Path page, String text) {
+        return matches(LINK, CODE_BLOCK.matcher(text).replaceAll("")).stream()
+                .map(link -> link.group(1))
+                .filter(target -> !target.matches("https?://.*"))
+                .filter(target -> target.startsWith("#")
+                        ? !anchors(text).contains(target.substring(1))
+                        : !resolves(page.getParent(), target))
+                .map(target -> Manual.name(page) + ": " + target)
+                .toList();
     }
 
-    /** As GitHub makes them: small letters, no punctuation, a hyphen for each space. */
+    private static List<String> brokenPagePaths(Path file, String text) {
+        return matches(PAGE_PATH, text).stream()
+                .map(MatchResult::group)
+                .filter(target -> !resolves(ROOT, target))
+                .map(target -> Manual.name(file) + ": " + target)
+                .toList();
+    }
+
+    private static boolean resolves(Path directory, String target) {
+        String[] parts = target.split("#", 2);
+        Path file = directory.resolve(parts[0]);
+        return Files.exists(file) && (parts.length == 1 || anchors(read(file)).contains(parts[1]));
+    }
+
+    /** Follows GitHub's rule: lower case, no punctuation, hyphens for spaces. */
     private static Set<String> anchors(String text) {
         return matches(HEADING, CODE_BLOCK.matcher(text).replaceAll("")).stream()
                 .map(heading -> heading.group(1)
@@ -103,8 +164,8 @@ class DocumentationTest {
                 .collect(toSet());
     }
 
-    private static List<String> missingClasses(String text) throws IOException {
-        List<Path> sources = sources();
+    private static List<String> missingClasses(String text) {
+        List<Path> sources = Manual.files("(bundles|itests)/.*/src/(main|test)/java/.*\\.java");
         List<String> missing = new ArrayList<>();
         for (MatchResult name : matches(CLASS, text)) {
             if (!exists(sources, "", name.group(1), name.group(2))) {
@@ -126,31 +187,23 @@ class DocumentationTest {
     private static boolean exists(List<Path> sources, String directory, String type, String member) {
         return sources.stream()
                 .filter(source ->
-                        source.endsWith(type + ".java") && source.toString().startsWith(directory))
+                        source.endsWith(type + ".java") && Manual.name(source).startsWith(directory))
                 .anyMatch(source -> member == null || read(source).matches("(?s).*\\b" + member + "\\b.*"));
     }
 
-    /** Of all modules, tests included; relative to the top of the repository. */
-    private static List<Path> sources() throws IOException {
-        List<Path> sources = new ArrayList<>();
-        for (String modules : List.of("bundles", "itests")) {
-            try (Stream<Path> files = Files.walk(ROOT.resolve(modules))) {
-                files.filter(file -> file.toString().matches(".*/src/(main|test)/java/.*\\.java"))
-                        .forEach(file -> sources.add(ROOT.relativize(file)));
-            }
-        }
-        return sources;
-    }
-
-    private static String read(Path source) {
-        try {
-            return Files.readString(ROOT.resolve(source));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static List<MatchResult> matches(Pattern pattern, String text) {
-        return pattern.matcher(text).results().toList();
+    /** Checks the quotations in the first column of each table. An ellipsis stands for a variable part. */
+    private static List<String> missingMessages(String page) {
+        String code = Manual.files("bundles/.*/src/main/java/.*\\.java").stream()
+                .map(source -> read(source)
+                        .replaceAll("(?m)^ *(/\\*|\\*|//).*", "") // comments
+                        .replaceAll("\"\\s*\\+ \"", "")) // wrapped literals
+                .collect(joining());
+        return matches(FIRST_CELL, page).stream()
+                .flatMap(cell -> matches(QUOTATION, cell.group(1)).stream())
+                .flatMap(quotation -> Arrays.stream(quotation.group(1).split(" *\\.\\.\\. *")))
+                // Some log statements pass the value of the key as an argument.
+                .filter(text -> !code.contains(text)
+                        && !code.contains(LOG_KEY.matcher(text).replaceAll("\"$1\"")))
+                .toList();
     }
 }

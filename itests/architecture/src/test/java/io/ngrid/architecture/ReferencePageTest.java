@@ -1,0 +1,122 @@
+package io.ngrid.architecture;
+
+import static io.ngrid.architecture.Manual.matches;
+import static io.ngrid.architecture.Manual.read;
+import static java.util.stream.Collectors.toCollection;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.ngrid.management.MapMXBean;
+import io.ngrid.management.NodeMXBean;
+import io.ngrid.management.PeerMXBean;
+import io.ngrid.management.QueueMXBean;
+import java.io.IOException;
+import java.io.StringReader;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** docs/reference.md lists exactly the commands, options and MBean operations of the product, with their roles. */
+class ReferencePageTest {
+    private static final String COMMAND = "org.apache.karaf.shell.api.action.Command";
+    private static final String OPTION = "org.apache.karaf.shell.api.action.Option";
+
+    private static final Pattern COMMAND_ROW = Pattern.compile("(?m)^\\| `ngrid:([a-z-]+)([^`]*)` \\| (\\w+) \\|");
+    private static final Pattern OPTION_NAME = Pattern.compile("--[a-z-]+");
+    private static final Pattern OPERATION_ROW = Pattern.compile("(?m)^\\| (`\\w+\\.\\w+\\(.*?) \\| (\\w+) \\|");
+    private static final Pattern OPERATION = Pattern.compile("`(\\w+\\.\\w+)\\(");
+
+    private final String page = read("docs/reference.md");
+
+    private record Command(String role, Set<String> options) {}
+
+    @Test
+    void listsEveryCommandWithItsOptionsAndRole() throws IOException {
+        Properties roles = acl("org.apache.karaf.command.acl.ngrid.cfg");
+        Map<String, Command> actual = new TreeMap<>();
+        for (JavaClass type : new ClassFileImporter().importPackages("io.ngrid.shell")) {
+            if (type.isAnnotatedWith(COMMAND)) {
+                String name =
+                        (String) type.getAnnotationOfType(COMMAND).get("name").orElseThrow();
+                actual.put(name, new Command(roles.getProperty(name), options(type)));
+            }
+        }
+
+        Map<String, Command> documented = new TreeMap<>();
+        for (MatchResult row : matches(COMMAND_ROW, page)) {
+            // The set commands refer to the options of the preceding create commands.
+            Set<String> options = row.group(2).contains("[OPTIONS]")
+                    ? documented.get(row.group(1).replace("-set", "-create")).options()
+                    : matches(OPTION_NAME, row.group(2)).stream()
+                            .map(MatchResult::group)
+                            .collect(toCollection(TreeSet::new));
+            documented.put(row.group(1), new Command(row.group(3), options));
+        }
+
+        assertThat(documented).isNotEmpty().containsExactlyInAnyOrderEntriesOf(actual);
+    }
+
+    @Test
+    void listsEveryMBeanOperationWithItsRole() throws IOException {
+        List<Class<?>> mbeans = List.of(NodeMXBean.class, PeerMXBean.class, QueueMXBean.class, MapMXBean.class);
+        assertThat(Manual.files("bundles/.*/src/main/.*MXBean\\.java")).hasSameSizeAs(mbeans);
+        List<String> actual = new ArrayList<>();
+        for (Class<?> mbean : mbeans) {
+            String type = mbean.getSimpleName().replace("MXBean", "");
+            Properties roles = acl("jmx.acl.io.ngrid." + type + ".cfg");
+            assertThat(page).contains("`io.ngrid:type=" + type + ",");
+            for (Method method : mbean.getMethods()) {
+                if (!isAttribute(method)) {
+                    actual.add(type + "." + method.getName() + " " + roles.getProperty(method.getName(), "admin"));
+                }
+            }
+        }
+
+        assertThat(matches(OPERATION_ROW, page).stream()
+                        .flatMap(row -> matches(OPERATION, row.group(1)).stream()
+                                .map(operation -> operation.group(1) + " " + row.group(2))))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(actual);
+    }
+
+    @Test
+    void listsEveryScript() {
+        // ngrid-env is sourced by the other scripts.
+        assertThat(Manual.files("(features/src/main|karaf-assembly/src/main/resources)/bin/ngrid-(?!env).*"))
+                .isNotEmpty()
+                .allSatisfy(script -> assertThat(page).contains("`" + script.getFileName()));
+    }
+
+    private static Set<String> options(JavaClass command) {
+        return command.getAllFields().stream()
+                .filter(field -> field.isAnnotatedWith(OPTION))
+                .map(field ->
+                        (String) field.getAnnotationOfType(OPTION).get("name").orElseThrow())
+                .collect(toCollection(TreeSet::new));
+    }
+
+    private static boolean isAttribute(Method method) {
+        return method.getParameterCount() == 0 && method.getName().matches("(get|is)[A-Z].*");
+    }
+
+    /** Empty if the feature installs no such file. */
+    private static Properties acl(String name) throws IOException {
+        Path file = Manual.ROOT.resolve("features/src/main/etc").resolve(name);
+        Properties roles = new Properties();
+        if (Files.exists(file)) {
+            roles.load(new StringReader(read(file)));
+        }
+        return roles;
+    }
+}
