@@ -18,13 +18,13 @@ import io.ngrid.api.consumer.Workers;
 import io.ngrid.node.backup.Backups;
 import io.ngrid.node.backup.Recovery;
 import io.ngrid.node.client.AtomicSteps;
-import io.ngrid.node.client.ClusterMap;
-import io.ngrid.node.client.ClusterQueue;
-import io.ngrid.node.client.Definitions;
+import io.ngrid.node.client.CatalogClient;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.client.ListenerHost;
-import io.ngrid.node.client.LoopClient;
-import io.ngrid.node.client.MapWatch;
+import io.ngrid.node.client.map.ClusterMap;
+import io.ngrid.node.client.map.MapWatch;
+import io.ngrid.node.client.queue.ClusterQueue;
+import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
@@ -76,9 +76,9 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
     private final NGridConfig config;
     private final NodeEngine engine;
-    private final LoopClient client;
+    private final EventLoopClient client;
     private final StorageFactory storage;
-    private final Definitions definitions;
+    private final CatalogClient definitions;
     private final AtomicSteps steps;
     private final Backups backups;
     private final CallbackExecutor callbacks;
@@ -101,9 +101,9 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
             callbacks.close();
             throw e;
         }
-        this.client = new LoopClient(this.engine, System::nanoTime, callbacks);
+        this.client = new EventLoopClient(this.engine, System::nanoTime, callbacks);
         this.backups = new Backups(config, this.engine, client, storage);
-        this.definitions = new Definitions(client, config.operationTimeout().toNanos());
+        this.definitions = new CatalogClient(client, config.operationTimeout().toNanos());
         this.steps = new AtomicSteps(client, config.operationTimeout().toNanos());
         this.engine.onCallback(client::enterCallbackThread);
     }
@@ -131,9 +131,10 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
         NodeStatus last = status();
         long index = 0;
         if (last.leader() != null && last.state() != NodeState.DEGRADED) {
-            CompletableFuture<GridClient.Read> read = client.read(new Query.QueueSize("any"), STATUS_TIMEOUT_NANOS);
+            CompletableFuture<GridClient.ReadResult> read =
+                    client.read(new Query.QueueSize("any"), STATUS_TIMEOUT_NANOS);
             client.awaited(read);
-            GridClient.Read answer = getOrNull(read, end);
+            GridClient.ReadResult answer = getOrNull(read, end);
             index = answer == null ? 0 : answer.index(); // covers every write that any node has acknowledged
         }
         NodeStatus current = getOrNull(engine.operations().status(index, end - System.nanoTime()), end);

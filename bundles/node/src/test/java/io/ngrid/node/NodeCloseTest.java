@@ -9,7 +9,7 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.OutcomeUnknownException;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.client.LoopClient;
+import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
@@ -78,7 +78,7 @@ class NodeCloseTest {
     @Test
     void closeCompletesAllPendingCalls() {
         NodeEngine engine = start(new MemoryDisk(1), Ports.free(3));
-        GridClient client = new LoopClient(engine, System::nanoTime);
+        GridClient client = new EventLoopClient(engine, System::nanoTime);
         List<CompletableFuture<?>> calls = new ArrayList<>();
         for (int i = 0; i < 5_000; i++) {
             CompletableFuture<?> call = write(client);
@@ -96,7 +96,7 @@ class NodeCloseTest {
     @Test
     void closeLeavesNoUnknownOutcomeWhenClusterResponds() throws InterruptedException {
         NodeEngine engine = start(new MemoryDisk(1), Ports.free(1));
-        GridClient client = new LoopClient(engine, System::nanoTime);
+        GridClient client = new EventLoopClient(engine, System::nanoTime);
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
         CountDownLatch running = new CountDownLatch(1_000);
         List<Thread> callers = new ArrayList<>();
@@ -133,7 +133,7 @@ class NodeCloseTest {
         int[] ports = Ports.free(2);
         NodeEngine engine = start(new MemoryDisk(1), ports[0], ports[1]);
         NodeEngine other = start(2, new MemoryDisk(2), ports[1], ports[0]);
-        GridClient client = new LoopClient(engine, System::nanoTime);
+        GridClient client = new EventLoopClient(engine, System::nanoTime);
         write(client).join();
         other.close();
         CompletableFuture<?> call = write(client);

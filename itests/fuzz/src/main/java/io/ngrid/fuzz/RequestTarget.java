@@ -1,9 +1,9 @@
 package io.ngrid.fuzz;
 
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.ngrid.node.client.ClientCodec;
-import io.ngrid.node.client.Request;
 import io.ngrid.node.command.Action;
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.transport.wire.Frame;
 import io.ngrid.transport.wire.Frames;

@@ -2,9 +2,9 @@ package io.ngrid.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.node.client.Request;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.message.Message;
 import java.util.HashSet;
 import java.util.List;

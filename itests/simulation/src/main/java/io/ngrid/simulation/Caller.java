@@ -140,7 +140,7 @@ final class Caller {
     }
 
     private Call.Outcome toOutcome(Call.Operation operation, int agreedClasses, @Nullable Object value) {
-        if (value instanceof GridClient.Done done) {
+        if (value instanceof GridClient.WriteResult done) {
             Result result = done.result();
             if (result instanceof Result.Flag flag) {
                 return new Call.Flag(flag.value());
@@ -157,7 +157,7 @@ final class Caller {
             if (result instanceof Result.Failed failure && failure.reason() == Result.Reason.UNKNOWN_NAME) {
                 return new Call.NotExecuted();
             }
-        } else if (value instanceof GridClient.Read read) {
+        } else if (value instanceof GridClient.ReadResult read) {
             Call.Outcome outcome = toOutcome(operation, agreedClasses, read.answer(), read.bodies());
             if (outcome != null) {
                 return outcome;

@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-import io.ngrid.node.client.ClientCodec;
+import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;

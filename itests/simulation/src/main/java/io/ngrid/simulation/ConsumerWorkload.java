@@ -112,7 +112,7 @@ final class ConsumerWorkload {
         } else {
             String queue = kind < 11 ? DeliveryMonitor.DEAD_LETTERS : DeliveryMonitor.QUEUE;
             DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, 1 + random.nextInt(3), randomNanos());
-            CompletableFuture<GridClient.Done> received = random.nextBoolean()
+            CompletableFuture<GridClient.WriteResult> received = random.nextBoolean()
                     ? client.receiveWaiting(receive, random.nextInt(3_000) * MILLI, plan.operationTimeoutNanos())
                     : client.write(receive, plan.operationTimeoutNanos());
             int starts = node.starts();
@@ -201,7 +201,7 @@ final class ConsumerWorkload {
         });
     }
 
-    private CompletableFuture<GridClient.Done> write(SimulatedNode node, Action action) {
+    private CompletableFuture<GridClient.WriteResult> write(SimulatedNode node, Action action) {
         return track(node.client().write(action, plan.operationTimeoutNanos()));
     }
 

@@ -127,7 +127,7 @@ final class ExpiryWorkload {
         return new byte[] {(byte) key};
     }
 
-    private CompletableFuture<GridClient.Done> write(GridClient client, Action action) {
+    private CompletableFuture<GridClient.WriteResult> write(GridClient client, Action action) {
         return client.write(action, plan.operationTimeoutNanos());
     }
 }

@@ -1,7 +1,7 @@
 package io.ngrid.simulation;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.client.ClientCodec;
+import io.ngrid.node.rpc.ClientCodec;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.EntryKind;

@@ -1,6 +1,6 @@
 package io.ngrid.simulation;
 
-import io.ngrid.node.client.MapWatch;
+import io.ngrid.node.client.map.MapWatch;
 import io.ngrid.node.state.map.MapChange;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -28,12 +28,12 @@ final class MirroringListener implements MapWatch.Sink {
     void listen() {
         MapWatch.Subscription current = subscription;
         if (current == null || starts != node.starts()) {
-            current = node.maps().follow(TtlMapMonitor.MAP, current == null ? 0 : current.index(), this);
+            current = node.maps().subscribe(TtlMapMonitor.MAP, current == null ? 0 : current.index(), this);
             subscription = current;
             starts = node.starts();
         }
         try {
-            current.tellNews();
+            current.deliverPending();
         } catch (InterruptedException e) {
             throw new IllegalStateException("unexpected interrupt", e);
         }
@@ -49,7 +49,7 @@ final class MirroringListener implements MapWatch.Sink {
     }
 
     @Override
-    public void tell(MapChange change) {
+    public void accept(MapChange change) {
         change(mirror, change);
     }
 

@@ -1,7 +1,7 @@
 package io.ngrid.simulation;
 
-import io.ngrid.node.client.ClientCodec;
-import io.ngrid.node.client.Request;
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.message.ClientRequest;
 import java.util.ArrayList;
 import java.util.HashMap;

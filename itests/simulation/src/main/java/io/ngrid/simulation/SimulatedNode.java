@@ -5,8 +5,8 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.client.LoopClient;
-import io.ngrid.node.client.MapWatch;
+import io.ngrid.node.client.map.MapWatch;
+import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.loop.NodeDependencies;
 import io.ngrid.node.loop.NodeEngine;
 import io.ngrid.node.loop.NodeOperations;
@@ -173,7 +173,7 @@ final class SimulatedNode {
         NodeEngine started = new NodeEngine(startConfig, dependencies, () -> {});
         lanes = nodeLanes;
         engine = started;
-        LoopClient calls = new LoopClient(started, nodeLanes::nanoTime, cluster::caller);
+        EventLoopClient calls = new EventLoopClient(started, nodeLanes::nanoTime, cluster::caller);
         calls.enterCallbackThread(); // the only thread must never block on backpressure
         client = calls;
         started.start(failure -> {

@@ -65,7 +65,7 @@ class CostTest {
     private Cost offers(int inFlight) {
         GridClient caller = client();
         Cost before = now();
-        Deque<CompletableFuture<GridClient.Done>> calls = new ArrayDeque<>();
+        Deque<CompletableFuture<GridClient.WriteResult>> calls = new ArrayDeque<>();
         for (int i = 0; i < OFFERS; i++) {
             if (calls.size() == inFlight) {
                 cluster.await(calls.remove());
@@ -141,7 +141,7 @@ class CostTest {
         GridClient caller = client();
         cluster.time().runFor(SECOND / 2); // let the queue's creation reach every disk
         Cost before = now();
-        List<CompletableFuture<GridClient.Read>> calls = Stream.generate(
+        List<CompletableFuture<GridClient.ReadResult>> calls = Stream.generate(
                         () -> caller.read(new Query.QueueSize("orders"), 20 * SECOND))
                 .limit(READS)
                 .toList();

@@ -60,7 +60,7 @@ class EveryQuorumTest {
             } else {
                 assertThat(offered).as("a write with %s nodes", alive).isInstanceOf(NoQuorumException.class);
             }
-            CompletableFuture<GridClient.Read> size = client.read(new Query.QueueSize("orders"), 2 * SECOND);
+            CompletableFuture<GridClient.ReadResult> size = client.read(new Query.QueueSize("orders"), 2 * SECOND);
             Throwable read = failureOf(cluster, size);
             if (alive >= quorums.commit()) {
                 assertThat(read).as("a read with %s nodes", alive).isNull();
@@ -87,7 +87,8 @@ class EveryQuorumTest {
         cluster.await(first.client().write(offer(), 20 * SECOND));
         first.crash();
         SimulatedNode second = cluster.awaitLeader();
-        CompletableFuture<GridClient.Read> size = second.client().read(new Query.QueueSize("orders"), 20 * SECOND);
+        CompletableFuture<GridClient.ReadResult> size =
+                second.client().read(new Query.QueueSize("orders"), 20 * SECOND);
         assertThat(cluster.await(size).answer()).isEqualTo(new Answer.Count(1));
         assertThat(failureOf(cluster, second.client().write(offer(), 3 * SECOND)))
                 .isInstanceOf(NoQuorumException.class);

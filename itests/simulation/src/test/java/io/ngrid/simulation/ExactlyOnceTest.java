@@ -175,7 +175,7 @@ class ExactlyOnceTest {
                 });
     }
 
-    private static long total(GridClient.Read read) {
+    private static long total(GridClient.ReadResult read) {
         byte[] total = ((Answer.Value) read.answer()).value();
         return total == null ? 0 : Values.decode(total);
     }

@@ -9,7 +9,7 @@ import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.election.CoreElectionFactory;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.client.LoopClient;
+import io.ngrid.node.client.session.EventLoopClient;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.loop.NodeDependencies;
@@ -50,12 +50,12 @@ class FsyncBeforeAckTest {
     @Test
     void acknowledgesOnlyAfterWFsyncs() throws Exception {
         start(3);
-        GridClient client = new LoopClient(leader(), System::nanoTime);
+        GridClient client = new EventLoopClient(leader(), System::nanoTime);
         client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT)
                 .get(60, TimeUnit.SECONDS);
 
         disks.forEach(disk -> disk.holdForces(path -> path.contains("/log/")));
-        CompletableFuture<GridClient.Done> offer =
+        CompletableFuture<GridClient.WriteResult> offer =
                 client.write(new QueueAction.Offer("orders", List.of(new byte[100])), TIMEOUT);
         await().until(() -> disks.stream().allMatch(disk -> disk.heldForces() > 0));
         assertNotAcknowledged(offer);

@@ -91,7 +91,8 @@ class GoldenTraceTest {
         }
 
         private void call(String name, Action action) {
-            CompletableFuture<GridClient.Done> call = cluster.node(1).client().write(action, TIMEOUT);
+            CompletableFuture<GridClient.WriteResult> call =
+                    cluster.node(1).client().write(action, TIMEOUT);
             call.whenComplete((done, error) -> lines.add("  node-1: " + name + " "
                     + (error != null
                             ? "fails: " + error.getMessage()

@@ -34,7 +34,7 @@ class IdleClusterTest {
         cluster.await(first.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), 20 * SECOND));
         cluster.await(first.write(new QueueAction.Offer("orders", List.of(new byte[9])), 20 * SECOND));
         cluster.await(cluster.node(2).client().write(new QueueAction.Poll("orders", 1), 20 * SECOND));
-        List<CompletableFuture<GridClient.Done>> waiting = new ArrayList<>();
+        List<CompletableFuture<GridClient.WriteResult>> waiting = new ArrayList<>();
         cluster.nodes()
                 .forEach(node -> waiting.add(
                         node.client().pollWaiting(new QueueAction.Poll("orders", 1), 6_000 * SECOND, 20 * SECOND)));
@@ -67,7 +67,7 @@ class IdleClusterTest {
                         .singleElement()
                         .satisfies(queue ->
                                 assertThat(queue.deliveries().oldestMillis()).isBetween(58_000L, 60_100L)));
-        GridClient.Read read = cluster.await(client.read(new Query.Deliveries("orders"), 20 * SECOND));
+        GridClient.ReadResult read = cluster.await(client.read(new Query.Deliveries("orders"), 20 * SECOND));
         assertThat(((Answer.Deliveries) read.answer()).oldestNanos()).isBetween(59 * SECOND, 61 * SECOND);
     }
 

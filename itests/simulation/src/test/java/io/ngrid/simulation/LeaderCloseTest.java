@@ -24,7 +24,7 @@ class LeaderCloseTest {
     /** Assumes no faults: a message or an fsync takes at most a millisecond. */
     private static final long MAX_PAUSE = 200 * MILLI;
 
-    private final List<CompletableFuture<GridClient.Done>> offers = new ArrayList<>();
+    private final List<CompletableFuture<GridClient.WriteResult>> offers = new ArrayList<>();
 
     @Test
     void successorServesWithin200MillisWithoutFailedCalls() {
@@ -48,7 +48,7 @@ class LeaderCloseTest {
         long start = cluster.time().now();
         leader.retire();
         load(cluster, TIMEOUT, () -> cluster.node(2).isLeader());
-        CompletableFuture<GridClient.Done> first = offer(client);
+        CompletableFuture<GridClient.WriteResult> first = offer(client);
         cluster.await(first);
         long elapsed = cluster.time().now() - start;
 
@@ -74,8 +74,8 @@ class LeaderCloseTest {
         }
     }
 
-    private CompletableFuture<GridClient.Done> offer(GridClient client) {
-        CompletableFuture<GridClient.Done> offer =
+    private CompletableFuture<GridClient.WriteResult> offer(GridClient client) {
+        CompletableFuture<GridClient.WriteResult> offer =
                 client.write(new QueueAction.Offer("orders", List.of(new byte[10])), TIMEOUT);
         offers.add(offer);
         return offer;

@@ -54,7 +54,7 @@ class ShortageTest {
         return leader;
     }
 
-    private GridClient.Done write(SimulatedNode node, Action action) {
+    private GridClient.WriteResult write(SimulatedNode node, Action action) {
         return cluster.await(node.client().write(action, 20 * SECOND));
     }
 
@@ -174,7 +174,7 @@ class ShortageTest {
         SimulatedNode node = start(1);
         offerAndCheckpoint(node, 10);
         node.disk().onForce(path -> node.disk().planShortage(Shortage.MEMORY, 1, 5)); // after the poll's entry
-        CompletableFuture<GridClient.Done> poll = node.client().write(POLL, 20 * SECOND);
+        CompletableFuture<GridClient.WriteResult> poll = node.client().write(POLL, 20 * SECOND);
 
         cluster.time().runUntil(() -> note(node).contains("cannot read body"), SECOND);
         node.disk().onForce(null);
@@ -187,7 +187,7 @@ class ShortageTest {
     void callsOnSuspendedNodeWaitOrFailWithCause() {
         SimulatedNode node = start(1);
         suspend(node);
-        CompletableFuture<GridClient.Done> pending = node.client().write(OFFER, 30 * SECOND);
+        CompletableFuture<GridClient.WriteResult> pending = node.client().write(OFFER, 30 * SECOND);
 
         assertThat(status(node).state()).isEqualTo(NodeState.STARTING);
         assertThat(failureOf(node, OFFER))

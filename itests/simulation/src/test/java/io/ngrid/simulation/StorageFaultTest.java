@@ -55,12 +55,12 @@ class StorageFaultTest {
         assertThat(status(node).reason()).contains(reason);
     }
 
-    private CompletableFuture<GridClient.Done> offer(SimulatedNode node) {
+    private CompletableFuture<GridClient.WriteResult> offer(SimulatedNode node) {
         return node.client().write(new QueueAction.Offer("orders", List.of(new byte[1])), 20 * SECOND);
     }
 
     private long size(SimulatedNode node) {
-        GridClient.Read read = cluster.await(node.client().read(new Query.QueueSize("orders"), 20 * SECOND));
+        GridClient.ReadResult read = cluster.await(node.client().read(new Query.QueueSize("orders"), 20 * SECOND));
         return ((Answer.Count) read.answer()).value();
     }
 
@@ -93,7 +93,7 @@ class StorageFaultTest {
         SimulatedNode caller = others(leader).get(0);
         leader.diskFault(true);
         leader.disk().failForce(LOG, 1);
-        CompletableFuture<GridClient.Done> inFlight = offer(caller);
+        CompletableFuture<GridClient.WriteResult> inFlight = offer(caller);
         awaitDegraded(leader, "group-0/log");
         assertAdvisesRestart(leader);
         List<String> forced = forcesOf(leader);
@@ -259,7 +259,7 @@ class StorageFaultTest {
         }
         cluster.nodes().forEach(node -> limitFreeSpace(node, 30 << 10));
         cluster.time().runFor(2 * SECOND);
-        CompletableFuture<GridClient.Done> offer =
+        CompletableFuture<GridClient.WriteResult> offer =
                 client.write(new QueueAction.Offer("orders", List.of(body)), 20 * SECOND);
         cluster.time().runUntil(offer::isDone, SECOND);
         assertThat(offer.handle((done, error) -> error).join())

@@ -41,12 +41,12 @@ class WholeNodesTest {
         GridClient client = caller.client();
         cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
 
-        List<CompletableFuture<GridClient.Done>> offers = new ArrayList<>();
+        List<CompletableFuture<GridClient.WriteResult>> offers = new ArrayList<>();
         List<Integer> acknowledged = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             int number = i;
             byte[] body = Integer.toString(i).getBytes(StandardCharsets.US_ASCII);
-            CompletableFuture<GridClient.Done> offer =
+            CompletableFuture<GridClient.WriteResult> offer =
                     client.write(new QueueAction.Offer("orders", List.of(body)), TIMEOUT);
             offer.whenComplete((done, error) -> {
                 cluster.note("offer " + number + " " + (error == null ? "done" : error));
@@ -112,7 +112,7 @@ class WholeNodesTest {
     private static List<Integer> pollAll(SimulatedCluster cluster, GridClient client) {
         List<Integer> polled = new ArrayList<>();
         while (true) {
-            GridClient.Done done = cluster.await(client.write(new QueueAction.Poll("orders", 64), TIMEOUT));
+            GridClient.WriteResult done = cluster.await(client.write(new QueueAction.Poll("orders", 64), TIMEOUT));
             if (((Result.Polled) done.result()).sequences().isEmpty()) {
                 return polled;
             }
@@ -128,7 +128,7 @@ class WholeNodesTest {
         GridClient client = leader.client();
         cluster.await(client.write(new CatalogAction.CreateQueue(QueueSettings.of("orders", "bytes")), TIMEOUT));
         cluster.nodes().stream().filter(node -> node != leader).forEach(SimulatedNode::crash);
-        CompletableFuture<GridClient.Done> offer =
+        CompletableFuture<GridClient.WriteResult> offer =
                 client.write(new QueueAction.Offer("orders", List.of(new byte[1])), 5 * SimulatedCluster.SECOND);
         cluster.time().runUntil(offer::isDone, 6 * SimulatedCluster.SECOND);
         assertThat(offer).isCompletedExceptionally();

@@ -41,7 +41,7 @@ interface RestoreTarget {
     /** The cluster. The proxy retries each action under one operation ID for five minutes, so a failover duplicates nothing. */
     static RestoreTarget cluster(GridClient client, ProgressReporter progress) {
         return action -> {
-            CompletableFuture<GridClient.Done> call = client.write(action, TimeUnit.MINUTES.toNanos(5));
+            CompletableFuture<GridClient.WriteResult> call = client.write(action, TimeUnit.MINUTES.toNanos(5));
             client.awaited(call);
             try {
                 while (true) {

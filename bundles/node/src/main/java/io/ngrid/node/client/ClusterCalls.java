@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the operations of one queue or map handle. Orders them after the creation of the object, and implements the
  * API's rules on timeouts and interruption for blocking calls.
  */
-final class ClusterCalls {
+public final class ClusterCalls {
     /**
      * How long a blocking call waits beyond its timeout for the event loop to complete it. Only a stuck loop takes that
      * long.
@@ -35,7 +35,7 @@ final class ClusterCalls {
     private final LazyCreation creation;
     private final long timeoutNanos;
 
-    ClusterCalls(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
+    public ClusterCalls(GridClient client, Action create, long timeoutNanos, Codec<?>... codecs) {
         this.client = client;
         this.callbacks = client.callbacks();
         this.creation = new LazyCreation(client, create, timeoutNanos, codecs);
@@ -46,7 +46,7 @@ final class ClusterCalls {
      * The feature level at which the keys of this map are encoded. If this node has not applied the map yet, the first
      * call issues a read, which triggers the creation.
      */
-    int keyLevel(String map) {
+    public int keyLevel(String map) {
         if (creation.keyLevel() == GridClient.UNKNOWN) {
             read(new Query.MapSize(map));
         }
@@ -54,7 +54,7 @@ final class ClusterCalls {
     }
 
     /** The feature level at which elements and values are encoded. Blocks until this node has a cluster. */
-    int level(Query probe) {
+    public int level(Query probe) {
         if (client.level() == GridClient.UNKNOWN) {
             read(probe);
         }
@@ -62,7 +62,7 @@ final class ClusterCalls {
     }
 
     /** Like {@link #level}, but interruptible. */
-    int levelInterruptibly(Query probe) throws InterruptedException {
+    public int levelInterruptibly(Query probe) throws InterruptedException {
         if (client.level() == GridClient.UNKNOWN) {
             awaitInterruptibly(
                     blocking(client, probe.bytes(), timeoutNanos, remaining -> client.read(probe, remaining)), 0);
@@ -71,17 +71,17 @@ final class ClusterCalls {
     }
 
     /** Like {@link #level}, but never blocks, for asynchronous calls. */
-    int currentLevel() {
+    public int currentLevel() {
         return Math.max(FeatureLevel.FIRST, client.level());
     }
 
     /** The value of {@code operation.timeout}. */
-    long timeoutNanos() {
+    public long timeoutNanos() {
         return timeoutNanos;
     }
 
-    <T extends @Nullable Object> Operation<GridClient.Done, T> writeAsync(
-            Action action, Function<GridClient.Done, T> mapping) {
+    public <T extends @Nullable Object> Operation<GridClient.WriteResult, T> writeAsync(
+            Action action, Function<GridClient.WriteResult, T> mapping) {
         return start(new Operation<>(
                 client,
                 action.bytes(),
@@ -91,15 +91,15 @@ final class ClusterCalls {
                 callbacks));
     }
 
-    <T extends @Nullable Object> Operation<GridClient.Read, T> readAsync(
-            Query query, Function<GridClient.Read, T> mapping) {
+    <T extends @Nullable Object> Operation<GridClient.ReadResult, T> readAsync(
+            Query query, Function<GridClient.ReadResult, T> mapping) {
         return start(new Operation<>(
                 client, query.bytes(), timeoutNanos, remaining -> client.read(query, remaining), mapping, callbacks));
     }
 
     /** A write that contains a key. It is sent once the feature level of the keys is known. */
-    <T extends @Nullable Object> Operation<GridClient.Done, T> writeAsync(
-            ByKeyLevel<Action> action, Function<GridClient.Done, T> mapping) {
+    public <T extends @Nullable Object> Operation<GridClient.WriteResult, T> writeAsync(
+            ByKeyLevel<Action> action, Function<GridClient.WriteResult, T> mapping) {
         return start(new Operation<>(
                 client,
                 action.any().bytes(),
@@ -110,8 +110,8 @@ final class ClusterCalls {
     }
 
     /** A read that contains a key. It is sent once the feature level of the keys is known. */
-    <T extends @Nullable Object> Operation<GridClient.Read, T> readAsync(
-            ByKeyLevel<Query> query, Function<GridClient.Read, T> mapping) {
+    public <T extends @Nullable Object> Operation<GridClient.ReadResult, T> readAsync(
+            ByKeyLevel<Query> query, Function<GridClient.ReadResult, T> mapping) {
         return start(new Operation<>(
                 client,
                 query.any().bytes(),
@@ -124,25 +124,25 @@ final class ClusterCalls {
     /**
      * Encodes the request of an asynchronous call, which must not block until the feature level of the keys is known.
      */
-    <T> ByKeyLevel<T> byKeyLevel(IntFunction<T> factory) {
+    public <T> ByKeyLevel<T> byKeyLevel(IntFunction<T> factory) {
         return ByKeyLevel.of(creation.keyLevel(), factory);
     }
 
     /** Blocks until the write has a result or times out, ignoring interrupts. */
-    GridClient.Done write(Action action) {
+    public GridClient.WriteResult write(Action action) {
         return write(action, timeoutNanos);
     }
 
-    GridClient.Done write(Action action, long nanos) {
+    public GridClient.WriteResult write(Action action, long nanos) {
         checkNotCallbackThread(client);
         return awaitUninterruptibly(
                 start(blocking(client, action.bytes(), nanos, remaining -> client.write(action, remaining))), nanos);
     }
 
     /** An asynchronous write that does not create its queue or map first. */
-    static <T extends @Nullable Object> CompletableFuture<T> writeAsync(
-            GridClient client, Action action, long nanos, Function<GridClient.Done, T> mapping) {
-        Operation<GridClient.Done, T> operation = new Operation<>(
+    public static <T extends @Nullable Object> CompletableFuture<T> writeAsync(
+            GridClient client, Action action, long nanos, Function<GridClient.WriteResult, T> mapping) {
+        Operation<GridClient.WriteResult, T> operation = new Operation<>(
                 client,
                 action.bytes(),
                 nanos,
@@ -159,23 +159,23 @@ final class ClusterCalls {
      * A follow-up write of NGrid itself, which blocked completions must not delay. It completes on the completion lane,
      * so neither the mapping nor a dependent stage may run application code: see {@link #callbackExecutor}.
      */
-    <T extends @Nullable Object> CompletableFuture<T> writeInternal(
-            Action action, Function<GridClient.Done, T> mapping) {
+    public <T extends @Nullable Object> CompletableFuture<T> writeInternal(
+            Action action, Function<GridClient.WriteResult, T> mapping) {
         return start(new Operation<>(
                 client, action.bytes(), timeoutNanos, remaining -> client.write(action, remaining), mapping, null));
     }
 
     /** An internal write that does not create its queue or map first. */
-    static <T extends @Nullable Object> CompletableFuture<T> writeInternal(
-            GridClient client, Action action, long nanos, Function<GridClient.Done, T> mapping) {
-        Operation<GridClient.Done, T> operation = new Operation<>(
+    public static <T extends @Nullable Object> CompletableFuture<T> writeInternal(
+            GridClient client, Action action, long nanos, Function<GridClient.WriteResult, T> mapping) {
+        Operation<GridClient.WriteResult, T> operation = new Operation<>(
                 client, action.bytes(), nanos, remaining -> client.write(action, remaining), mapping, null);
         operation.send(null);
         return operation;
     }
 
     /** Runs application code on behalf of the current thread. */
-    Executor callbackExecutor() {
+    public Executor callbackExecutor() {
         CallbackExecutor executor = callbacks;
         long caller = Thread.currentThread().getId();
         return executor == null ? Runnable::run : task -> executor.execute(caller, 0, task);
@@ -190,46 +190,46 @@ final class ClusterCalls {
     }
 
     /** Checks the class lists for a read that does not reach the cluster. */
-    void checkClassesLocally() {
+    public void checkClassesLocally() {
         creation.checkClassesLocally();
     }
 
     /** Creates the queue or map if necessary, for an atomic step, which does not. {@code probe} is any read of it. */
-    void ensureCreated(Query probe) {
+    public void ensureCreated(Query probe) {
         if (!creation.isRecordedLocally()) {
             read(probe);
         }
     }
 
     /** A blocking write that does not create its queue or map first. */
-    static GridClient.Done write(GridClient client, Action action, long nanos) {
+    public static GridClient.WriteResult write(GridClient client, Action action, long nanos) {
         checkNotCallbackThread(client);
-        Operation<GridClient.Done, GridClient.Done> operation =
+        Operation<GridClient.WriteResult, GridClient.WriteResult> operation =
                 blocking(client, action.bytes(), nanos, remaining -> client.write(action, remaining));
         operation.send(null);
         return awaitUninterruptibly(operation, nanos);
     }
 
     /** A blocking read that does not create its queue or map first. */
-    static GridClient.Read read(GridClient client, Query query, long nanos) {
+    public static GridClient.ReadResult read(GridClient client, Query query, long nanos) {
         checkNotCallbackThread(client);
-        Operation<GridClient.Read, GridClient.Read> operation =
+        Operation<GridClient.ReadResult, GridClient.ReadResult> operation =
                 blocking(client, query.bytes(), nanos, remaining -> client.read(query, remaining));
         operation.send(null);
         return awaitUninterruptibly(operation, nanos);
     }
 
-    GridClient.Read read(Query query) {
+    public GridClient.ReadResult read(Query query) {
         return read(query, timeoutNanos);
     }
 
-    GridClient.Read read(Query query, long nanos) {
+    public GridClient.ReadResult read(Query query, long nanos) {
         checkNotCallbackThread(client);
         return awaitUninterruptibly(
                 start(blocking(client, query.bytes(), nanos, remaining -> client.read(query, remaining))), nanos);
     }
 
-    GridClient.Done pollWaiting(QueueAction.Poll poll, long waitNanos) throws InterruptedException {
+    public GridClient.WriteResult pollWaiting(QueueAction.Poll poll, long waitNanos) throws InterruptedException {
         return awaitInterruptibly(
                 blocking(
                         client,
@@ -241,7 +241,8 @@ final class ClusterCalls {
                 waitNanos);
     }
 
-    GridClient.Done receiveWaiting(DeliveryAction.Receive receive, long waitNanos) throws InterruptedException {
+    public GridClient.WriteResult receiveWaiting(DeliveryAction.Receive receive, long waitNanos)
+            throws InterruptedException {
         return awaitInterruptibly(
                 blocking(
                         client,
@@ -253,7 +254,7 @@ final class ClusterCalls {
                 waitNanos);
     }
 
-    GridClient.Done offerWaiting(QueueAction.Offer offer, long waitNanos) throws InterruptedException {
+    public GridClient.WriteResult offerWaiting(QueueAction.Offer offer, long waitNanos) throws InterruptedException {
         return awaitInterruptibly(
                 blocking(
                         client,

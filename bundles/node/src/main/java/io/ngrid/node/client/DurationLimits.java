@@ -4,18 +4,18 @@ import io.ngrid.node.command.DeliveryAction;
 import java.time.Duration;
 
 /** Validates durations before they are sent. The state machine enforces the same limits, with less helpful messages. */
-final class DurationLimits {
+public final class DurationLimits {
     private DurationLimits() {}
 
-    static long lease(Duration lease) {
+    public static long lease(Duration lease) {
         return within("lease", lease, 1, DeliveryAction.MAX_LEASE_NANOS, "above 0, at most 1 hour");
     }
 
-    static long delay(Duration delay) {
+    public static long delay(Duration delay) {
         return within("delay", delay, 0, DeliveryAction.MAX_DELAY_NANOS, "0 to 366 days");
     }
 
-    static long ttl(Duration ttl) {
+    public static long ttl(Duration ttl) {
         return within("ttl", ttl, 1, DeliveryAction.MAX_DELAY_NANOS, "above 0, at most 366 days");
     }
 
@@ -27,7 +27,7 @@ final class DurationLimits {
         return nanos;
     }
 
-    static long saturatedNanos(Duration duration) {
+    public static long saturatedNanos(Duration duration) {
         try {
             return duration.toNanos();
         } catch (ArithmeticException e) {

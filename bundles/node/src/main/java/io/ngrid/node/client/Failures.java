@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Maps rejections by the state machine to the exceptions that callers see. A rejected operation has no effect. The
  * exception is a superseded operation of an idempotent producer, which may have been executed earlier.
  */
-final class Failures {
+public final class Failures {
     private Failures() {}
 
     static RuntimeException exception(Result.Reason reason, String message) {
@@ -52,7 +52,7 @@ final class Failures {
     }
 
     /** Returns the result as the type that the operation produces, or throws if the operation failed. */
-    static <T extends Result> T expect(Class<T> type, GridClient.Done done) {
+    public static <T extends Result> T expect(Class<T> type, GridClient.WriteResult done) {
         if (done.result() instanceof Result.Failed failed) {
             throw exception(failed.reason(), failed.message());
         }
@@ -63,7 +63,7 @@ final class Failures {
     }
 
     /** Returns the answer as the type that the query produces, or throws if the query failed. */
-    static <T extends Answer> T expect(Class<T> type, GridClient.Read read) {
+    public static <T extends Answer> T expect(Class<T> type, GridClient.ReadResult read) {
         if (read.answer() instanceof Answer.Failed failed) {
             throw exception(failed.reason(), failed.message());
         }
@@ -74,7 +74,7 @@ final class Failures {
     }
 
     /** Rejects a delivery feature that older nodes of the cluster do not support [Q21]. */
-    static void requireLevel(GridClient client, int level, String feature) {
+    public static void requireLevel(GridClient client, int level, String feature) {
         requireLevel(client, level, FeatureLevel.DELIVERIES, feature);
     }
 
@@ -93,7 +93,7 @@ final class Failures {
         }
     }
 
-    static StaleDeliveryException staleDelivery(DeliveryRef id) {
+    public static StaleDeliveryException staleDelivery(DeliveryRef id) {
         return new StaleDeliveryException("the delivery of element " + id.sequence() + " of queue " + id.queue()
                 + " is no longer valid: its lease has expired, it was already settled, or the queue was cleared or deleted; extend the"
                 + " lease in time, or receive with a longer one");

@@ -33,7 +33,7 @@ public interface GridClient {
      * @param timeoutNanos time after which the call fails, whether or not its outcome is known
      * @return the result and, for a poll, the bodies of the elements
      */
-    CompletableFuture<Done> write(Action action, long timeoutNanos);
+    CompletableFuture<WriteResult> write(Action action, long timeoutNanos);
 
     /**
      * A poll that waits for an element [S5].
@@ -41,7 +41,7 @@ public interface GridClient {
      * @param waitNanos how long to wait; after that the result is empty
      * @param timeoutNanos the timeout of each proposal, as for {@link #write}
      */
-    CompletableFuture<Done> pollWaiting(QueueAction.Poll poll, long waitNanos, long timeoutNanos);
+    CompletableFuture<WriteResult> pollWaiting(QueueAction.Poll poll, long waitNanos, long timeoutNanos);
 
     /**
      * An offer that waits for free capacity [S5].
@@ -49,7 +49,7 @@ public interface GridClient {
      * @param waitNanos how long to wait; after that the result is {@code Flag(false)}
      * @param timeoutNanos the timeout of each proposal, as for {@link #write}
      */
-    CompletableFuture<Done> offerWaiting(QueueAction.Offer offer, long waitNanos, long timeoutNanos);
+    CompletableFuture<WriteResult> offerWaiting(QueueAction.Offer offer, long waitNanos, long timeoutNanos);
 
     /**
      * A receive that waits for an element. Elements that it leases after its caller has stopped waiting must be
@@ -58,10 +58,10 @@ public interface GridClient {
      * @param waitNanos how long to wait; after that the result is empty
      * @param timeoutNanos the timeout of each proposal, as for {@link #write}
      */
-    CompletableFuture<Done> receiveWaiting(DeliveryAction.Receive receive, long waitNanos, long timeoutNanos);
+    CompletableFuture<WriteResult> receiveWaiting(DeliveryAction.Receive receive, long waitNanos, long timeoutNanos);
 
     /** A linearizable read [L1] that sees the writes issued before it. */
-    CompletableFuture<Read> read(Query query, long timeoutNanos);
+    CompletableFuture<ReadResult> read(Query query, long timeoutNanos);
 
     /**
      * Whether the local state shows that proposing a creation would change nothing. False if this node cannot tell yet.
@@ -138,7 +138,7 @@ public interface GridClient {
     boolean onCallbackThread();
 
     /** The result of a write, with the bodies of the elements that it refers to. */
-    record Done(Result result, List<byte[]> bodies) {}
+    record WriteResult(Result result, List<byte[]> bodies) {}
 
     /**
      * The result of a read, with the bodies of the elements that it refers to.
@@ -146,5 +146,5 @@ public interface GridClient {
      * @param index every write acknowledged anywhere before the read is at or below this index; 0 if the leader does
      *     not report it
      */
-    record Read(Answer answer, List<byte[]> bodies, long index) {}
+    record ReadResult(Answer answer, List<byte[]> bodies, long index) {}
 }

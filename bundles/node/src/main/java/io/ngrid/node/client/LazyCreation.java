@@ -171,7 +171,7 @@ final class LazyCreation {
     }
 
     /** Sends a proposal. If it loses a race for the class list, it starts again with the list that won. */
-    private void write(Action requested, Action proposal, Consumer<GridClient.Done> onConflict) {
+    private void write(Action requested, Action proposal, Consumer<GridClient.WriteResult> onConflict) {
         client.write(proposal, timeoutNanos).whenComplete((done, error) -> {
             if (error == null
                     && done.result() instanceof Result.Failed failed
@@ -204,7 +204,7 @@ final class LazyCreation {
         return new CatalogAction.CreateQueue(queue.with(DeliverySettings.UNSET));
     }
 
-    private void onSettingsConflict(Action requested, GridClient.Done done) {
+    private void onSettingsConflict(Action requested, GridClient.WriteResult done) {
         if (requested instanceof CatalogAction.CreateQueue queue) {
             client.read(new Query.QueueInfo(queue.settings().name()), timeoutNanos)
                     .whenComplete((existing, unknown) -> adopt(queue.settings(), done, existing));
@@ -214,7 +214,7 @@ final class LazyCreation {
     }
 
     /** The cluster's capacity and full policy take precedence. A different codec or class list is an error. */
-    private void adopt(QueueSettings requested, GridClient.Done conflict, GridClient.@Nullable Read read) {
+    private void adopt(QueueSettings requested, GridClient.WriteResult conflict, GridClient.@Nullable ReadResult read) {
         QueueSettings existing =
                 read != null && read.answer() instanceof Answer.Queue queue ? queue.settings() : requested;
         QueueSettings adopted = new QueueSettings(
@@ -249,7 +249,7 @@ final class LazyCreation {
                 done -> onResult(done, null));
     }
 
-    private void onResult(GridClient.@Nullable Done done, @Nullable Throwable error) {
+    private void onResult(GridClient.@Nullable WriteResult done, @Nullable Throwable error) {
         if (error != null || done == null) {
             fail(() -> Failures.notCreated(error));
         } else if (done.result() instanceof Result.Failed failed) {

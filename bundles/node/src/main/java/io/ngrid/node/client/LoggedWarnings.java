@@ -9,7 +9,7 @@ public final class LoggedWarnings {
 
     private final Set<String> logged = new HashSet<>();
 
-    LoggedWarnings() {}
+    public LoggedWarnings() {}
 
     synchronized boolean isNew(String warning) {
         if (logged.size() >= MAX_REMEMBERED) {

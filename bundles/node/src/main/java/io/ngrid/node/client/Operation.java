@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the cluster's result
  * @param <T> the value returned to the caller
  */
-final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T> {
+public final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T> {
     private final GridClient client;
     private final LongFunction<CompletableFuture<R>> request;
     private final Function<R, T> mapping;
@@ -115,7 +115,7 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
     private void deliver(R answer) {
         if (callbacks == null) {
             map(answer);
-        } else if (answer instanceof GridClient.Read && callbacks.shouldShed(caller)) {
+        } else if (answer instanceof GridClient.ReadResult && callbacks.shouldShed(caller)) {
             detach();
             fail(callbacks.overloaded());
         } else {
@@ -124,10 +124,10 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
     }
 
     private static long sizeOf(Object answer) {
-        if (answer instanceof GridClient.Done done) {
+        if (answer instanceof GridClient.WriteResult done) {
             return sizeOf(done.bodies(), done.result() instanceof Result.Previous previous ? previous.value() : null);
         }
-        GridClient.Read read = (GridClient.Read) answer;
+        GridClient.ReadResult read = (GridClient.ReadResult) answer;
         return sizeOf(read.bodies(), read.answer() instanceof Answer.Value found ? found.value() : null);
     }
 
@@ -162,7 +162,7 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
     }
 
     /** The caller will not use the result: withdraws the call if possible; otherwise polled elements become dead letters. At most once. */
-    void abandon() {
+    public void abandon() {
         withdraw();
         CompletableFuture<R> call;
         synchronized (this) {
@@ -179,10 +179,10 @@ final class Operation<R, T extends @Nullable Object> extends CompletableFuture<T
     }
 
     private static boolean isUnknownName(Object answer) {
-        return (answer instanceof GridClient.Done done
+        return (answer instanceof GridClient.WriteResult done
                         && done.result() instanceof Result.Failed failed
                         && failed.reason() == Result.Reason.UNKNOWN_NAME)
-                || (answer instanceof GridClient.Read read
+                || (answer instanceof GridClient.ReadResult read
                         && read.answer() instanceof Answer.Failed failedRead
                         && failedRead.reason() == Result.Reason.UNKNOWN_NAME);
     }

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 
 /** Encodes the payload of one operation for a feature level [U1], and checks that it fits into a frame. */
-final class Payloads {
+public final class Payloads {
     /** Maximum size of one operation. Each part counts {@value #PART_OVERHEAD} extra bytes. */
     static final int MAX_BYTES = Action.MAX_BYTES;
 
@@ -20,7 +20,7 @@ final class Payloads {
 
     private Payloads() {}
 
-    static <T> byte[] encode(Codec<T> codec, T object, int level, String description) {
+    public static <T> byte[] encode(Codec<T> codec, T object, int level, String description) {
         byte[] bytes = codec.encode(object, level);
         if (bytes.length > MAX_BYTES) {
             throw tooLarge(description, bytes.length);
@@ -28,7 +28,8 @@ final class Payloads {
         return bytes;
     }
 
-    static <T> List<byte[]> encodeEach(Codec<T> codec, Collection<? extends T> objects, int level, String description) {
+    public static <T> List<byte[]> encodeEach(
+            Codec<T> codec, Collection<? extends T> objects, int level, String description) {
         List<byte[]> all = new ArrayList<>();
         for (T object : objects) {
             all.add(encode(codec, Objects.requireNonNull(object, description), level, description));
@@ -37,7 +38,8 @@ final class Payloads {
     }
 
     /** Encodes objects that must fit into one operation together. */
-    static <T> List<byte[]> encodeAll(Codec<T> codec, Collection<? extends T> objects, int level, String description) {
+    public static <T> List<byte[]> encodeAll(
+            Codec<T> codec, Collection<? extends T> objects, int level, String description) {
         List<byte[]> all = encodeEach(codec, objects, level, description);
         long total = all.stream().mapToLong(Payloads::size).sum();
         if (total > MAX_BYTES && all.size() > 1) {
@@ -47,7 +49,7 @@ final class Payloads {
     }
 
     /** Splits parts into chunks of at most 1 MiB. A larger part forms a chunk by itself. */
-    static <T> List<List<T>> chunks(List<T> parts, ToLongFunction<T> size) {
+    public static <T> List<List<T>> chunks(List<T> parts, ToLongFunction<T> size) {
         List<List<T>> chunks = new ArrayList<>();
         int first = 0;
         long bytes = 0;
@@ -66,7 +68,7 @@ final class Payloads {
         return chunks;
     }
 
-    static void checkTogether(byte[] key, byte[] value) {
+    public static void checkTogether(byte[] key, byte[] value) {
         long bytes = (long) key.length + value.length;
         if (bytes > MAX_BYTES) {
             throw tooLarge("a key and its value", bytes);
@@ -83,7 +85,7 @@ final class Payloads {
         }
     }
 
-    static long size(byte[] part) {
+    public static long size(byte[] part) {
         return (long) part.length + PART_OVERHEAD;
     }
 

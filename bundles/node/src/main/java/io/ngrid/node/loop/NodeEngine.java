@@ -5,13 +5,10 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.Printable;
-import io.ngrid.node.client.ClientCodec;
 import io.ngrid.node.client.GridClient;
-import io.ngrid.node.client.LoopClient;
-import io.ngrid.node.client.MapWatch;
-import io.ngrid.node.client.Pending;
-import io.ngrid.node.client.Request;
-import io.ngrid.node.client.Response;
+import io.ngrid.node.client.map.MapWatch;
+import io.ngrid.node.client.session.EventLoopClient;
+import io.ngrid.node.client.session.PendingCall;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.GroupLanes;
@@ -27,6 +24,9 @@ import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.node.loop.snapshot.BackgroundFileTask;
 import io.ngrid.node.loop.status.MembershipWarning;
 import io.ngrid.node.loop.status.StatusBuilder;
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.ClusterId;
@@ -69,7 +69,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Long, as the one place that knows all of these parts: what comes from any of them is handed on from here.
  */
-public final class NodeEngine implements LoopClient.Inbox {
+public final class NodeEngine implements EventLoopClient.Inbox {
     private static final Logger LOG = LoggerFactory.getLogger(NodeEngine.class);
     private static final long RETRY_NANOS = 5_000_000L;
     private static final int MAX_ROUNDS = 64;
@@ -310,7 +310,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         }
         group = joined;
         if (applied == null) {
-            watch.jumped(start.state());
+            watch.stateReplaced(start.state());
         } else {
             watch.reopened(start.state());
         }
@@ -895,7 +895,7 @@ public final class NodeEngine implements LoopClient.Inbox {
         @Override
         public void complete(Applier.AppliedCommand command) {
             if (link != null) {
-                link.proxy().applied(command.entry().payload(), command.outcome(), here.now());
+                link.proxy().onApplied(command.entry().payload(), command.outcome(), here.now());
             }
         }
 
@@ -908,12 +908,12 @@ public final class NodeEngine implements LoopClient.Inbox {
     // ---- what others see; any thread
 
     @Override
-    public boolean submit(Pending<?> operation) {
+    public boolean submit(PendingCall<?> operation) {
         return loop.execute(() -> Objects.requireNonNull(link).proxy().submit(operation, here.now()));
     }
 
     @Override
-    public void cancel(Pending<?> operation) {
+    public void cancel(PendingCall<?> operation) {
         loop.execute(() -> Objects.requireNonNull(link).proxy().cancel(operation, here.now()));
     }
 

@@ -1,6 +1,6 @@
 package io.ngrid.node.loop;
 
-import io.ngrid.node.client.ClientCodec;
+import io.ngrid.node.rpc.ClientCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,14 +1,14 @@
 package io.ngrid.node.loop;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.client.ClientCodec;
-import io.ngrid.node.client.ClientProxy;
-import io.ngrid.node.client.Request;
-import io.ngrid.node.client.Response;
-import io.ngrid.node.client.WriteBatches;
+import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
-import io.ngrid.node.loop.leader.Leadership;
+import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.WriteBatcher;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  * Carries requests and responses between client proxies and the leader: over the network, or locally when this node
  * leads. Local messages are queued, so that neither side is called reentrantly by the other. Event loop only.
  */
-final class ProxyLink implements ClientProxy.Out, Leadership.Out {
+final class ProxyLink implements ClientProxy.Out, LeaderRequests.Out {
     private final NodeContext node;
     private final CompletionQueue completions;
     private final ClientProxy proxy;
-    private final WriteBatches batches;
+    private final WriteBatcher batches;
     private final Deque<Runnable> local = new ArrayDeque<>();
     private final Map<Member, Outbox> responses = new LinkedHashMap<>();
     private final Outbox requests = new Outbox(this::sendToLeader);
@@ -44,7 +44,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     ProxyLink(NodeContext node, Lane callback, long start) {
         this.node = node;
         this.completions = new CompletionQueue(callback);
-        this.batches = new WriteBatches(() -> hasLevel(FeatureLevel.BATCHES), this::sendNow);
+        this.batches = new WriteBatcher(() -> hasLevel(FeatureLevel.BATCHES), this::sendNow);
         this.proxy = new ClientProxy(node.newUuid(), start, this, node.now());
     }
 
@@ -74,9 +74,9 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
             epoch = newEpoch;
             generation = newGeneration;
             unavailableReason = reason;
-            batches.forget();
+            batches.discard();
             requests.clear();
-            proxy.leader(reachable, newEpoch, reason, now);
+            proxy.onLeaderChange(reachable, newEpoch, reason, now);
             outOfService = false;
         }
         if (reachable == null && !inService && !outOfService) {
@@ -146,7 +146,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
 
     /** Delivers the leader's response to the local proxy. */
     void handleResponse(Response response) {
-        proxy.received(response, node.now());
+        proxy.onResponse(response, node.now());
     }
 
     /** Sends the leader's response to a proxy. If the buffer is full, responses are sent later, in order. */
@@ -155,7 +155,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
         if (to.equals(node.self())) {
             local.add(() -> handleResponse(response));
             accepted.run();
-        } else if (reaches(to)) {
+        } else if (isReachable(to)) {
             boolean batchable = response instanceof Response.Answered && hasLevel(FeatureLevel.JOINED_READS);
             responses
                     .computeIfAbsent(to, member -> new Outbox(body -> sendTo(member, body)))
@@ -166,7 +166,7 @@ final class ProxyLink implements ClientProxy.Out, Leadership.Out {
     }
 
     @Override
-    public boolean reaches(Member to) {
+    public boolean isReachable(Member to) {
         return to.equals(node.self()) || node.connections().isConnected(to);
     }
 

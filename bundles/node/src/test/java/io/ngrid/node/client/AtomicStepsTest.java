@@ -10,6 +10,8 @@ import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.OperationId;
 import io.ngrid.api.StaleDeliveryException;
 import io.ngrid.api.Versioned;
+import io.ngrid.node.client.map.ClusterMap;
+import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.spi.FeatureLevel;
 import java.time.Duration;
 import java.util.Collections;

@@ -12,7 +12,11 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NotExecutedException;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.map.ClusterMap;
+import io.ngrid.node.client.map.MapWatch;
+import io.ngrid.node.client.queue.ClusterQueue;
 import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.FeatureLevel;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -46,7 +50,7 @@ class ClassListsTest {
     private static final Debit DEBIT = new Debit(500);
 
     private final OneNodeGrid grid = new OneNodeGrid();
-    private final Definitions definitions = new Definitions(grid.client, grid.timeoutNanos);
+    private final CatalogClient definitions = new CatalogClient(grid.client, grid.timeoutNanos);
     private final PrintStream standardError = System.err;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
 

@@ -6,6 +6,12 @@ import io.ngrid.api.FullPolicy;
 import io.ngrid.api.MapSettings;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.map.ClusterMap;
+import io.ngrid.node.client.map.MapWatch;
+import io.ngrid.node.client.queue.ClusterQueue;
+import io.ngrid.node.client.session.ClientProxy;
+import io.ngrid.node.client.session.EventLoopClient;
+import io.ngrid.node.client.session.PendingCall;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
@@ -13,6 +19,8 @@ import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.ApplyResult;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.ClusterId;
@@ -47,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * The real client, proxy and state machine, with a stub leader that commits immediately. One thread runs the loop and
  * one the callbacks. A test can silence the leader, make it reject writes, or remove it.
  */
-final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoCloseable {
+public final class OneNodeGrid implements EventLoopClient.Inbox, ClientProxy.Out, AutoCloseable {
     private static final Member NODE = new Member(new NodeId("n1"), new StorageId(new UUID(3, 3)));
     private static final NodeId LEADER = new NodeId("n1");
 
@@ -70,17 +78,17 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     private boolean rejecting;
     private boolean expiring;
 
-    final List<Request> sentRequests = new ArrayList<>();
-    final LoopClient client;
-    final MapWatch watch = new MapWatch(NODE.node());
-    final long timeoutNanos = Timeouts.HANG.toNanos();
+    public final List<Request> sentRequests = new ArrayList<>();
+    public final EventLoopClient client;
+    public final MapWatch watch = new MapWatch(NODE.node());
+    public final long timeoutNanos = Timeouts.HANG.toNanos();
     private final CallbackExecutor callbacks = new CallbackExecutor("test-user-callback");
     private final ListenerThreads listenerThreads = new ListenerThreads("test-listener");
 
-    OneNodeGrid() {
-        client = new LoopClient(this, this::now, callbacks);
+    public OneNodeGrid() {
+        client = new EventLoopClient(this, this::now, callbacks);
         callback.execute(client::enterCallbackThread);
-        run(() -> proxy.leader(LEADER, ++epoch, "", now()));
+        run(() -> proxy.onLeaderChange(LEADER, ++epoch, "", now()));
         loop.scheduleWithFixedDelay(() -> turn(this::tick), 1, 1, TimeUnit.MILLISECONDS);
     }
 
@@ -103,31 +111,31 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
 
     // ---- handles
 
-    ClusterQueue<String> queue(String name) {
+    public ClusterQueue<String> queue(String name) {
         return queue(name, Long.MAX_VALUE);
     }
 
-    ClusterQueue<String> queue(String name, long capacity) {
+    public ClusterQueue<String> queue(String name, long capacity) {
         return new ClusterQueue<>(settings(name, capacity), Codecs.string(), client, timeoutNanos);
     }
 
-    ClusterQueue<byte[]> bytesQueue(String name) {
+    public ClusterQueue<byte[]> bytesQueue(String name) {
         return new ClusterQueue<>(QueueSettings.of(name, "bytes"), Codecs.bytes(), client, timeoutNanos);
     }
 
-    static QueueSettings settings(String name, long capacity) {
+    public static QueueSettings settings(String name, long capacity) {
         return new QueueSettings(name, "string", List.of(), capacity, FullPolicy.REJECT);
     }
 
-    ClusterMap<String, String> map(String name) {
+    public ClusterMap<String, String> map(String name) {
         return map(name, Codecs.string());
     }
 
-    <V> ClusterMap<String, V> map(String name, Codec<V> values) {
+    public <V> ClusterMap<String, V> map(String name, Codec<V> values) {
         return map(name, values, timeoutNanos);
     }
 
-    <V> ClusterMap<String, V> map(String name, Codec<V> values, long timeoutNanos) {
+    public <V> ClusterMap<String, V> map(String name, Codec<V> values, long timeoutNanos) {
         ClusterMap.Local local = new ClusterMap.Local() {
             @Override
             public byte @Nullable [] get(byte[] key) {
@@ -151,17 +159,17 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     // ---- fault injection
 
     /** While this is on, the leader queues requests without handling them. */
-    void silence(boolean on) {
+    public void silence(boolean on) {
         run(() -> silent = on);
     }
 
     /** While this is on, the clock skips ahead whenever a call is unanswered, so that the call times out. */
-    void expireUnansweredCalls(boolean on) {
+    public void expireUnansweredCalls(boolean on) {
         run(() -> expiring = on);
     }
 
     /** Advances the clock of the calls by one timeout. */
-    void skipTimeout() {
+    public void skipTimeout() {
         run(() -> {
             skippedNanos.addAndGet(timeoutNanos);
             proxy.tick(now());
@@ -169,44 +177,44 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     /** Lets the silenced leader execute its queued requests, and drops the responses. */
-    void executeWithoutResponding() {
+    public void executeWithoutResponding() {
         run(() -> {
             requests.forEach(this::handle);
             requests.clear();
         });
     }
 
-    void rejectWrites(boolean on) {
+    public void rejectWrites(boolean on) {
         run(() -> rejecting = on);
     }
 
-    void loseLeader() {
+    public void loseLeader() {
         run(() -> {
             requests.clear();
-            proxy.leader(null, epoch, "the test removed the leader", now());
+            proxy.onLeaderChange(null, epoch, "the test removed the leader", now());
         });
     }
 
-    void restoreLeader() {
+    public void restoreLeader() {
         run(() -> {
             interest.clear();
             wakes.clear();
-            proxy.leader(LEADER, ++epoch, "", now());
+            proxy.onLeaderChange(LEADER, ++epoch, "", now());
         });
     }
 
     /** Raises the cluster to the latest feature level. */
-    void raiseLevel() {
+    public void raiseLevel() {
         raiseLevel(FeatureLevel.LATEST);
     }
 
-    void raiseLevel(int level) {
+    public void raiseLevel(int level) {
         Configuration alone = new Configuration(new ClusterId(new UUID(1, 1)), List.of(NODE), 0, level);
         run(() -> applyEntry(EntryKind.CONFIGURATION, alone.encode()));
     }
 
     /** Advances log time. */
-    void advanceLogTime(Duration time) {
+    public void advanceLogTime(Duration time) {
         run(() -> {
             logNanos += time.toNanos();
             applyEntry(EntryKind.TICK, new byte[0]);
@@ -222,7 +230,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     /** Replaces the local state with one that has a queue which the cluster does not know. */
-    void fakeLocalQueue(QueueSettings settings) {
+    public void fakeLocalQueue(QueueSettings settings) {
         UUID session = new UUID(8, 8);
         Command open = new Command.OpenSession(session, NODE, 1);
         Command create =
@@ -230,15 +238,15 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         localState = applied(applied(GridState.EMPTY, open).state(), create).state();
     }
 
-    int pending() {
+    public int pending() {
         return onLoop(grid -> grid.proxy.pendingCount());
     }
 
-    int waiters(String queue) {
+    public int waiters(String queue) {
         return onLoop(grid -> grid.proxy.waiters().getOrDefault(queue, 0));
     }
 
-    long count(Class<? extends Request> type) {
+    public long count(Class<? extends Request> type) {
         return onLoop(
                 grid -> grid.sentRequests.stream().filter(type::isInstance).count());
     }
@@ -275,7 +283,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
         while (!silent && !requests.isEmpty()) {
             Response response = handle(requests.remove());
             if (response != null) {
-                proxy.received(response, now());
+                proxy.onResponse(response, now());
             }
             wake();
         }
@@ -350,7 +358,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
             long outstanding = wakes.values().stream().filter(key::equals).count();
             for (long i = outstanding; i < Math.min(ready, waiting); i++) {
                 wakes.put(++wakeNumber, key);
-                proxy.received(new Response.Wake(queue, room, wakeNumber), now());
+                proxy.onResponse(new Response.Wake(queue, room, wakeNumber), now());
             }
         });
     }
@@ -372,7 +380,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     @Override
-    public boolean submit(Pending<?> call) {
+    public boolean submit(PendingCall<?> call) {
         if (loop.isShutdown()) {
             return false;
         }
@@ -386,7 +394,7 @@ final class OneNodeGrid implements LoopClient.Inbox, ClientProxy.Out, AutoClosea
     }
 
     @Override
-    public void cancel(Pending<?> call) {
+    public void cancel(PendingCall<?> call) {
         loop.execute(() -> turn(() -> proxy.cancel(call, now())));
     }
 

@@ -2,9 +2,9 @@ package io.ngrid.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.node.client.ClientCodec;
-import io.ngrid.node.client.Request;
 import io.ngrid.node.command.Query;
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -3,8 +3,8 @@ package io.ngrid.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.client.ClientCodec;
-import io.ngrid.node.client.Request;
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.StorageId;

@@ -3,13 +3,13 @@ package io.ngrid.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.client.ClientCodec;
-import io.ngrid.node.client.Request;
-import io.ngrid.node.client.Response;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.leader.LeaderScript;
 import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.rpc.ClientCodec;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClientRequest;
 import io.ngrid.spi.message.ClientResponse;
@@ -138,7 +138,7 @@ class ProxyLinkTest {
         node.connections.disconnected(PEER);
         link.disconnected(PEER);
         assertThat(link.isBackpressured()).isFalse();
-        assertThat(link.reaches(PEER)).isFalse();
+        assertThat(link.isReachable(PEER)).isFalse();
         assertThat(accepted).isEmpty();
     }
 

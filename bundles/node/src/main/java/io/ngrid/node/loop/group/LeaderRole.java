@@ -2,10 +2,10 @@ package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.lanes.RateLimiter;
-import io.ngrid.node.loop.leader.Admission;
 import io.ngrid.node.loop.leader.ElementReader;
-import io.ngrid.node.loop.leader.Leadership;
-import io.ngrid.node.loop.leader.SessionWatch;
+import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.loop.leader.LeaderSessions;
+import io.ngrid.node.loop.leader.RequestLimiter;
 import io.ngrid.node.loop.snapshot.SnapshotSender;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.EntryKind;
@@ -22,9 +22,9 @@ import java.util.Set;
  * What a node has only while it leads, for one epoch: the requests of all callers, and the snapshots on their way to
  * followers. Connects both with the cores of its group. Event loop only.
  */
-final class LeaderRole implements Leadership.Log, SnapshotSender.Host {
+final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
     private final ReplicatedGroup group;
-    final Leadership requests;
+    final LeaderRequests requests;
     final SnapshotSender snapshots;
     private final Set<Member> weakDisks = new HashSet<>();
 
@@ -39,11 +39,11 @@ final class LeaderRole implements Leadership.Log, SnapshotSender.Host {
                 timeoutNanos,
                 new RateLimiter(group.config.snapshotRate(), now),
                 this);
-        requests = new Leadership(
+        requests = new LeaderRequests(
                 lastIndex() + 1,
                 timeoutNanos,
-                new SessionWatch(group.self, group.config.sessionTimeout().toNanos(), now),
-                Admission.withDefaults(),
+                new LeaderSessions(group.self, group.config.sessionTimeout().toNanos(), now),
+                RequestLimiter.withDefaults(),
                 new MemoryLimits(group.config.mapsMemoryMax()),
                 group.state(),
                 this,
@@ -107,7 +107,7 @@ final class LeaderRole implements Leadership.Log, SnapshotSender.Host {
     }
 
     @Override
-    public List<NodeId> awaited() {
+    public List<NodeId> laggingVoters() {
         return group.awaited();
     }
 
@@ -126,7 +126,7 @@ final class LeaderRole implements Leadership.Log, SnapshotSender.Host {
     }
 
     @Override
-    public void callersMoved(Member node) {
+    public void busiestNodeChanged(Member node) {
         group.replicate(new ReplicationEvent.BusiestNodeChanged(node));
     }
 

@@ -2,7 +2,6 @@ package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
-import io.ngrid.node.client.Request;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.apply.ApplyScheduler;
 import io.ngrid.node.loop.apply.Checkpointer;
@@ -10,9 +9,10 @@ import io.ngrid.node.loop.apply.DiskSpaceMonitor;
 import io.ngrid.node.loop.apply.StateAgreement;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.leader.ElementReader;
-import io.ngrid.node.loop.leader.Leadership;
-import io.ngrid.node.loop.leader.NotLeading;
+import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.loop.leader.NotLeaderResponder;
 import io.ngrid.node.loop.snapshot.SnapshotReceiver;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.spi.Configuration;
@@ -100,7 +100,7 @@ public final class ReplicatedGroup {
     private final Checkpointer checkpointing;
     private final DiskSpaceMonitor space;
     final Host host;
-    final Leadership.Out callers;
+    final LeaderRequests.Out callers;
     private final StateAgreement agreement;
     private final SnapshotReceiver receiving;
     private final VoteWriter promise;
@@ -140,7 +140,7 @@ public final class ReplicatedGroup {
             GroupLanes.Factory lanesFactory,
             NGridConfig config,
             Host host,
-            Leadership.Out callers,
+            LeaderRequests.Out callers,
             LongSupplier random,
             Timekeeper.Options timeOptions,
             long now) {
@@ -310,13 +310,13 @@ public final class ReplicatedGroup {
         if (role != null && !removed.contains(from)) {
             role.requests.request(from, request, now);
         } else {
-            NotLeading.refuse(from, request, callers);
+            NotLeaderResponder.reject(from, request, callers);
         }
     }
 
     private void heard(Member from) {
         if (role != null) {
-            role.requests.heard(from, now);
+            role.requests.recordContact(from, now);
         }
     }
 
@@ -826,7 +826,7 @@ public final class ReplicatedGroup {
         return store;
     }
 
-    public @Nullable Leadership leadership() {
+    public @Nullable LeaderRequests leadership() {
         return role == null ? null : role.requests;
     }
 

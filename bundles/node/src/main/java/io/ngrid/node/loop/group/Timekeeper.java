@@ -1,7 +1,7 @@
 package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.loop.leader.Leadership;
+import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
@@ -109,7 +109,7 @@ public final class Timekeeper {
         if (dueNanos - now > 0) {
             return;
         }
-        Leadership leadership = group.leadership();
+        LeaderRequests leadership = group.leadership();
         if (leadership != null) {
             if (!leadership.isReady()) {
                 return; // its decision about the downtime is not committed yet

@@ -17,12 +17,12 @@ public final class Proposal {
     final int count;
 
     final long wake;
-    /** Its size in the {@link Admission}. */
+    /** Its size in the {@link RequestLimiter}. */
     final long bytes;
 
     final byte[] payload;
 
-    /** Whether it still holds capacity in the {@link Admission}. */
+    /** Whether it still holds capacity in the {@link RequestLimiter}. */
     boolean holdsCapacity = true;
 
     /** Index of its entry; 0 until it is appended. */

@@ -1,11 +1,11 @@
 package io.ngrid.node.loop.leader;
 
-import io.ngrid.node.client.Request;
-import io.ngrid.node.client.Response;
-import io.ngrid.node.client.Response.RejectReason;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.Response.RejectReason;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.CorruptionException;
 import java.util.ArrayDeque;
@@ -44,12 +44,12 @@ final class ResponseSender {
         }
     }
 
-    private final Leadership.Out out;
+    private final LeaderRequests.Out out;
     private final ElementReader bodies;
     private final ResultRetention retention;
     private final Map<Member, NodeQueue> queues = new HashMap<>();
 
-    ResponseSender(Leadership.Out out, ElementReader bodies, ResultRetention retention) {
+    ResponseSender(LeaderRequests.Out out, ElementReader bodies, ResultRetention retention) {
         this.out = out;
         this.bodies = bodies;
         this.retention = retention;
@@ -251,14 +251,14 @@ final class ResponseSender {
             }
             draining = true;
             try {
-                while (active < MAX_ACTIVE && !queued.isEmpty() && out.reaches(to)) {
+                while (active < MAX_ACTIVE && !queued.isEmpty() && out.isReachable(to)) {
                     active++;
                     queued.remove().accept(this);
                 }
             } finally {
                 draining = false;
             }
-            if (!out.reaches(to) || active == 0 && queued.isEmpty()) {
+            if (!out.isReachable(to) || active == 0 && queued.isEmpty()) {
                 close();
             }
         }

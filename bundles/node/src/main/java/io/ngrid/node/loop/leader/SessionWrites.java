@@ -1,6 +1,6 @@
 package io.ngrid.node.loop.leader;
 
-import io.ngrid.node.client.Request;
+import io.ngrid.node.rpc.Request;
 import io.ngrid.spi.Member;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package io.ngrid.node.loop.leader;
 
-import io.ngrid.node.client.Response;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;

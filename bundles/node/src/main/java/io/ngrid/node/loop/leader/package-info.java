@@ -1,6 +1,6 @@
 /**
  * The leader's side of the client protocol: admits, orders, proposes and answers the requests of all nodes. The entry
- * point is {@link Leadership}, which lives for one epoch.
+ * point is {@link LeaderRequests}, which lives for one epoch.
  *
  * <p>Tags such as [D3] refer to the rules in docs/protocol.md.
  */

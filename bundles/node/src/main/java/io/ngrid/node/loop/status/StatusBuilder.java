@@ -5,10 +5,10 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.NodeState;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.client.ClientProxy;
+import io.ngrid.node.client.session.ClientProxy;
 import io.ngrid.node.command.QueueCounts;
 import io.ngrid.node.loop.group.ReplicatedGroup;
-import io.ngrid.node.loop.leader.Leadership;
+import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapState;
@@ -161,7 +161,7 @@ public final class StatusBuilder {
         ReplicationView replication = group == null ? null : group.replicationView();
         Configuration configuration = replication == null ? null : replication.configuration();
         ChangeLog log = group == null ? null : group.log();
-        Leadership leadership = group == null ? null : group.leadership();
+        LeaderRequests leadership = group == null ? null : group.leadership();
         ChangeLog.FlushStats figures = log == null ? new ChangeLog.FlushStats(0, 0, 0, 0, 0) : log.flushStats();
         Heartbeat leaderHeartbeat = peers.lastHeartbeat(lastLeader);
         long leaderLastIndex =

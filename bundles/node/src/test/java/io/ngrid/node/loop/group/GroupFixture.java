@@ -4,13 +4,13 @@ import io.ngrid.api.Durability;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.election.CoreElectionFactory;
-import io.ngrid.node.client.Response;
 import io.ngrid.node.loop.GroupBootstrap;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.lanes.GroupLanes;
 import io.ngrid.node.loop.lanes.Lane;
 import io.ngrid.node.loop.lanes.Lanes;
-import io.ngrid.node.loop.leader.Leadership;
+import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.map.MapChange;
 import io.ngrid.replication.CoreReplicationFactory;
@@ -50,7 +50,7 @@ import java.util.function.Consumer;
  * The group of node-2 in a three-node cluster, with real cores and storage. The test acts as the other nodes and runs
  * the lanes manually; tasks for the event loop run immediately.
  */
-final class GroupFixture implements ReplicatedGroup.Host, Leadership.Out {
+final class GroupFixture implements ReplicatedGroup.Host, LeaderRequests.Out {
     final MemoryDisk disk = new MemoryDisk(1);
     final Member self;
     final Member one = new Member(new NodeId("node-1"), new StorageId(new UUID(0, 1)));
@@ -183,7 +183,7 @@ final class GroupFixture implements ReplicatedGroup.Host, Leadership.Out {
     public void respond(Member to, Response response, Runnable accepted) {}
 
     @Override
-    public boolean reaches(Member to) {
+    public boolean isReachable(Member to) {
         return true;
     }
 

@@ -5,11 +5,11 @@ import static io.ngrid.node.loop.leader.LeaderScript.offer;
 import static io.ngrid.node.loop.leader.LeaderScript.poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.node.client.Response;
 import io.ngrid.node.command.Command;
 import io.ngrid.node.command.CommandCodec;
 import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.Response;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

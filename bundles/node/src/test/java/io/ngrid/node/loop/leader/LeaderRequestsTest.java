@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ngrid.api.MapSettings;
-import io.ngrid.node.client.Request;
-import io.ngrid.node.client.Response;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
@@ -18,6 +16,8 @@ import io.ngrid.node.command.MapAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.storage.CorruptionException;
 import io.ngrid.spi.storage.StorageException;
@@ -432,8 +432,8 @@ class LeaderRequestsTest {
         LeaderScript leader = LeaderScript.ready();
         for (int i = 0; i < 10; i++) {
             leader.advance(TIMEOUT - 1);
-            leader.requests.heard(LeaderScript.NODE, leader.now);
-            leader.requests.heard(LeaderScript.OTHER, leader.now);
+            leader.requests.recordContact(LeaderScript.NODE, leader.now);
+            leader.requests.recordContact(LeaderScript.OTHER, leader.now);
         }
         assertThat(leader.proposed()).isEmpty();
     }
@@ -443,8 +443,8 @@ class LeaderRequestsTest {
     void anotherStorageOfTheNodeDoesNotKeepItsSession() {
         LeaderScript leader = LeaderScript.ready();
         leader.advance(TIMEOUT - 1);
-        leader.requests.heard(new Member(LeaderScript.NODE.node(), LeaderScript.OTHER.storage()), leader.now);
-        leader.requests.heard(LeaderScript.OTHER, leader.now);
+        leader.requests.recordContact(new Member(LeaderScript.NODE.node(), LeaderScript.OTHER.storage()), leader.now);
+        leader.requests.recordContact(LeaderScript.OTHER, leader.now);
         leader.advance(1);
         assertThat(closedSessions(leader)).containsExactly(SESSION);
     }
@@ -523,7 +523,7 @@ class LeaderRequestsTest {
 
     @Test
     void rejectsWritesOverOperationLimitUntilOneIsAnswered() {
-        LeaderScript leader = LeaderScript.ready(new Admission(2, 1_000_000));
+        LeaderScript leader = LeaderScript.ready(new RequestLimiter(2, 1_000_000));
         leader.write(1, offer("a"));
         leader.write(2, offer("b"));
         leader.write(3, offer("c"));
@@ -541,7 +541,7 @@ class LeaderRequestsTest {
     @Test
     void rejectsWritesOverByteLimitButAcceptsOversizedOneAlone() {
         Request.Write large = new Request.Write(SESSION, 1, 1, List.of(), false, 0, offer("x".repeat(1_000)));
-        LeaderScript leader = LeaderScript.ready(new Admission(100, large.bytes() - 1));
+        LeaderScript leader = LeaderScript.ready(new RequestLimiter(100, large.bytes() - 1));
         leader.send(large);
         leader.write(2, offer("b"));
         assertThat(leader.responses()).containsExactly(overloaded(2));
@@ -556,7 +556,7 @@ class LeaderRequestsTest {
     void readCountsItsKeyAgainstByteLimit() {
         byte[] key = new byte[1_000];
         for (Query query : List.of(new Query.Get("m", key), new Query.MapPage("m", key, 1))) {
-            LeaderScript leader = LeaderScript.ready(new Admission(100, 2_000));
+            LeaderScript leader = LeaderScript.ready(new RequestLimiter(100, 2_000));
             leader.send(new Request.Read(SESSION, 1, 0, 1_000, query));
             leader.send(new Request.Read(SESSION, 2, 0, 1_000, query));
             assertThat(leader.responses())
@@ -573,7 +573,7 @@ class LeaderRequestsTest {
     /** W = 3 of 3, C = 2, and one node is down: entries commit, but may not be acknowledged. */
     @Test
     void releasesCapacityOfProposalsThatLackWriteQuorum() {
-        LeaderScript leader = LeaderScript.ready(new Admission(3, 1_000_000));
+        LeaderScript leader = LeaderScript.ready(new RequestLimiter(3, 1_000_000));
         UUID session = new UUID(0, 3);
         leader.write(1, offer("a"));
         leader.write(2, offer("b"));
@@ -658,7 +658,7 @@ class LeaderRequestsTest {
 
     @Test
     void limitsRequestsQueuedBeforeLeaderIsReady() {
-        LeaderScript leader = new LeaderScript(new Admission(3, 1_000_000));
+        LeaderScript leader = new LeaderScript(new RequestLimiter(3, 1_000_000));
         leader.send(new Request.Open(SESSION, 1));
         leader.write(1, offer("a"));
         leader.send(read(1));
@@ -680,7 +680,7 @@ class LeaderRequestsTest {
 
     @Test
     void limitsWritesHeldAfterPoll() {
-        LeaderScript leader = LeaderScript.ready(new Admission(2, 1_000_000));
+        LeaderScript leader = LeaderScript.ready(new RequestLimiter(2, 1_000_000));
         leader.write(1, poll());
         leader.write(2, offer("a"));
         leader.write(3, offer("b"));

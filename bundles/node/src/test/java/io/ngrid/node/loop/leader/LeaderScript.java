@@ -3,9 +3,6 @@ package io.ngrid.node.loop.leader;
 import io.ngrid.api.FullPolicy;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.QueueSettings;
-import io.ngrid.node.client.Request;
-import io.ngrid.node.client.Response;
-import io.ngrid.node.client.WriteBatches;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Command;
@@ -14,6 +11,9 @@ import io.ngrid.node.command.Outcome;
 import io.ngrid.node.command.QueueAction;
 import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
+import io.ngrid.node.rpc.WriteBatcher;
 import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.ClusterId;
@@ -34,10 +34,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives a {@link Leadership} on the real state machine. The test decides when entries commit and reads are confirmed.
+ * Drives a {@link LeaderRequests} on the real state machine. The test decides when entries commit and reads are confirmed.
  * The state has a queue {@code q} and the sessions of two nodes, one of which sends the requests.
  */
-public final class LeaderScript implements Leadership.Log, Leadership.Out {
+public final class LeaderScript implements LeaderRequests.Log, LeaderRequests.Out {
     static final long SECOND = 1_000_000_000L;
     static final long SESSION_TIMEOUT = 100 * SECOND;
     static final long MAPS_MAX = 1_000;
@@ -53,8 +53,8 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     private final Deque<Runnable> undrained = new ArrayDeque<>();
     final MemoryBodies bodies = new MemoryBodies();
     private final Applier applier;
-    final Admission admission;
-    final Leadership requests;
+    final RequestLimiter admission;
+    final LeaderRequests requests;
     long now = SECOND;
     long room = Long.MAX_VALUE;
     /** Whether the send buffer accepts responses immediately. */
@@ -75,10 +75,10 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     private long committed;
 
     LeaderScript() {
-        this(Admission.withDefaults());
+        this(RequestLimiter.withDefaults());
     }
 
-    LeaderScript(Admission admission) {
+    LeaderScript(RequestLimiter admission) {
         this.admission = admission;
         applier = new Applier(
                 GridState.EMPTY, new MemoryBodies(), (state, outcomes, hashes, bytes) -> onApplied(state, outcomes));
@@ -90,10 +90,10 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
         committed = log.size();
         log.add(new LogEntry(log.size() + 1, 2, log.size(), EntryKind.NO_OP, new byte[0]));
         Lane direct = new DirectLane();
-        requests = new Leadership(
+        requests = new LeaderRequests(
                 log.size(),
                 SECOND,
-                new SessionWatch(SELF, SESSION_TIMEOUT, now),
+                new LeaderSessions(SELF, SESSION_TIMEOUT, now),
                 admission,
                 new MemoryLimits(MAPS_MAX),
                 applier.state(),
@@ -104,11 +104,11 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
 
     /** A leader whose no-op has been applied. */
     static LeaderScript ready() {
-        return ready(Admission.withDefaults());
+        return ready(RequestLimiter.withDefaults());
     }
 
     /** A ready leader with the given limits. */
-    static LeaderScript ready(Admission admission) {
+    static LeaderScript ready(RequestLimiter admission) {
         LeaderScript script = new LeaderScript(admission);
         script.commit();
         return script;
@@ -131,7 +131,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
 
     /** Sends writes as one batch request. */
     void writeBatch(long first, Action... actions) {
-        WriteBatches batches = new WriteBatches(() -> true, this::send);
+        WriteBatcher batches = new WriteBatcher(() -> true, this::send);
         for (int i = 0; i < actions.length; i++) {
             batches.send(new Request.Write(SESSION, first + i, 1, List.of(), false, 0, actions[i]));
         }
@@ -225,7 +225,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     }
 
     @Override
-    public List<NodeId> awaited() {
+    public List<NodeId> laggingVoters() {
         return List.of(OTHER.node());
     }
 
@@ -235,7 +235,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     }
 
     @Override
-    public void callersMoved(Member node) {}
+    public void busiestNodeChanged(Member node) {}
 
     @Override
     public void confirmReads(long firstRead, long lastRead) {
@@ -260,7 +260,7 @@ public final class LeaderScript implements Leadership.Log, Leadership.Out {
     }
 
     @Override
-    public boolean reaches(Member to) {
+    public boolean isReachable(Member to) {
         return connected;
     }
 

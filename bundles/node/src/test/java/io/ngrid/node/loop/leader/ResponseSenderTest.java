@@ -4,10 +4,10 @@ import static io.ngrid.node.loop.leader.LeaderScript.NODE;
 import static io.ngrid.node.loop.leader.LeaderScript.SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ngrid.node.client.Request;
-import io.ngrid.node.client.Response;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,0 +1,98 @@
+package io.ngrid.node.client;
+
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.Names;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
+import io.ngrid.spi.view.HeldElement;
+import java.util.List;
+
+/** Administrative operations that explicitly create, change, delete and inspect queues and maps. */
+public final class CatalogClient {
+
+    private static final String DEAD_LETTER_SUFFIX = ".dlq";
+    private final GridClient client;
+    private final long timeoutNanos;
+
+    public CatalogClient(GridClient client, long timeoutNanos) {
+        this.client = client;
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    /**
+     * Deletes a queue and its dead letters.
+     *
+     * @param force whether to delete it even if it has elements
+     */
+    public void deleteQueue(String name, boolean force) {
+        define(new CatalogAction.DeleteQueue(name, legacyDeadLetterQueue(name), force));
+    }
+
+    /** Proposes a definition or deletion, and waits for its result. */
+    public void define(Action action) {
+        Failures.requireLevel(client, client.level(), action.level(), "this operation");
+        GridClient.WriteResult done = ClusterCalls.write(client, withRecordedClasses(action), timeoutNanos);
+        if (!(done.result() instanceof Result.MapCreated)) {
+            Failures.expect(Result.Done.class, done);
+        }
+    }
+
+    /** A program that never names classes in its settings must not erase, or fail on, the list recorded from its codec. */
+    private Action withRecordedClasses(Action action) {
+        if (action instanceof CatalogAction.DefineQueue define
+                && ClassList.appliesTo(define.settings().codec())) {
+            QueueSettings requested = define.settings();
+            RecordedSettings recorded = recorded(false, requested.name());
+            return new CatalogAction.DefineQueue(
+                    requested.withClasses(classes(recorded.classesOf(0, requested.codec()), requested.classes())),
+                    define.exists());
+        }
+        if (action instanceof CatalogAction.DefineMap define
+                && (ClassList.appliesTo(define.settings().keyCodec())
+                        || ClassList.appliesTo(define.settings().valueCodec()))) {
+            MapSettings requested = define.settings();
+            RecordedSettings recorded = recorded(true, requested.name());
+            return new CatalogAction.DefineMap(
+                    requested.withClasses(
+                            classes(recorded.classesOf(0, requested.keyCodec()), requested.keyClasses()),
+                            classes(recorded.classesOf(1, requested.valueCodec()), requested.valueClasses())),
+                    define.exists());
+        }
+        return action;
+    }
+
+    private RecordedSettings recorded(boolean isMap, String name) {
+        return ClusterCalls.call(client, new RecordedSettings.Lookup(client, isMap, name)::current, timeoutNanos);
+    }
+
+    private static List<String> classes(List<String> recorded, List<String> requested) {
+        return requested.isEmpty() ? recorded : ClassList.spelledAs(recorded, requested);
+    }
+
+    /** Lists the leased elements of a queue and their holders, limited to those whose leases expire first. */
+    public List<HeldElement> held(String queue) {
+        Failures.requireLevel(client, client.level(), "deliveries");
+        GridClient.ReadResult read = ClusterCalls.read(client, new Query.Deliveries(queue), timeoutNanos);
+        return Failures.expect(Answer.Deliveries.class, read).held().stream()
+                .map(held -> new HeldElement(
+                        held.sequence(), held.node(), held.attempts(), Math.max(0, held.leftNanos()) / 1_000_000))
+                .toList();
+    }
+
+    /**
+     * The name of a dead-letter queue below feature level 4. A name that would be too long is truncated and made unique
+     * by a hash.
+     */
+    public static String legacyDeadLetterQueue(String queue) {
+        String name = queue + DEAD_LETTER_SUFFIX;
+        if (name.length() <= Names.MAX_NAME) {
+            return name;
+        }
+        String suffix = "-" + Integer.toHexString(queue.hashCode()) + DEAD_LETTER_SUFFIX;
+        return queue.substring(0, Names.MAX_NAME - suffix.length()) + suffix;
+    }
+}

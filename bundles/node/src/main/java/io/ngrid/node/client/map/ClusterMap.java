@@ -1,0 +1,550 @@
+package io.ngrid.node.client.map;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.Codec;
+import io.ngrid.api.CodecException;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.MapListener;
+import io.ngrid.api.MapPosition;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.MapSubscription;
+import io.ngrid.api.Versioned;
+import io.ngrid.node.client.ClusterCalls;
+import io.ngrid.node.client.DurationLimits;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.Payloads;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.callback.ListenerThreads;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A handle to a replicated map, for the callers of this node.
+ *
+ * @param <K> type of the keys
+ * @param <V> type of the values
+ */
+public final class ClusterMap<K, V> implements DistributedMap<K, V> {
+    /** Access to the map in the state that this node has applied. Thread-safe. */
+    public interface Local {
+        /** Returns the value of a key, or null. */
+        byte @Nullable [] get(byte[] key);
+
+        /** The source of changes for listeners. */
+        default MapWatch watch() {
+            throw new UnsupportedOperationException("this map does not support listeners");
+        }
+
+        default ListenerThreads listenerThreads() {
+            throw new UnsupportedOperationException("this map does not support listeners");
+        }
+
+        /**
+         * Waits briefly until this node has applied an entry.
+         *
+         * @return a state that includes the entry, or null if this node lags or its state is not trusted
+         */
+        default @Nullable GridState stateIncluding(long index) {
+            return null;
+        }
+    }
+
+    private final String name;
+    private final MapEntryCodec<K, V> payloads;
+    private final GridClient client;
+    private final ClusterCalls calls;
+    private final Local local;
+    private final Set<K> keySet = new MapViews.Keys<>(this);
+    private final Collection<V> values = new MapViews.Values<>(this);
+    private final Set<Entry<K, V>> entrySet = new MapViews.Entries<>(this);
+
+    /**
+     * Creates a handle. Nothing is sent before the first operation.
+     *
+     * @param settings used if the map does not exist yet
+     * @param timeoutNanos the value of {@code operation.timeout}
+     */
+    public ClusterMap(
+            MapSettings settings, Codec<K> keys, Codec<V> values, GridClient client, Local local, long timeoutNanos) {
+        this.name = settings.name();
+        this.client = client;
+        this.local = local;
+        this.calls = new ClusterCalls(client, new CatalogAction.CreateMap(settings), timeoutNanos, keys, values);
+        this.payloads = new MapEntryCodec<>(
+                name, keys, values, () -> calls.keyLevel(name), () -> calls.level(new Query.MapSize(name)));
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    // ---- single-key operations
+
+    @Override
+    public @Nullable V get(Object key) {
+        return value(calls.read(getQuery(key)));
+    }
+
+    @Override
+    public @Nullable V put(K key, V value) {
+        return previousValue(calls.write(putting(key, value, MapAction.Condition.ALWAYS)));
+    }
+
+    @Override
+    public @Nullable V putIfAbsent(K key, V value) {
+        return previousValue(calls.write(putting(key, value, MapAction.Condition.ABSENT)));
+    }
+
+    @Override
+    public @Nullable V replace(K key, V value) {
+        return previousValue(calls.write(putting(key, value, MapAction.Condition.PRESENT)));
+    }
+
+    @Override
+    public @Nullable V remove(Object key) {
+        return previousValue(calls.write(removeAction(key)));
+    }
+
+    @Override
+    public Versioned<V> getVersioned(K key) {
+        Answer.Value answer = Failures.expect(Answer.Value.class, calls.read(getQuery(key)));
+        byte[] value = answer.value();
+        return value == null
+                ? new Versioned<>(null, 0)
+                : new Versioned<>(payloads.decodeValue(value), answer.version());
+    }
+
+    @Override
+    public boolean replaceIfVersion(K key, long version, V value) {
+        MapAction.Condition condition = version == 0 ? MapAction.Condition.ABSENT : MapAction.Condition.VERSION;
+        MapAction.Put put = putting(key, value, condition);
+        MapAction.Put conditional = new MapAction.Put(name, put.key(), put.value(), condition, version);
+        return Failures.expect(Result.Previous.class, calls.write(conditional)).done();
+    }
+
+    @Override
+    public @Nullable V put(K key, V value, Duration ttl) {
+        MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
+        long nanos = DurationLimits.ttl(ttl);
+        Failures.requireLevel(client, calls.level(new Query.MapSize(name)), "values with a time to live");
+        return previousValue(calls.write(new MapAction.PutWithTtl(put, nanos)));
+    }
+
+    @Override
+    public MapSubscription addListener(MapListener<? super K, ? super V> listener) {
+        // A node that has not applied the map yet would otherwise report its whole history as new.
+        long after = local.watch().latest().maps().containsKey(name) ? 0 : commitIndex();
+        return follow(listener, sink -> local.watch().subscribeFromNow(name, after, sink));
+    }
+
+    @Override
+    public MapSubscription addListener(MapListener<? super K, ? super V> listener, long afterIndex) {
+        if (afterIndex < 0) {
+            throw new IllegalArgumentException(
+                    "afterIndex = " + afterIndex + " is not allowed for a listener of map " + name + ": 0 or more");
+        }
+        MapPosition after = new MapPosition(MapPosition.START.clusterId(), afterIndex);
+        boolean reset = isAheadOfCluster(afterIndex);
+        return follow(listener, sink -> local.watch().subscribe(name, after, reset, sink));
+    }
+
+    @Override
+    public MapSubscription addListener(MapListener<? super K, ? super V> listener, MapPosition after) {
+        // At index 0 the listener may hold part of an earlier replay, including keys that no longer exist.
+        boolean reset = after.index() == 0
+                || after.clusterId().equals(MapPosition.START.clusterId())
+                || isAheadOfCluster(after.index());
+        return follow(listener, sink -> local.watch().subscribe(name, after, reset, sink));
+    }
+
+    /** An index ahead of this node is valid if the node merely lags, which only the leader knows. */
+    private boolean isAheadOfCluster(long index) {
+        return index > local.watch().latest().appliedIndex() && index > commitIndex();
+    }
+
+    private long commitIndex() {
+        return calls.read(new Query.MapSize(name)).index();
+    }
+
+    private MapSubscription follow(
+            MapListener<? super K, ? super V> listener, Function<MapWatch.Sink, MapWatch.Subscription> subscribe) {
+        Objects.requireNonNull(listener, "listener");
+        calls.ensureCreated(new Query.MapSize(name));
+        return new DecodingMapListener<>(local.listenerThreads(), name, payloads, listener, subscribe);
+    }
+
+    @Override
+    public AtomicPart putting(K key, V value) {
+        MapAction.Put put = putting(key, value, MapAction.Condition.ALWAYS);
+        calls.ensureCreated(new Query.MapSize(name));
+        return new AtomicPart.Put(name, put.key(), put.value());
+    }
+
+    @Override
+    public AtomicPart removing(K key) {
+        byte[] encoded = payloads.encodeKey(key);
+        calls.ensureCreated(new Query.MapSize(name));
+        return new AtomicPart.Remove(name, encoded);
+    }
+
+    @Override
+    public AtomicPart expecting(K key, long version) {
+        byte[] encoded = payloads.encodeKey(key);
+        calls.ensureCreated(new Query.MapSize(name));
+        return new AtomicPart.Expect(name, encoded, version);
+    }
+
+    @Override
+    public @Nullable V getLocal(K key) {
+        Objects.requireNonNull(key, "key");
+        int level = client.keyLevel(name);
+        byte[] value = level == GridClient.UNKNOWN ? null : local.get(payloads.encodeKey(key, level));
+        calls.checkClassesLocally();
+        return value == null ? null : payloads.decodeValue(value);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable V> getAsync(K key) {
+        return calls.readAsync(
+                calls.byKeyLevel(level -> new Query.Get(name, payloads.encodeKey(key, level))), this::value);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable V> putAsync(K key, V value) {
+        return calls.writeAsync(
+                calls.byKeyLevel(level -> putting(key, value, MapAction.Condition.ALWAYS, level)), this::previousValue);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable V> putIfAbsentAsync(K key, V value) {
+        return calls.writeAsync(
+                calls.byKeyLevel(level -> putting(key, value, MapAction.Condition.ABSENT, level)), this::previousValue);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable V> removeAsync(K key) {
+        return calls.writeAsync(
+                calls.byKeyLevel(level -> new MapAction.Remove(name, payloads.encodeKey(key, level), null)),
+                this::previousValue);
+    }
+
+    // ---- optimistic updates: functions and equals run on the calling thread
+
+    @Override
+    public boolean remove(Object key, @Nullable Object value) {
+        Objects.requireNonNull(key, "key");
+        if (value == null) {
+            return false;
+        }
+        MapEntryCodec<K, V>.ValueMatcher matcher = payloads.matcher(value);
+        OptimisticUpdate update = newUpdate(payloads.encodeKey(key));
+        while (true) {
+            OptimisticUpdate.Current current = update.read();
+            if (!matcher.matches(current.value())) {
+                return false;
+            }
+            if (update.remove(current)) {
+                return true;
+            }
+        }
+    }
+
+    @Override
+    public boolean replace(K key, V oldValue, V newValue) {
+        MapEntryCodec<K, V>.ValueMatcher matcher = payloads.matcher(oldValue);
+        byte[] encoded = payloads.encodeKey(key);
+        byte[] next = payloads.encodeValue(newValue, encoded);
+        OptimisticUpdate update = newUpdate(encoded);
+        while (true) {
+            OptimisticUpdate.Current current = update.read();
+            if (!matcher.matches(current.value())) {
+                return false;
+            }
+            if (update.put(current, next)) {
+                return true;
+            }
+        }
+    }
+
+    @Override
+    public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
+        Objects.requireNonNull(function, "function");
+        return update(payloads.encodeKey(key), null, current -> function.apply(key, current));
+    }
+
+    @Override
+    public @Nullable V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends @Nullable V> function) {
+        Objects.requireNonNull(function, "function");
+        return update(payloads.encodeKey(key), null, current -> current == null ? null : function.apply(key, current));
+    }
+
+    @Override
+    public @Nullable V merge(K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
+        Objects.requireNonNull(value, "value");
+        Objects.requireNonNull(function, "function");
+        return update(
+                payloads.encodeKey(key), null, current -> current == null ? value : function.apply(current, value));
+    }
+
+    @Override
+    public @Nullable V computeIfAbsent(K key, Function<? super K, ? extends @Nullable V> function) {
+        Objects.requireNonNull(function, "function");
+        byte[] encoded = payloads.encodeKey(key);
+        OptimisticUpdate update = newUpdate(encoded);
+        while (true) {
+            OptimisticUpdate.Current current = update.read();
+            if (current.value() != null) {
+                return payloads.decodeValue(current.value());
+            }
+            V next = function.apply(key);
+            if (next == null || update.put(current, payloads.encodeValue(next, encoded))) {
+                return next;
+            }
+        }
+    }
+
+    @Override
+    public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) {
+        Objects.requireNonNull(function, "function");
+        MapPageIterator pages = pages();
+        while (pages.hasNext()) {
+            MapPageIterator.StoredEntry entry = pages.next();
+            K key = payloads.decodeKey(entry.key);
+            update(
+                    entry.key,
+                    new OptimisticUpdate.Current(entry.value, entry.version),
+                    current -> current == null
+                            ? null // removed concurrently
+                            : Objects.requireNonNull(function.apply(key, current), "the function's value"));
+        }
+    }
+
+    /**
+     * Sets a key to the function's result, or removes it for null. The first attempt uses {@code known} instead of a
+     * read.
+     */
+    private @Nullable V update(
+            byte[] key, OptimisticUpdate.@Nullable Current known, Function<@Nullable V, @Nullable V> function) {
+        OptimisticUpdate update = newUpdate(key);
+        OptimisticUpdate.Current current = known == null ? update.read() : known;
+        while (true) {
+            byte[] value = current.value();
+            V next = function.apply(value == null ? null : payloads.decodeValue(value));
+            if (next == null ? update.remove(current) : update.put(current, payloads.encodeValue(next, key))) {
+                return next;
+            }
+            current = update.read();
+        }
+    }
+
+    private OptimisticUpdate newUpdate(byte[] key) {
+        return new OptimisticUpdate(name, calls, key);
+    }
+
+    // ---- bulk operations
+
+    /** Encodes all entries first, so that an invalid one fails the call before anything is written. */
+    @Override
+    public void putAll(Map<? extends K, ? extends V> map) {
+        List<Encoded> entries = new ArrayList<>();
+        map.forEach((key, value) -> {
+            byte[] encoded = payloads.encodeKey(key);
+            entries.add(new Encoded(encoded, payloads.encodeValue(value, encoded)));
+        });
+        for (List<Encoded> chunk : Payloads.chunks(entries, Encoded::size)) {
+            MapAction.PutAll put = new MapAction.PutAll(
+                    name,
+                    chunk.stream().map(Encoded::key).toList(),
+                    chunk.stream().map(Encoded::value).toList());
+            Failures.expect(Result.Done.class, calls.write(put));
+        }
+    }
+
+    private record Encoded(byte[] key, byte[] value) {
+        long size() {
+            return Payloads.size(key) + Payloads.size(value);
+        }
+    }
+
+    @Override
+    public void clear() {
+        Failures.expect(Result.Done.class, calls.write(new MapAction.ClearMap(name)));
+    }
+
+    @Override
+    public long sizeAsLong() {
+        return Failures.expect(Answer.Count.class, calls.read(new Query.MapSize(name)))
+                .value();
+    }
+
+    @Override
+    public int size() {
+        return (int) Math.min(sizeAsLong(), Integer.MAX_VALUE);
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return sizeAsLong() == 0;
+    }
+
+    @Override
+    public boolean containsKey(Object key) {
+        return Failures.expect(Answer.Value.class, calls.read(getQuery(key))).value() != null;
+    }
+
+    @Override
+    public boolean containsValue(Object value) {
+        MapEntryCodec<K, V>.ValueMatcher matcher = payloads.matcher(value);
+        MapPageIterator pages = pages();
+        while (pages.hasNext()) {
+            if (matcher.matches(pages.next().value)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public Set<K> keySet() {
+        return keySet;
+    }
+
+    @Override
+    public Collection<V> values() {
+        return values;
+    }
+
+    @Override
+    public Set<Entry<K, V>> entrySet() {
+        return entrySet;
+    }
+
+    /** Compares entries, as {@link Map#equals} specifies, in one pass over this map. */
+    @Override
+    public boolean equals(@Nullable Object object) {
+        if (object == this) {
+            return true;
+        }
+        if (!(object instanceof Map<?, ?> other)) {
+            return false;
+        }
+        int count = 0;
+        for (Entry<K, V> entry : entrySet) {
+            if (!entry.getValue().equals(value(other, entry.getKey()))) {
+                return false;
+            }
+            count++;
+        }
+        return count == other.size();
+    }
+
+    private static @Nullable Object value(Map<?, ?> other, Object key) {
+        try {
+            return other.get(key);
+        } catch (ClassCastException | NullPointerException | CodecException e) { // a map with keys of another type
+            return null;
+        }
+    }
+
+    @Override
+    public int hashCode() {
+        return entrySet.hashCode();
+    }
+
+    // ---- used by the views
+
+    MapEntryCodec<K, V> payloads() {
+        return payloads;
+    }
+
+    MapPageIterator pages() {
+        return new MapPageIterator(name, calls, local);
+    }
+
+    boolean contains(Object key, Object value) {
+        return payloads.matcher(value)
+                .matches(Failures.expect(Answer.Value.class, calls.read(getQuery(key)))
+                        .value());
+    }
+
+    void set(MapPageIterator.StoredEntry entry, V value) {
+        byte[] bytes = payloads.encodeValue(value, entry.key);
+        MapAction.Put put = new MapAction.Put(name, entry.key, bytes, MapAction.Condition.ALWAYS, 0);
+        Failures.expect(Result.Previous.class, calls.write(put));
+        entry.value = bytes;
+        entry.version = 0;
+    }
+
+    /** Removes a key regardless of its value. Returns false if it was absent. */
+    boolean removeKey(byte[] key) {
+        return Failures.expect(Result.Previous.class, calls.write(new MapAction.Remove(name, key, null)))
+                .done();
+    }
+
+    /** Removes an entry unless its value has changed since it was read. */
+    boolean removeUnchanged(MapPageIterator.StoredEntry entry) {
+        OptimisticUpdate update = newUpdate(entry.key);
+        OptimisticUpdate.Current current =
+                entry.version == 0 ? update.read() : new OptimisticUpdate.Current(entry.value, entry.version);
+        while (Arrays.equals(current.value(), entry.value)) {
+            if (update.remove(current)) {
+                return true;
+            }
+            current = update.read();
+        }
+        return false;
+    }
+
+    // ---- encoding and decoding
+
+    private @Nullable V value(GridClient.ReadResult read) {
+        byte[] value = Failures.expect(Answer.Value.class, read).value();
+        return value == null ? null : payloads.decodeValue(value);
+    }
+
+    private @Nullable V previousValue(GridClient.WriteResult done) {
+        return payloads.decodePrevious(Failures.expect(Result.Previous.class, done));
+    }
+
+    private Query.Get getQuery(Object key) {
+        return new Query.Get(name, payloads.encodeKey(key));
+    }
+
+    private MapAction.Put putting(K key, V value, MapAction.Condition condition) {
+        byte[] encoded = payloads.encodeKey(key);
+        return new MapAction.Put(name, encoded, payloads.encodeValue(value, encoded), condition, 0);
+    }
+
+    /** Encodes for a given feature level of the keys. The cluster's level is at least that. */
+    private MapAction.Put putting(K key, V value, MapAction.Condition condition, int keyLevel) {
+        byte[] encoded = payloads.encodeKey(key, keyLevel);
+        byte[] bytes = payloads.encodeValue(value, encoded, Math.max(keyLevel, calls.currentLevel()));
+        return new MapAction.Put(name, encoded, bytes, condition, 0);
+    }
+
+    private MapAction.Remove removeAction(Object key) {
+        return new MapAction.Remove(name, payloads.encodeKey(key), null);
+    }
+
+    @Override
+    public String toString() {
+        return "DistributedMap[" + name + "]";
+    }
+}

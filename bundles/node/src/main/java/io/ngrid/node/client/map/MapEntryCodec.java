@@ -1,0 +1,127 @@
+package io.ngrid.node.client.map;
+
+import io.ngrid.api.Codec;
+import io.ngrid.api.CodecException;
+import io.ngrid.node.client.Payloads;
+import io.ngrid.node.command.Result;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes and decodes the keys and values of a map. */
+final class MapEntryCodec<K, V> {
+    private final String map;
+    private final Codec<K> keys;
+    private final Codec<V> values;
+    private final IntSupplier keyLevel;
+    private final IntSupplier level;
+
+    /**
+     * Creates the codec.
+     *
+     * @param keyLevel supplies the feature level for keys; may block on the cluster
+     * @param level supplies the feature level for values
+     */
+    MapEntryCodec(String map, Codec<K> keys, Codec<V> values, IntSupplier keyLevel, IntSupplier level) {
+        this.map = map;
+        this.keys = keys.forKeys();
+        this.values = values;
+        this.keyLevel = keyLevel;
+        this.level = level;
+    }
+
+    byte[] encodeKey(Object key) {
+        Objects.requireNonNull(key, "key");
+        return encodeKey(key, keyLevel.getAsInt());
+    }
+
+    @SuppressWarnings("unchecked") // Map allows ClassCastException for a key of another type
+    byte[] encodeKey(Object key, int forLevel) {
+        return Payloads.encode(keys, (K) Objects.requireNonNull(key, "key"), forLevel, "a key");
+    }
+
+    /** Encodes a value, and checks that it fits into one operation together with its key. */
+    byte[] encodeValue(V value, byte[] key) {
+        return encodeValue(value, key, level.getAsInt());
+    }
+
+    byte[] encodeValue(V value, byte[] key, int forLevel) {
+        byte[] bytes = Payloads.encode(values, Objects.requireNonNull(value, "value"), forLevel, "a value");
+        Payloads.checkTogether(key, bytes);
+        return bytes;
+    }
+
+    K decodeKey(byte[] bytes) {
+        return decode(keys, bytes, "a key of map " + map);
+    }
+
+    V decodeValue(byte[] bytes) {
+        return decode(values, bytes, "a value of map " + map);
+    }
+
+    /** Decodes the value that a write replaced. If that fails, the exception states whether the write took effect. */
+    @Nullable
+    V decodePrevious(Result.Previous previous) {
+        byte[] bytes = previous.value();
+        if (bytes == null) {
+            return null;
+        }
+        return decode(
+                values,
+                bytes,
+                previous.done()
+                        ? "the write took effect, so do not repeat it, but the previous value of map " + map
+                        : "nothing was written: the current value of map " + map);
+    }
+
+    private static <T> T decode(Codec<T> codec, byte[] bytes, String description) {
+        try {
+            return codec.decode(bytes);
+        } catch (RuntimeException | LinkageError e) {
+            throw new CodecException(
+                    description + " (" + bytes.length + " bytes) cannot be decoded by codec " + codec.name() + ": "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    ValueMatcher matcher(Object value) {
+        return new ValueMatcher(Objects.requireNonNull(value, "value"));
+    }
+
+    /**
+     * Matches stored values against a value by {@code equals} or by their bytes. Callers always get copies, so a value
+     * without {@code equals}, such as an array, would otherwise never match.
+     */
+    final class ValueMatcher {
+        private final Object value;
+        private final byte @Nullable [] bytes;
+
+        private ValueMatcher(Object value) {
+            this.value = value;
+            this.bytes = encoded(value);
+        }
+
+        boolean matches(byte @Nullable [] stored) {
+            if (stored == null) {
+                return false;
+            }
+            if (Arrays.equals(stored, bytes)) {
+                return true;
+            }
+            V decoded = decodeValue(stored);
+            return decoded.equals(value)
+                    || bytes != null && Arrays.equals(bytes, encoded(decoded)); // stored in an older format
+        }
+
+        @SuppressWarnings("unchecked") // encoding fails for an object that is not a V
+        private byte @Nullable [] encoded(Object object) {
+            try {
+                return Payloads.encode(values, (V) object, level.getAsInt(), "a value");
+            } catch (RuntimeException e) { // the object may be of any type, in which case no stored value has its bytes
+                return null;
+            }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.ngrid.node.client.map;
+
+import io.ngrid.node.client.ClusterCalls;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.state.GridState;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored entries of a map in key order, as they were when the iteration began.
+ *
+ * <p>The leader's pages cannot provide that for a map of several pages, because a version does not distinguish a new key from an updated
+ * one. Such a map is read from this node's immutable state. Only a lagging node pages through the leader's current entries.
+ */
+final class MapPageIterator implements Iterator<MapPageIterator.StoredEntry> {
+    private static final int PAGE = 1_000;
+
+    /** No version of the leader cuts a page short before it reaches this size. */
+    private static final long PAGE_BYTES = 1 << 20;
+
+    /** An entry in its stored form. The stored key bytes are reused, because a decoded key may encode differently. */
+    static final class StoredEntry {
+        final byte[] key;
+        byte[] value;
+        /** 0 if unknown, for example after {@code setValue}. */
+        long version;
+
+        private StoredEntry(byte[] key, byte[] value, long version) {
+            this.key = key;
+            this.value = value;
+            this.version = version;
+        }
+    }
+
+    private final String map;
+    private final ClusterCalls calls;
+    private final @Nullable GridState snapshot;
+    private Answer.Page page;
+    private int position;
+
+    MapPageIterator(String map, ClusterCalls calls, ClusterMap.Local local) {
+        this.map = map;
+        this.calls = calls;
+        this.page = Failures.expect(Answer.Page.class, calls.read(new Query.MapPage(map, null, PAGE)));
+        // A second read, because the index of the first may precede the caller's own asynchronous writes.
+        long index = isFull(page) ? calls.read(new Query.MapSize(map)).index() : 0;
+        this.snapshot = index > 0 ? local.stateIncluding(index) : null;
+        if (snapshot != null) {
+            this.page = read(null);
+        }
+    }
+
+    private static boolean isFull(Answer.Page page) {
+        long bytes = 0;
+        for (int i = 0; i < page.keys().size(); i++) {
+            bytes += page.keys().get(i).length + page.values().get(i).length;
+        }
+        return page.keys().size() == PAGE || bytes >= PAGE_BYTES;
+    }
+
+    @Override
+    public boolean hasNext() {
+        int size = page.keys().size();
+        if (position == size && isFull(page)) {
+            page = read(page.keys().get(size - 1));
+            position = 0;
+        }
+        return position < page.keys().size();
+    }
+
+    @Override
+    public StoredEntry next() {
+        if (!hasNext()) {
+            throw new NoSuchElementException("the end of map " + map);
+        }
+        int index = position++;
+        return new StoredEntry(
+                page.keys().get(index),
+                page.values().get(index),
+                page.versions().get(index));
+    }
+
+    private Answer.Page read(byte @Nullable [] after) {
+        Query query = new Query.MapPage(map, after, PAGE);
+        return snapshot != null && snapshot.query(query) instanceof Answer.Page found
+                ? found
+                : Failures.expect(Answer.Page.class, calls.read(query));
+    }
+}

@@ -1,0 +1,280 @@
+package io.ngrid.node.client.map;
+
+import io.ngrid.api.CodecException;
+import java.util.AbstractCollection;
+import java.util.AbstractSet;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Live, weakly consistent views of a map. Removal through a value or an entry is conditional: a value that another
+ * caller has put in the meantime stays.
+ */
+final class MapViews {
+    private static final int CHARACTERISTICS = Spliterator.CONCURRENT | Spliterator.NONNULL;
+
+    private MapViews() {}
+
+    static final class Keys<K, V> extends AbstractSet<K> {
+        private final ClusterMap<K, V> map;
+
+        Keys(ClusterMap<K, V> map) {
+            this.map = map;
+        }
+
+        @Override
+        public Iterator<K> iterator() {
+            return new ViewIterator<>(
+                    map.pages(), entry -> map.payloads().decodeKey(entry.key), entry -> map.removeKey(entry.key));
+        }
+
+        @Override
+        public Spliterator<K> spliterator() {
+            return Spliterators.spliteratorUnknownSize(iterator(), CHARACTERISTICS | Spliterator.DISTINCT);
+        }
+
+        @Override
+        public int size() {
+            return map.size();
+        }
+
+        @Override
+        public boolean contains(Object key) {
+            return map.containsKey(key);
+        }
+
+        @Override
+        public boolean remove(Object key) {
+            return map.removeKey(map.payloads().encodeKey(key));
+        }
+
+        @Override
+        public void clear() {
+            map.clear();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return isEqual(this, other);
+        }
+
+        @Override
+        public int hashCode() {
+            return super.hashCode();
+        }
+    }
+
+    static final class Values<K, V> extends AbstractCollection<V> {
+        private final ClusterMap<K, V> map;
+
+        Values(ClusterMap<K, V> map) {
+            this.map = map;
+        }
+
+        @Override
+        public Iterator<V> iterator() {
+            return new ViewIterator<>(map.pages(), this::value, map::removeUnchanged);
+        }
+
+        @Override
+        public Spliterator<V> spliterator() {
+            return Spliterators.spliteratorUnknownSize(iterator(), CHARACTERISTICS);
+        }
+
+        @Override
+        public int size() {
+            return map.size();
+        }
+
+        @Override
+        public boolean contains(@Nullable Object value) {
+            return value != null && map.containsValue(value);
+        }
+
+        @Override
+        public boolean remove(@Nullable Object value) {
+            if (value == null) {
+                return false;
+            }
+            MapEntryCodec<K, V>.ValueMatcher matcher = map.payloads().matcher(value);
+            MapPageIterator pages = map.pages();
+            while (pages.hasNext()) {
+                MapPageIterator.StoredEntry entry = pages.next();
+                if (matcher.matches(entry.value) && map.removeUnchanged(entry)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        @Override
+        public boolean removeIf(Predicate<? super V> filter) {
+            Objects.requireNonNull(filter, "filter");
+            return removeMatching(map, entry -> filter.test(value(entry)));
+        }
+
+        @Override
+        public boolean removeAll(Collection<?> values) {
+            Objects.requireNonNull(values, "values");
+            return removeIf(values::contains);
+        }
+
+        @Override
+        public boolean retainAll(Collection<?> values) {
+            Objects.requireNonNull(values, "values");
+            return removeIf(value -> !values.contains(value));
+        }
+
+        @Override
+        public void clear() {
+            map.clear();
+        }
+
+        private V value(MapPageIterator.StoredEntry entry) {
+            return map.payloads().decodeValue(entry.value);
+        }
+    }
+
+    static final class Entries<K, V> extends AbstractSet<Map.Entry<K, V>> {
+        private final ClusterMap<K, V> map;
+
+        Entries(ClusterMap<K, V> map) {
+            this.map = map;
+        }
+
+        @Override
+        public Iterator<Map.Entry<K, V>> iterator() {
+            return new ViewIterator<>(map.pages(), entry -> new MapEntry<>(map, entry), map::removeUnchanged);
+        }
+
+        @Override
+        public Spliterator<Map.Entry<K, V>> spliterator() {
+            return Spliterators.spliteratorUnknownSize(iterator(), CHARACTERISTICS | Spliterator.DISTINCT);
+        }
+
+        @Override
+        public int size() {
+            return map.size();
+        }
+
+        @Override
+        public boolean contains(@Nullable Object object) {
+            return object instanceof Map.Entry<?, ?> entry
+                    && entry.getKey() != null
+                    && entry.getValue() != null
+                    && map.contains(entry.getKey(), entry.getValue());
+        }
+
+        @Override
+        public boolean remove(@Nullable Object object) {
+            return object instanceof Map.Entry<?, ?> entry
+                    && entry.getKey() != null
+                    && entry.getValue() != null
+                    && map.remove(entry.getKey(), entry.getValue());
+        }
+
+        @Override
+        public boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
+            Objects.requireNonNull(filter, "filter");
+            return removeMatching(map, entry -> filter.test(new MapEntry<>(map, entry)));
+        }
+
+        @Override
+        public void clear() {
+            map.clear();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return isEqual(this, other);
+        }
+
+        @Override
+        public int hashCode() {
+            return super.hashCode();
+        }
+    }
+
+    private static boolean removeMatching(ClusterMap<?, ?> map, Predicate<MapPageIterator.StoredEntry> filter) {
+        boolean removed = false;
+        MapPageIterator pages = map.pages();
+        while (pages.hasNext()) {
+            MapPageIterator.StoredEntry entry = pages.next();
+            removed |= filter.test(entry) && map.removeUnchanged(entry);
+        }
+        return removed;
+    }
+
+    /** Like {@link AbstractSet#equals}, but in one pass over the map instead of one request per element. */
+    private static boolean isEqual(Set<?> view, @Nullable Object object) {
+        if (object == view) {
+            return true;
+        }
+        if (!(object instanceof Set<?> other)) {
+            return false;
+        }
+        int count = 0;
+        for (Object element : view) {
+            if (!contains(other, element)) {
+                return false;
+            }
+            count++;
+        }
+        return count == other.size();
+    }
+
+    private static boolean contains(Set<?> set, Object element) {
+        try {
+            return set.contains(element);
+        } catch (ClassCastException | NullPointerException | CodecException e) { // a set of another type
+            return false;
+        }
+    }
+
+    /** If an element cannot be decoded, {@link #next} throws and moves past it. It can still be removed. */
+    private static final class ViewIterator<T> implements Iterator<T> {
+        private final MapPageIterator pages;
+        private final Function<MapPageIterator.StoredEntry, T> element;
+        private final Consumer<MapPageIterator.StoredEntry> removal;
+        private MapPageIterator.@Nullable StoredEntry last;
+
+        ViewIterator(
+                MapPageIterator pages,
+                Function<MapPageIterator.StoredEntry, T> element,
+                Consumer<MapPageIterator.StoredEntry> removal) {
+            this.pages = pages;
+            this.element = element;
+            this.removal = removal;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return pages.hasNext();
+        }
+
+        @Override
+        public T next() {
+            MapPageIterator.StoredEntry entry = pages.next();
+            last = entry;
+            return element.apply(entry);
+        }
+
+        @Override
+        public void remove() {
+            if (last == null) {
+                throw new IllegalStateException("next() was not called since the last remove()");
+            }
+            removal.accept(last);
+            last = null;
+        }
+    }
+}

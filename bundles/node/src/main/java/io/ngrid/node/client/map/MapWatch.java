@@ -1,0 +1,387 @@
+package io.ngrid.node.client.map;
+
+import io.ngrid.api.MapPosition;
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.NodeId;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapChange;
+import io.ngrid.spi.Configuration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Buffers the changes of maps for this node's listeners, in log order [L3]. A listener that resumes, or whose buffer overflows, catches up
+ * from the state instead. Thread-safe. It starts no threads, so it also runs in the simulator.
+ */
+public final class MapWatch {
+    /** Maximum number of buffered changes per listener. */
+    static final int MAX_CHANGES = 10_000;
+
+    /** Maximum size of the buffered keys and values of all listeners together. */
+    static final long MAX_BYTES = 32 << 20;
+
+    private static final UUID UNKNOWN_CLUSTER = MapPosition.START.clusterId();
+    private static final Logger LOG = LoggerFactory.getLogger(MapWatch.class);
+
+    /** Receives changes. */
+    public interface Sink {
+        /**
+         * Handles a change.
+         *
+         * @throws InterruptedException if the sink was closed before it handled the change
+         */
+        void accept(MapChange change) throws InterruptedException;
+
+        /** Reports that {@link Subscription#deliverPending} has work. Must not block. */
+        default void signal() {}
+    }
+
+    private final NodeId node;
+
+    // Guarded by this, including the fields of the subscriptions.
+    private final List<Subscription> subscriptions = new ArrayList<>();
+    private GridState latest = GridState.EMPTY;
+    private boolean replaying;
+    private boolean closed;
+
+    public MapWatch(NodeId node) {
+        this.node = node;
+    }
+
+    /** Publishes the state after a batch of entries, and the changes that the batch made to maps. */
+    public synchronized void applied(GridState state, List<MapChange> changes) {
+        if (replaying) {
+            long published = latest.appliedIndex();
+            if (state.appliedIndex() > published) {
+                replaying = false;
+                applied(
+                        state,
+                        changes.stream()
+                                .filter(change -> change.index() > published)
+                                .toList());
+            }
+            return;
+        }
+        publish(state);
+        if (changes.isEmpty() || subscriptions.isEmpty()) {
+            return;
+        }
+        long upperBound = 0;
+        for (Subscription subscription : subscriptions) {
+            subscription.add(changes);
+            upperBound += subscription.bytes;
+        }
+        while (upperBound > MAX_BYTES && bufferedBytes() > MAX_BYTES) {
+            Collections.max(subscriptions, Comparator.comparingLong(subscription -> subscription.bytes))
+                    .overflow();
+        }
+    }
+
+    /** The listeners of one map share their changes, so only the longest buffer of each map counts. */
+    private long bufferedBytes() {
+        Map<String, Long> longest = new HashMap<>();
+        subscriptions.forEach(subscription -> longest.merge(subscription.map, subscription.bytes, Math::max));
+        return longest.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Switches to another state, without the entries in between having been applied. */
+    public synchronized void stateReplaced(GridState state) {
+        replaying = false;
+        publish(state);
+        subscriptions.forEach(Subscription::fallBehind);
+    }
+
+    /**
+     * Called with the checkpoint's state after the node has reopened its files. If the node replays its log from an
+     * earlier state, listeners do not receive those changes twice.
+     */
+    public synchronized void reopened(GridState state) {
+        if (state.appliedIndex() > latest.appliedIndex()) {
+            stateReplaced(state);
+        } else {
+            replaying = true;
+        }
+    }
+
+    private void publish(GridState state) {
+        boolean otherCluster = !clusterOf(state).equals(clusterOf(latest));
+        latest = state;
+        if (otherCluster) {
+            subscriptions.forEach(Subscription::checkCluster);
+        }
+        notifyAll();
+    }
+
+    private static UUID clusterOf(GridState state) {
+        Configuration configuration = state.configuration();
+        return configuration == null ? UNKNOWN_CLUSTER : configuration.cluster().value();
+    }
+
+    /** Ends all subscriptions. */
+    public synchronized void close() {
+        closed = true;
+        List.copyOf(subscriptions).forEach(Subscription::close);
+        notifyAll();
+    }
+
+    synchronized GridState latest() {
+        return latest;
+    }
+
+    /**
+     * Waits until this node has applied an entry. Preserves the interrupt flag.
+     *
+     * @return a state that includes the entry, or null after the timeout
+     */
+    public synchronized @Nullable GridState awaitApplied(long index, long timeoutNanos) {
+        long deadline = System.nanoTime() + timeoutNanos;
+        boolean interrupted = false;
+        while (latest.appliedIndex() < index && !closed && deadline - System.nanoTime() > 0) {
+            try {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return latest.appliedIndex() < index ? null : latest;
+    }
+
+    /**
+     * Subscribes to the changes after an index of this cluster, which this node may not have applied yet.
+     *
+     * @param sink receives the changes during {@link Subscription#deliverPending}
+     */
+    public Subscription subscribe(String map, long after, Sink sink) {
+        return subscribe(map, new MapPosition(UNKNOWN_CLUSTER, after), false, sink);
+    }
+
+    /** Subscribes to the changes that this node applies from now on, except those up to an index. */
+    synchronized Subscription subscribeFromNow(String map, long atLeastAfter, Sink sink) {
+        return subscribe(map, Math.max(atLeastAfter, latest.appliedIndex()), sink);
+    }
+
+    /**
+     * Subscribes to the changes after a position.
+     *
+     * @param reset whether the position is known to be invalid; the cluster ID is checked here
+     */
+    synchronized Subscription subscribe(String map, MapPosition after, boolean reset, Sink sink) {
+        if (closed) {
+            throw new NodeClosedException("not executed: the node " + node + " is closed");
+        }
+        Subscription added = new Subscription(map, after, reset, sink);
+        added.checkCluster();
+        added.catchUp();
+        subscriptions.add(added);
+        return added;
+    }
+
+    private static long sizeOf(MapChange change) {
+        byte[] key = change.key();
+        byte[] value = change.value();
+        return (key == null ? 0L : key.length) + (value == null ? 0 : value.length);
+    }
+
+    /** Changes to deliver, and the position after the last of them. */
+    private record Batch(ArrayDeque<MapChange> changes, UUID cluster, long upTo, boolean resets) {}
+
+    /** A sink and its position. */
+    public final class Subscription {
+        private final String map;
+        private final Sink sink;
+        private final ArrayDeque<MapChange> buffer = new ArrayDeque<>();
+        private long bytes;
+        private UUID cluster;
+        private long index;
+
+        /** The state to catch up with. The buffer holds the changes after it. */
+        private @Nullable GridState base;
+
+        /** Changes were dropped, so buffering is pointless until a new base is chosen. */
+        private boolean behind;
+
+        /** The position is invalid in this cluster. */
+        private boolean reset;
+
+        private boolean lagLogged;
+        private boolean cancelled;
+
+        private Subscription(String map, MapPosition after, boolean reset, Sink sink) {
+            this.map = map;
+            this.cluster = after.clusterId();
+            this.index = after.index();
+            this.reset = reset;
+            this.sink = sink;
+        }
+
+        /** The index up to which the sink has handled all changes. */
+        public long index() {
+            synchronized (MapWatch.this) {
+                return index;
+            }
+        }
+
+        MapPosition position() {
+            synchronized (MapWatch.this) {
+                return reset ? MapPosition.START : new MapPosition(cluster, index);
+            }
+        }
+
+        void close() {
+            synchronized (MapWatch.this) {
+                cancelled = true;
+                subscriptions.remove(this);
+                fallBehind();
+            }
+        }
+
+        private void checkCluster() {
+            UUID current = clusterOf(latest);
+            if (cluster.equals(UNKNOWN_CLUSTER)) {
+                cluster = current;
+            } else if (!current.equals(UNKNOWN_CLUSTER) && !current.equals(cluster)) {
+                reset = true;
+                fallBehind();
+            }
+        }
+
+        private void add(List<MapChange> changes) {
+            if (behind) {
+                return;
+            }
+            for (MapChange change : changes) {
+                if (change.map().equals(map) && (reset || change.index() > index)) {
+                    buffer.add(change);
+                    bytes += sizeOf(change);
+                }
+            }
+            if (buffer.size() > MAX_CHANGES) {
+                overflow();
+            } else if (!buffer.isEmpty()) {
+                sink.signal();
+            }
+        }
+
+        private void overflow() {
+            if (!lagLogged) {
+                lagLogged = true;
+                LOG.warn(
+                        "event=listener_lags map={} listener={} changes={} bytes={}: whenever it is this far behind, it receives"
+                                + " only the latest change of each key",
+                        map,
+                        sink,
+                        buffer.size(),
+                        bytes);
+            }
+            fallBehind();
+        }
+
+        private void fallBehind() {
+            behind = true;
+            base = null;
+            buffer.clear();
+            bytes = 0;
+            sink.signal();
+        }
+
+        private void catchUp() {
+            behind = false;
+            base = latest;
+        }
+
+        /**
+         * Delivers changes until none is pending. One thread at a time.
+         *
+         * @throws InterruptedException if the sink was closed
+         */
+        public void deliverPending() throws InterruptedException {
+            try {
+                for (Batch batch = next(); batch != null; batch = next()) {
+                    deliver(batch);
+                }
+            } catch (RuntimeException | Error e) { // out of memory, for example: the batch must not be skipped
+                synchronized (MapWatch.this) {
+                    fallBehind();
+                }
+                throw e;
+            }
+        }
+
+        private void deliver(Batch batch) throws InterruptedException {
+            if (batch.resets) {
+                sink.accept(new MapChange(map, 0, null, null));
+                synchronized (MapWatch.this) {
+                    reset = false;
+                    index = 0;
+                    cluster = batch.cluster;
+                    checkCluster();
+                }
+            }
+            while (!batch.changes.isEmpty()) {
+                sink.accept(batch.changes.remove());
+            }
+            synchronized (MapWatch.this) {
+                index = Math.max(index, batch.upTo);
+            }
+        }
+
+        private @Nullable Batch next() {
+            GridState state;
+            boolean resets;
+            long after;
+            synchronized (MapWatch.this) {
+                if (cancelled) {
+                    return null;
+                }
+                if (behind) {
+                    catchUp();
+                }
+                state = base;
+                if (state == null) {
+                    return nextEntry();
+                }
+                base = null;
+                resets = reset;
+                after = reset ? 0 : index;
+            }
+            // Outside the lock, because this reads the whole map.
+            ArrayDeque<MapChange> changes = new ArrayDeque<>(state.changesBehind(map, after));
+            if (resets) {
+                changes.removeIf(change -> change.value() == null);
+            } else if (after > 0
+                    && after < state.appliedIndex()
+                    && !state.maps().containsKey(map)) {
+                changes.add(new MapChange(map, state.appliedIndex(), null, null)); // deleted in the meantime
+            }
+            return new Batch(changes, clusterOf(state), state.appliedIndex(), resets);
+        }
+
+        /** Takes the changes of one log entry only, so that the rest still counts against the limits. */
+        private @Nullable Batch nextEntry() {
+            if (buffer.isEmpty()) {
+                return null;
+            }
+            long entry = buffer.element().index();
+            ArrayDeque<MapChange> changes = new ArrayDeque<>(1);
+            while (!buffer.isEmpty() && buffer.element().index() == entry) {
+                bytes -= sizeOf(buffer.element());
+                changes.add(buffer.remove());
+            }
+            index = Math.max(index, entry - 1);
+            return new Batch(changes, cluster, entry, false);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.ngrid.node.client.queue;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.AtomicResult;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.Printable;
+import io.ngrid.node.client.AtomicSteps;
+import io.ngrid.node.client.ClusterCalls;
+import io.ngrid.node.client.DurationLimits;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An element that a caller of this node has received under a lease. */
+final class ClusterDelivery<E> implements Delivery<E> {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterDelivery.class);
+
+    private final GridClient client;
+    private final long timeoutNanos;
+    private final DeliveryRef id;
+    private final int attempt;
+    private final E element;
+
+    ClusterDelivery(GridClient client, long timeoutNanos, DeliveryRef id, int attempt, E element) {
+        this.client = client;
+        this.timeoutNanos = timeoutNanos;
+        this.id = id;
+        this.attempt = attempt;
+        this.element = element;
+    }
+
+    @Override
+    public E element() {
+        return element;
+    }
+
+    @Override
+    public long sequence() {
+        return id.sequence();
+    }
+
+    @Override
+    public int attempt() {
+        return attempt;
+    }
+
+    @Override
+    public io.ngrid.api.DeliveryId id() {
+        return new io.ngrid.api.DeliveryId(id.created(), id.sequence(), id.receipt());
+    }
+
+    @Override
+    public void ack() {
+        requireValid(write(new DeliveryAction.Ack(id)));
+    }
+
+    @Override
+    public void nack(Duration delay, String reason) {
+        String shortReason = DeliveryAction.shortened(reason);
+        if (write(new DeliveryAction.Nack(id, DurationLimits.delay(delay), true, shortReason))) {
+            String deadLetterQueue = client.deadLettersAfter(id.queue(), attempt);
+            if (deadLetterQueue != null) {
+                LOG.warn(
+                        "queue={} sequence={} attempt={} dead_letters=1 kept=\"in queue {}\" reason=\"{}\": this was its last attempt",
+                        id.queue(),
+                        id.sequence(),
+                        attempt,
+                        deadLetterQueue,
+                        Printable.of(shortReason));
+            }
+        }
+    }
+
+    @Override
+    public void release(Duration delay) {
+        write(new DeliveryAction.Nack(id, DurationLimits.delay(delay), false, ""));
+    }
+
+    @Override
+    public AtomicResult ackWith(AtomicPart... others) {
+        List<AtomicPart> parts = new ArrayList<>(others.length + 1);
+        parts.add(acking());
+        parts.addAll(List.of(others));
+        AtomicResult result = new AtomicSteps(client, timeoutNanos).run(null, parts);
+        return result.isDone() ? result : new AtomicResult(result.status(), result.part() - 1);
+    }
+
+    @Override
+    public void extend(Duration lease) {
+        requireValid(write(new DeliveryAction.Extend(id, DurationLimits.lease(lease))));
+    }
+
+    @Override
+    public void reject(String reason) {
+        requireValid(write(new DeliveryAction.Reject(id, DeliveryAction.shortened(reason))));
+    }
+
+    @Override
+    public CompletableFuture<Void> ackAsync() {
+        return settleAsync(new DeliveryAction.Ack(id), true);
+    }
+
+    @Override
+    public CompletableFuture<Void> extendAsync(Duration lease) {
+        return settleAsync(new DeliveryAction.Extend(id, DurationLimits.lease(lease)), true);
+    }
+
+    @Override
+    public CompletableFuture<Void> releaseAsync() {
+        return settleAsync(new DeliveryAction.Nack(id, 0, false, ""), false);
+    }
+
+    @Override
+    public AtomicPart acking() {
+        return new AtomicPart.Ack(id.queue(), id());
+    }
+
+    /** Returns whether the delivery was still valid. Bypasses lazy creation, which would bring back a deleted queue. */
+    private boolean write(DeliveryAction.Settling action) {
+        return wasValid(ClusterCalls.write(client, action, timeoutNanos));
+    }
+
+    private CompletableFuture<Void> settleAsync(DeliveryAction.Settling action, boolean mustBeValid) {
+        return ClusterCalls.writeAsync(client, action, timeoutNanos, done -> {
+            boolean valid = wasValid(done);
+            if (mustBeValid) {
+                requireValid(valid);
+            }
+            return null;
+        });
+    }
+
+    private static boolean wasValid(GridClient.WriteResult done) {
+        boolean deleted =
+                done.result() instanceof Result.Failed failed && failed.reason() == Result.Reason.UNKNOWN_NAME;
+        return !deleted && Failures.expect(Result.Flag.class, done).value();
+    }
+
+    private void requireValid(boolean valid) {
+        if (!valid) {
+            throw Failures.staleDelivery(id);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "Delivery[queue=" + id.queue() + ", sequence=" + id.sequence() + ", attempt=" + attempt + "]";
+    }
+}

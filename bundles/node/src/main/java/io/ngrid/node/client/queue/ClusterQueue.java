@@ -1,0 +1,554 @@
+package io.ngrid.node.client.queue;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.Codec;
+import io.ngrid.api.CodecException;
+import io.ngrid.api.DeadLetter;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.OperationId;
+import io.ngrid.api.QueueConsumer;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.ClusterCalls;
+import io.ngrid.node.client.DurationLimits;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.Operation;
+import io.ngrid.node.client.Payloads;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.CompositeAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.QueueCounts;
+import io.ngrid.node.command.Result;
+import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
+import java.util.AbstractQueue;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A handle to a replicated queue, for the callers of this node.
+ *
+ * @param <E> type of the elements
+ */
+public final class ClusterQueue<E> extends AbstractQueue<E> implements DistributedQueue<E> {
+    private static final int MAX_BATCH = 10_000;
+
+    private final String name;
+    private final Codec<E> codec;
+    private final GridClient client;
+    private final ClusterCalls calls;
+    private final DeadLetters deadLetters;
+    private final QueueReceiver<E> receiver;
+    private final BiConsumer<QueueConsumer, Class<?>> workers;
+
+    /**
+     * Creates a handle. Nothing is sent before the first operation.
+     *
+     * @param settings used if the queue does not exist yet
+     * @param timeoutNanos the value of {@code operation.timeout}
+     */
+    public ClusterQueue(QueueSettings settings, Codec<E> codec, GridClient client, long timeoutNanos) {
+        this(settings, codec, client, timeoutNanos, (worker, listener) -> {});
+    }
+
+    /** Creates a handle that reports each worker started on it, with the class of the worker's listener. */
+    public ClusterQueue(
+            QueueSettings settings,
+            Codec<E> codec,
+            GridClient client,
+            long timeoutNanos,
+            BiConsumer<QueueConsumer, Class<?>> workers) {
+        this.workers = workers;
+        this.name = settings.name();
+        this.codec = codec;
+        this.client = client;
+        this.calls = new ClusterCalls(client, new CatalogAction.CreateQueue(settings), timeoutNanos, codec);
+        this.deadLetters = new DeadLetters(name, client, calls);
+        this.receiver = new QueueReceiver<>(name, client, calls, this::decode);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void closeOnBundleStop(QueueConsumer consumer, Class<?> listener) {
+        workers.accept(consumer, listener);
+    }
+
+    // ---- offers
+
+    @Override
+    public boolean offer(E element) {
+        return isAccepted(calls.write(offerAction(element)));
+    }
+
+    @Override
+    public boolean offer(E element, long timeout, TimeUnit unit) throws InterruptedException {
+        return offerWithin(offerAction(element), unit.toNanos(timeout));
+    }
+
+    @Override
+    public boolean offer(E element, Duration timeout) throws InterruptedException {
+        return offerWithin(offerAction(element), DurationLimits.saturatedNanos(timeout));
+    }
+
+    @Override
+    public void put(E element) throws InterruptedException {
+        QueueAction.Offer offer = offerAction(element);
+        while (!isAccepted(calls.offerWaiting(offer, calls.timeoutNanos()))) {
+            // Still full. Each round is a new request, so an outage throws instead of blocking forever.
+        }
+    }
+
+    @Override
+    public boolean offerAll(Collection<? extends E> elements) {
+        List<byte[]> bodies = encodeAll(elements, level());
+        return bodies.isEmpty() || isAccepted(calls.write(new QueueAction.Offer(name, bodies)));
+    }
+
+    /**
+     * Encodes all elements first, so that an invalid one fails the call before anything is written, and adding a view
+     * of this queue terminates.
+     */
+    @Override
+    public boolean addAll(Collection<? extends E> elements) {
+        checkNotSelf(elements, "a queue cannot be added to itself");
+        List<byte[]> bodies = Payloads.encodeEach(codec, elements, level(), "an element");
+        for (List<byte[]> chunk : Payloads.chunks(bodies, Payloads::size)) {
+            if (!isAccepted(calls.write(new QueueAction.Offer(name, chunk)))) {
+                chunk.forEach(this::addOrThrow);
+            }
+        }
+        return !bodies.isEmpty();
+    }
+
+    private void addOrThrow(byte[] body) {
+        if (!isAccepted(calls.write(new QueueAction.Offer(name, List.of(body))))) {
+            throw new IllegalStateException("Queue full");
+        }
+    }
+
+    @Override
+    public CompletableFuture<Boolean> offerAsync(E element) {
+        return calls.writeAsync(offerAction(element, calls.currentLevel()), ClusterQueue::isAccepted);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> offerAllAsync(Collection<? extends E> elements) {
+        List<byte[]> bodies = encodeAll(elements, calls.currentLevel());
+        return bodies.isEmpty()
+                ? CompletableFuture.completedFuture(true)
+                : calls.writeAsync(new QueueAction.Offer(name, bodies), ClusterQueue::isAccepted);
+    }
+
+    @Override
+    public boolean offerAll(Collection<? extends E> elements, OperationId id) {
+        int level = level();
+        Failures.requireLevel(client, level, "offers with an operation ID");
+        List<byte[]> bodies = encodeAll(elements, level);
+        if (bodies.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "no elements for " + id + ": an operation with an ID offers at least one");
+        }
+        return isAccepted(calls.write(
+                new CompositeAction.Idempotent(id.producer(), id.sequence(), new QueueAction.Offer(name, bodies))));
+    }
+
+    @Override
+    public boolean offerDelayed(E element, Duration delay) {
+        long nanos = DurationLimits.delay(delay);
+        int level = level();
+        QueueAction.Offer offer = offerAction(element, level);
+        if (nanos == 0) {
+            return isAccepted(calls.write(offer));
+        }
+        Failures.requireLevel(client, level, "delayed offers");
+        return isAccepted(calls.write(new QueueAction.OfferDelayed(name, offer.bodies(), nanos)));
+    }
+
+    @Override
+    public AtomicPart offering(E element, Duration delay) {
+        DurationLimits.delay(delay);
+        calls.ensureCreated(new Query.QueueSize(name));
+        return new AtomicPart.Offer(name, offerAction(element).bodies().get(0), delay);
+    }
+
+    private boolean offerWithin(QueueAction.Offer offer, long nanos) throws InterruptedException {
+        long end = System.nanoTime() + Math.max(0, nanos);
+        long remaining = nanos;
+        while (true) {
+            if (isAccepted(calls.offerWaiting(offer, Math.min(remaining, calls.timeoutNanos())))) {
+                return true;
+            }
+            remaining = end - System.nanoTime();
+            if (remaining <= 0) {
+                return false;
+            }
+        }
+    }
+
+    private int level() {
+        return calls.level(new Query.QueueSize(name));
+    }
+
+    private QueueAction.Offer offerAction(E element) {
+        return offerAction(element, level());
+    }
+
+    private QueueAction.Offer offerAction(E element, int level) {
+        Objects.requireNonNull(element, "element");
+        return new QueueAction.Offer(name, List.of(Payloads.encode(codec, element, level, "an element")));
+    }
+
+    private List<byte[]> encodeAll(Collection<? extends E> elements, int level) {
+        return Payloads.encodeAll(codec, elements, level, "an element");
+    }
+
+    private static boolean isAccepted(GridClient.WriteResult done) {
+        return Failures.expect(Result.Flag.class, done).value();
+    }
+
+    // ---- polls and receives
+
+    @Override
+    public @Nullable E poll() {
+        return first(calls.write(new QueueAction.Poll(name, 1)));
+    }
+
+    @Override
+    public @Nullable E poll(long timeout, TimeUnit unit) throws InterruptedException {
+        return first(pollWithin(1, unit.toNanos(timeout)));
+    }
+
+    @Override
+    public @Nullable E poll(Duration timeout) throws InterruptedException {
+        return first(pollWithin(1, DurationLimits.saturatedNanos(timeout)));
+    }
+
+    @Override
+    public E take() throws InterruptedException {
+        while (true) {
+            E element = first(calls.pollWaiting(new QueueAction.Poll(name, 1), calls.timeoutNanos()));
+            if (element != null) {
+                return element;
+            }
+        }
+    }
+
+    @Override
+    public List<E> pollBatch(int max) {
+        return decoded(calls.write(new QueueAction.Poll(name, checkedBatch(max))));
+    }
+
+    @Override
+    public List<E> pollBatch(int max, Duration timeout) throws InterruptedException {
+        return decoded(pollWithin(checkedBatch(max), DurationLimits.saturatedNanos(timeout)));
+    }
+
+    @Override
+    public CompletableFuture<@Nullable E> pollAsync() {
+        return startPoll(1, elements -> elements.isEmpty() ? null : elements.get(0));
+    }
+
+    @Override
+    public CompletableFuture<List<E>> pollBatchAsync(int max) {
+        return startPoll(checkedBatch(max), Function.identity());
+    }
+
+    private <T extends @Nullable Object> CompletableFuture<T> startPoll(int max, Function<List<E>, T> result) {
+        Operation<GridClient.WriteResult, Batch<E>> poll =
+                calls.writeAsync(new QueueAction.Poll(name, max), this::batch);
+        PollFuture<T> future = new PollFuture<>(poll);
+        Executor callbacks = calls.callbackExecutor();
+        var unused = poll.whenComplete((batch, error) -> {
+            if (error != null) {
+                future.completeExceptionally(error);
+            } else if (future.claim()) {
+                if (batch.undecodable().isEmpty()) {
+                    future.deliver(result.apply(batch.elements()));
+                } else {
+                    var unusedStage = deadLetters
+                            .store(batch.undecodable(), batch.elements())
+                            .thenAcceptAsync(future::deliverPartly, callbacks);
+                }
+            }
+        });
+        return future;
+    }
+
+    @Override
+    public List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException {
+        return receiver.receive(max, wait, lease);
+    }
+
+    @Override
+    public Delivery<E> resume(Delivery<E> delivery) {
+        return receiver.resume(delivery);
+    }
+
+    @Override
+    public List<DeadLetter> deadLetters(long fromSequence, int max) {
+        return deadLetters.list(fromSequence, checkedBatch(max));
+    }
+
+    @Override
+    public long redrive(long max) {
+        return deadLetters.redrive(max);
+    }
+
+    @Override
+    public int drainTo(Collection<? super E> target) {
+        return drainTo(target, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public int drainTo(Collection<? super E> target, int max) {
+        Objects.requireNonNull(target, "target");
+        checkNotSelf(target, "a queue cannot be drained into itself");
+        int initialSize = max <= 0 ? 0 : (int) Math.min(max, sizeAsLong());
+        if (initialSize <= QueueDrain.BATCH) { // usually a single atomic poll
+            return initialSize == 0 ? 0 : new QueueDrain<>(name, this::take, target).run(initialSize);
+        }
+        QueueBounds bounds = new QueueBounds(name, calls);
+        long end = bounds.end(0);
+        return new QueueDrain<E>(
+                        name, wanted -> take((int) Math.min(wanted, Math.max(0, end - bounds.first(0)))), target)
+                .run(initialSize);
+    }
+
+    private QueueDrain.Taken<E> take(int max) {
+        if (max == 0) {
+            return new QueueDrain.Taken<>(List.of(), null);
+        }
+        Batch<E> batch = batch(calls.write(new QueueAction.Poll(name, max)));
+        return new QueueDrain.Taken<>(
+                batch.elements(),
+                batch.undecodable().isEmpty()
+                        ? null
+                        : deadLetters.store(batch.undecodable(), List.of()).join());
+    }
+
+    /** Also detects another handle to the same queue. */
+    private void checkNotSelf(Collection<?> elements, String message) {
+        if (elements instanceof ClusterQueue<?> other && other.name.equals(name) && other.client == client) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    @Override
+    public void clear() {
+        Failures.expect(Result.Done.class, calls.write(new QueueAction.Clear(name)));
+    }
+
+    private GridClient.WriteResult pollWithin(int max, long nanos) throws InterruptedException {
+        QueueAction.Poll poll = new QueueAction.Poll(name, max);
+        long end = System.nanoTime() + Math.max(0, nanos);
+        long remaining = nanos;
+        while (true) {
+            // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
+            GridClient.WriteResult done = calls.pollWaiting(poll, Math.min(remaining, calls.timeoutNanos()));
+            remaining = end - System.nanoTime();
+            if (remaining <= 0
+                    || !Failures.expect(Result.Polled.class, done).sequences().isEmpty()) {
+                return done;
+            }
+        }
+    }
+
+    private @Nullable E first(GridClient.WriteResult done) {
+        List<E> elements = decoded(done);
+        return elements.isEmpty() ? null : elements.get(0);
+    }
+
+    private List<E> decoded(GridClient.WriteResult done) {
+        Batch<E> batch = batch(done);
+        if (!batch.undecodable().isEmpty()) {
+            throw deadLetters.store(batch.undecodable(), batch.elements()).join();
+        }
+        return batch.elements();
+    }
+
+    /** Elements that were polled together. One that cannot be decoded must not lose the others. */
+    private record Batch<E>(List<E> elements, List<DeadLetters.Letter> undecodable) {}
+
+    private Batch<E> batch(GridClient.WriteResult done) {
+        List<Long> sequences = Failures.expect(Result.Polled.class, done).sequences();
+        Batch<E> batch = new Batch<>(new ArrayList<>(sequences.size()), new ArrayList<>());
+        for (int i = 0; i < sequences.size(); i++) {
+            byte[] body = done.bodies().get(i);
+            try {
+                batch.elements().add(decode(body, sequences.get(i), "taken"));
+            } catch (CodecException e) {
+                batch.undecodable().add(new DeadLetters.Letter(body, e));
+            }
+        }
+        return batch;
+    }
+
+    // ---- reads
+
+    @Override
+    public @Nullable E peek() {
+        List<E> head = browse(0, 1);
+        return head.isEmpty() ? null : head.get(0);
+    }
+
+    @Override
+    public List<E> browse(long offset, int max) {
+        if (offset < 0) {
+            throw new IllegalArgumentException("offset = " + offset + " is not allowed: 0 or more");
+        }
+        GridClient.ReadResult page = calls.read(new Query.Browse(name, offset, checkedBatch(max)));
+        List<E> found = new ArrayList<>(decoded(page));
+        while (found.size() < max && !page.bodies().isEmpty()) { // a page may be cut short by its byte limit
+            List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences();
+            long next = sequences.get(sequences.size() - 1) + 1;
+            page = calls.read(new Query.BrowseFrom(name, next, max - found.size()));
+            found.addAll(decoded(page));
+        }
+        return found;
+    }
+
+    private List<E> decoded(GridClient.ReadResult page) {
+        List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences();
+        List<E> elements = new ArrayList<>(sequences.size());
+        for (int i = 0; i < sequences.size(); i++) {
+            elements.add(decode(page.bodies().get(i), sequences.get(i), "left in place"));
+        }
+        return elements;
+    }
+
+    @Override
+    public Iterator<E> iterator() {
+        return new QueueIterator<>(name, calls, this::decode);
+    }
+
+    /** Reports no size, because concurrent offers and polls would invalidate it. */
+    @Override
+    public Spliterator<E> spliterator() {
+        return Spliterators.spliteratorUnknownSize(
+                iterator(), Spliterator.ORDERED | Spliterator.NONNULL | Spliterator.CONCURRENT);
+    }
+
+    @Override
+    public boolean contains(@Nullable Object element) {
+        return element != null && super.contains(element);
+    }
+
+    @Override
+    public long sizeAsLong() {
+        return Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(name)))
+                .value();
+    }
+
+    @Override
+    public int size() {
+        return saturated(sizeAsLong());
+    }
+
+    /** Leased and delayed elements also count against the capacity [Q3]. */
+    @Override
+    public int remainingCapacity() {
+        Answer.Queue queue = Failures.expect(Answer.Queue.class, calls.read(new Query.QueueInfo(name)));
+        long capacity = queue.settings().capacity();
+        if (capacity == Long.MAX_VALUE) {
+            return Integer.MAX_VALUE;
+        }
+        long storedCount = level() >= FeatureLevel.DELIVERIES ? storedCount() : queue.size();
+        return saturated(Math.max(0, capacity - storedCount));
+    }
+
+    @Override
+    public boolean isStrictlyOrdered() {
+        return receiver.isStrictlyOrdered();
+    }
+
+    private long storedCount() {
+        QueueCounts counts = Failures.expect(Answer.Deliveries.class, calls.read(new Query.Deliveries(name)))
+                .counts();
+        return counts.ready() + counts.inFlight() + counts.waiting();
+    }
+
+    private E decode(byte[] body, long sequence, String disposition) {
+        try {
+            return Objects.requireNonNull(codec.decode(body), "the codec returned null");
+            // includes checked exceptions, which some JVM languages throw: the element was removed and must not be lost
+        } catch (Throwable e) {
+            throw new CodecException(
+                    "element " + sequence + " of queue " + name + " (" + disposition + ", " + body.length
+                            + " bytes) cannot be decoded by codec " + codec.name() + ": " + messageOf(e),
+                    e);
+        }
+    }
+
+    /** The exception is application code too, and its failure must not lose a polled element. */
+    private static @Nullable String messageOf(Throwable thrown) {
+        try {
+            return thrown.getMessage();
+        } catch (RuntimeException | Error e) {
+            return thrown.getClass().getName();
+        }
+    }
+
+    // ---- unsupported operations
+
+    @Override
+    public boolean remove(@Nullable Object element) {
+        if (element == null) {
+            return false;
+        }
+        throw unsupported();
+    }
+
+    @Override
+    public boolean removeAll(Collection<?> elements) {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean retainAll(Collection<?> elements) {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean removeIf(Predicate<? super E> filter) {
+        throw unsupported();
+    }
+
+    private static UnsupportedOperationException unsupported() {
+        return new UnsupportedOperationException("a distributed queue removes elements only from its head");
+    }
+
+    private static int checkedBatch(int max) {
+        if (max < 1 || max > MAX_BATCH) {
+            throw new IllegalArgumentException("max = " + max + " is not allowed: 1 to " + MAX_BATCH);
+        }
+        return max;
+    }
+
+    private static int saturated(long count) {
+        return (int) Math.min(count, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public String toString() {
+        return "DistributedQueue[" + name + "]";
+    }
+}

@@ -1,0 +1,176 @@
+package io.ngrid.node.client.queue;
+
+import io.ngrid.api.CodecException;
+import io.ngrid.api.DeadLetter;
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.node.client.ClusterCalls;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
+import io.ngrid.spi.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores, lists and redrives the dead letters of a queue. A polled element that cannot be decoded is stored as a dead
+ * letter; if that fails too, its bytes are returned in the caller's exception.
+ */
+final class DeadLetters {
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
+    /** Maximum number of elements that one action redrives. */
+    private static final int PAGE = 1_000;
+
+    /** A polled element that cannot be decoded. */
+    record Letter(byte[] body, CodecException cause) {}
+
+    private final String queue;
+    private final ClusterCalls calls;
+    private final GridClient client;
+    private final LegacyDeadLetterQueue legacy;
+
+    DeadLetters(String queue, GridClient client, ClusterCalls calls) {
+        this.queue = queue;
+        this.client = client;
+        this.calls = calls;
+        this.legacy = new LegacyDeadLetterQueue(queue, client, calls.timeoutNanos());
+    }
+
+    /**
+     * Stores undecodable elements as dead letters.
+     *
+     * @param letters at least one element
+     * @param decoded the elements of the same poll that were decoded
+     * @return the exception to throw to the caller, once the outcome is known; never completes exceptionally
+     */
+    CompletableFuture<CodecException> store(List<Letter> letters, List<?> decoded) {
+        CompletableFuture<CodecException> result = new CompletableFuture<>();
+        List<byte[]> bodies = letters.stream().map(Letter::body).toList();
+        boolean builtIn = client.level() >= FeatureLevel.DELIVERIES;
+        String where = builtIn ? "among the dead letters of " + queue : "in queue " + legacy.name();
+        CompletableFuture<Boolean> stored = builtIn
+                ? calls.writeInternal(
+                        new DeliveryAction.AddDeadLetters(queue, bodies, DeliveryAction.shortened(reason(letters))),
+                        done -> Failures.expect(Result.Flag.class, done).value())
+                : legacy.offer(bodies);
+        stored.whenComplete((kept, error) -> result.complete(
+                Boolean.TRUE.equals(kept) ? kept(letters, decoded, where) : lost(letters, decoded, where, error)));
+        return result;
+    }
+
+    private CodecException kept(List<Letter> letters, List<?> decoded, String where) {
+        LOG.warn("queue={} dead_letters={} kept=\"{}\" reason=\"{}\"", queue, letters.size(), where, reason(letters));
+        return exception(letters, "; kept " + where, decoded, List.of());
+    }
+
+    private CodecException lost(List<Letter> letters, List<?> decoded, String where, @Nullable Throwable error) {
+        String failure = error == null ? "it is full" : String.valueOf(error.getMessage());
+        LOG.error(
+                "queue={} dead_letters={} kept=no reason=\"{}\": they cannot be kept {}: {}",
+                queue,
+                letters.size(),
+                reason(letters),
+                where,
+                failure);
+        return exception(
+                letters,
+                "; it could not be kept " + where + " (" + failure + "), so its bytes are in this exception only",
+                decoded,
+                letters.stream().map(Letter::body).toList());
+    }
+
+    private static String reason(List<Letter> letters) {
+        return String.valueOf(letters.get(0).cause().getMessage());
+    }
+
+    private static CodecException exception(
+            List<Letter> letters, String outcome, List<?> decoded, List<byte[]> undecoded) {
+        CodecException result = new CodecException(
+                reason(letters) + outcome, letters.get(0).cause().getCause(), decoded, undecoded);
+        letters.stream().skip(1).forEach(letter -> result.addSuppressed(letter.cause()));
+        return result;
+    }
+
+    /** Moves up to {@code max} dead letters back to the queue, as far as its capacity allows. */
+    long redrive(long max) {
+        int level = calls.level(new Query.QueueSize(queue));
+        if (level < Action.SECOND_LEVEL) {
+            throw new NotExecutedException(
+                    "not executed: not all nodes support redriving dead letters; upgrade them, or"
+                            + " wait until the upgrade has settled (upgrade.settle)");
+        }
+        if (level < FeatureLevel.DELIVERIES) {
+            return legacy.redrive(max);
+        }
+        String letters = name();
+        long moved = level >= FeatureLevel.PAGED_REDRIVE ? redrivePages(max) : redriveLowest(letters, max);
+        return moved < max && !legacy.name().equals(letters) ? moved + legacy.redrive(max - moved) : moved;
+    }
+
+    private long redrivePages(long max) {
+        long moved = 0;
+        Result.Redriven page = new Result.Redriven(0, 1, Long.MAX_VALUE);
+        while (moved < max && page.next() != Result.Redriven.END) {
+            int wanted = (int) Math.min(PAGE, max - moved);
+            page = Failures.expect(
+                    Result.Redriven.class,
+                    calls.write(new DeliveryAction.RedrivePage(queue, wanted, page.next(), page.cutoff())));
+            moved += page.count();
+        }
+        return moved;
+    }
+
+    /** Older levels have no cursor, so only the initial count ends the loop if a worker rejects the elements again. */
+    private long redriveLowest(String letters, long limit) {
+        // this is itself a dead-letter queue: the cluster rejects the action and names the right queue
+        long max = letters.isEmpty()
+                ? limit
+                : Math.min(
+                        limit,
+                        Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(letters)))
+                                .value());
+        long moved = 0;
+        while (moved < max) {
+            int wanted = (int) Math.min(PAGE, max - moved);
+            GridClient.WriteResult done = calls.write(new DeliveryAction.Redrive(queue, wanted));
+            long count = Failures.expect(Result.Count.class, done).value();
+            moved += count;
+            if (count < wanted) {
+                break;
+            }
+        }
+        return moved;
+    }
+
+    /** The name of the dead-letter queue; empty if this queue is one itself. */
+    private String name() {
+        return Failures.expect(Answer.Deliveries.class, calls.read(new Query.Deliveries(queue)))
+                .deadLetters();
+    }
+
+    /** Lists the metadata of dead letters, starting at a sequence. */
+    List<DeadLetter> list(long sequence, int max) {
+        Failures.requireLevel(client, calls.level(new Query.QueueSize(queue)), "lists of dead letters");
+        String name = name();
+        if (name.isEmpty()) { // this is itself a dead-letter queue
+            name = queue;
+        }
+        return Failures.expect(Answer.DeadLetters.class, calls.read(new Query.DeadLetters(name, sequence, max)))
+                .letters()
+                .stream()
+                .map(letter -> new DeadLetter(
+                        letter.sequence(),
+                        letter.attempts(),
+                        letter.reason(),
+                        letter.node(),
+                        Duration.ofNanos(letter.ageNanos())))
+                .toList();
+    }
+}

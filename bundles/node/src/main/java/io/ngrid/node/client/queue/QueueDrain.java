@@ -1,0 +1,104 @@
+package io.ngrid.node.client.queue;
+
+import io.ngrid.api.CodecException;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.DrainException;
+import io.ngrid.api.Printable;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves elements from a queue into a caller's collection. Each element is polled before it is added, because the
+ * opposite order would duplicate elements under concurrent polls. Elements that the collection rejects are therefore
+ * returned in the exception.
+ */
+final class QueueDrain<E> {
+    static final int BATCH = 1_000;
+
+    /** Polls elements from the head of the queue. */
+    interface Source<E> {
+        Taken<E> take(int max);
+    }
+
+    /**
+     * Elements that were polled together.
+     *
+     * @param elements those that could be decoded
+     * @param undecodable describes the others; null if there are none
+     */
+    record Taken<E>(List<E> elements, @Nullable CodecException undecodable) {}
+
+    private final String queue;
+    private final Source<E> source;
+    private final Collection<? super E> target;
+
+    QueueDrain(String queue, Source<E> source, Collection<? super E> target) {
+        this.queue = queue;
+        this.source = source;
+        this.target = target;
+    }
+
+    /**
+     * Moves elements until the queue is empty or {@code max} is reached, and returns their number.
+     *
+     * @param max must not exceed the initial size of the queue, or a target that feeds back into the queue would loop
+     *     forever
+     */
+    int run(int max) {
+        target.addAll(List.of()); // an unmodifiable collection throws here, before anything is polled
+        int drained = 0;
+        while (drained < max) {
+            Taken<E> batch = source.take(Math.min(max - drained, batchSize()));
+            if (batch.elements().isEmpty() && batch.undecodable() == null) {
+                break;
+            }
+            addToTarget(batch);
+            if (batch.undecodable() != null) {
+                throw batch.undecodable();
+            }
+            drained += batch.elements().size();
+        }
+        return drained;
+    }
+
+    /** Polls no more than a bounded target can accept, so that the rest stays in the queue. */
+    private int batchSize() {
+        if (!(target instanceof BlockingQueue<?> bounded)) {
+            return BATCH;
+        }
+        int remaining = bounded.remainingCapacity();
+        if (remaining > 0) {
+            return Math.min(remaining, BATCH);
+        }
+        if (bounded instanceof DistributedQueue<?>) {
+            return 1; // it may drop its oldest element to make room
+        }
+        throw new DrainException(
+                "the collection is full; the remaining elements stay in queue " + queue, null, List.of());
+    }
+
+    private void addToTarget(Taken<E> batch) {
+        List<E> elements = batch.elements();
+        for (int i = 0; i < elements.size(); i++) {
+            try {
+                target.add(elements.get(i));
+            } catch (RuntimeException | Error e) { // includes Errors, because these are the only copies of the elements
+                throw rejected(e, elements.subList(i, elements.size()), batch.undecodable());
+            }
+        }
+    }
+
+    private DrainException rejected(Throwable cause, List<E> rest, @Nullable CodecException undecodable) {
+        DrainException exception = new DrainException(
+                "the collection rejected an element of queue " + queue + ": " + Printable.value(cause) + "; "
+                        + rest.size() + " polled elements exist only in this exception (see elements())",
+                cause,
+                rest);
+        if (undecodable != null) {
+            exception.addSuppressed(undecodable);
+        }
+        return exception;
+    }
+}

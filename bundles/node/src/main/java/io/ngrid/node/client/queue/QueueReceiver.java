@@ -1,0 +1,206 @@
+package io.ngrid.node.client.queue;
+
+import io.ngrid.api.CodecException;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.Printable;
+import io.ngrid.node.client.ClusterCalls;
+import io.ngrid.node.client.DurationLimits;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.DeliveryRef;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.GridState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Receives the elements of a queue under a lease, for the callers of this node. */
+final class QueueReceiver<E> {
+
+    /** How many of the newest elements a probe samples. */
+    private static final int NEWEST_SAMPLE = 10;
+
+    /** A chain of causes can be circular. */
+    private static final int MAX_CAUSES = 16;
+
+    private static final long RETRY_DELAY_NANOS = 1_000_000_000;
+    private static final Logger LOG = LoggerFactory.getLogger(QueueReceiver.class);
+
+    private final String queue;
+    private final GridClient client;
+    private final ClusterCalls calls;
+    private final ElementDecoder<E> decoder;
+    private final DecodeFailureGuard guard;
+    private volatile Result.@Nullable Received lastReceived;
+
+    QueueReceiver(String queue, GridClient client, ClusterCalls calls, ElementDecoder<E> decoder) {
+        this.queue = queue;
+        this.client = client;
+        this.calls = calls;
+        this.decoder = decoder;
+        this.guard = new DecodeFailureGuard(queue, System::nanoTime);
+    }
+
+    List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException {
+        if (max < 1 || max > DistributedQueue.MAX_RECEIVE) {
+            throw new IllegalArgumentException(
+                    "max = " + max + " is not allowed: 1 to " + DistributedQueue.MAX_RECEIVE);
+        }
+        long leaseNanos = DurationLimits.lease(lease);
+        long waitNanos = DurationLimits.saturatedNanos(wait);
+        Failures.requireLevel(client, calls.levelInterruptibly(new Query.QueueSize(queue)), "deliveries");
+        long deadline = System.nanoTime() + Math.max(0, waitNanos);
+        long remaining = waitNanos;
+        while (true) {
+            if (!awaitPermission(deadline)) {
+                return List.of();
+            }
+            DeliveryAction.Receive receive = new DeliveryAction.Receive(queue, guard.batchSize(max), leaseNanos);
+            // Waits at most operation.timeout per request, so that an outage throws instead of blocking.
+            GridClient.WriteResult done = calls.receiveWaiting(receive, Math.min(remaining, calls.timeoutNanos()));
+            List<Delivery<E>> received = received(done);
+            remaining = deadline - System.nanoTime();
+            if (!received.isEmpty() || remaining <= 0 && done.bodies().isEmpty()) {
+                return received;
+            }
+        }
+    }
+
+    /** Waits until the guard allows a receive. Returns false if the deadline passes first. */
+    private boolean awaitPermission(long deadline) throws InterruptedException {
+        DecodeFailureGuard.Decision decision = guard.awaitDecision(deadline);
+        while (decision == DecodeFailureGuard.Decision.PROBE && !probe()) {
+            decision = guard.awaitDecision(deadline);
+        }
+        return decision != DecodeFailureGuard.Decision.TIMED_OUT;
+    }
+
+    /**
+     * Decides whether to resume after many decode failures: yes if the queue is empty or a sampled element decodes. The
+     * sample includes the newest elements, because a faulty release may have written more bad ones than are sampled at
+     * the head.
+     */
+    private boolean probe() {
+        long size = Failures.expect(Answer.Count.class, calls.read(new Query.QueueSize(queue)))
+                .value();
+        if (size == 0) {
+            guard.onQueueEmpty();
+            return true;
+        }
+        if (canDecodeAny(0, DecodeFailureGuard.PROBE_SIZE)
+                || size > DecodeFailureGuard.PROBE_SIZE && canDecodeAny(size - NEWEST_SAMPLE, NEWEST_SAMPLE)) {
+            guard.onProbeSucceeded();
+            return true;
+        }
+        guard.onProbeFailed();
+        return false;
+    }
+
+    /** Whether this node can decode any element in a range. Removes nothing. */
+    private boolean canDecodeAny(long offset, int count) {
+        GridClient.ReadResult page = calls.read(new Query.Browse(queue, offset, count));
+        List<Long> sequences = Failures.expect(Answer.Elements.class, page).sequences();
+        for (int i = 0; i < sequences.size(); i++) {
+            try {
+                decoder.decode(page.bodies().get(i), sequences.get(i), "left in place");
+                return true;
+            } catch (CodecException e) {
+                // try the next one
+            }
+        }
+        return false;
+    }
+
+    private List<Delivery<E>> received(GridClient.WriteResult done) throws InterruptedException {
+        Result.Received received = Failures.expect(Result.Received.class, done);
+        lastReceived = received.sequences().isEmpty() ? null : received;
+        List<Delivery<E>> readable = new ArrayList<>(received.sequences().size());
+        for (int i = 0; i < received.sequences().size(); i++) {
+            long sequence = received.sequences().get(i);
+            DeliveryRef id = new DeliveryRef(queue, received.queue(), sequence, received.receipt());
+            int attempt = (int) Math.min(Integer.MAX_VALUE, received.attempts().get(i));
+            try {
+                E element = decoder.decode(done.bodies().get(i), sequence, "received");
+                readable.add(new ClusterDelivery<>(client, calls.timeoutNanos(), id, attempt, element));
+                guard.onDecoded();
+            } catch (CodecException e) {
+                if (wasInterrupted(e)) {
+                    nackBatch(received, sequence, e);
+                    throw new InterruptedException(
+                            "interrupted while decoding; the elements are returned to queue " + queue);
+                }
+                settle(
+                        guard.mayReject(e)
+                                ? new DeliveryAction.Reject(id, DeliveryAction.shortened(e.getMessage()))
+                                : new DeliveryAction.Nack(id, 0, false, ""));
+            }
+        }
+        return readable;
+    }
+
+    /** Whether the codec failed because of an interrupt, in which case the element may be intact. Clears the interrupt flag. */
+    private static boolean wasInterrupted(CodecException failure) {
+        return Thread.interrupted()
+                || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .limit(MAX_CAUSES)
+                        .anyMatch(InterruptedException.class::isInstance);
+    }
+
+    /**
+     * Returns a batch to the queue. The attempt counts for the interrupted element, so that one that always blocks its
+     * codec becomes a dead letter.
+     */
+    private void nackBatch(Result.Received received, long interrupted, CodecException failure) {
+        LOG.warn(
+                "queue={} sequence={} reason=\"{}\": its codec was interrupted; the attempt has failed",
+                queue,
+                interrupted,
+                Printable.message(failure.getMessage()));
+        for (long sequence : received.sequences()) {
+            DeliveryRef id = new DeliveryRef(queue, received.queue(), sequence, received.receipt());
+            settle(
+                    sequence == interrupted
+                            ? new DeliveryAction.Nack(
+                                    id, RETRY_DELAY_NANOS, true, DeliveryAction.shortened(failure.getMessage()))
+                            : new DeliveryAction.Nack(id, 0, false, ""));
+        }
+    }
+
+    /** Fire and forget: if the write fails, the element is redelivered when its lease expires. */
+    private void settle(DeliveryAction.Settling action) {
+        var unused = ClusterCalls.writeInternal(client, action, calls.timeoutNanos(), done -> done);
+    }
+
+    /** Workers ask after every batch, so the local state answers if it shows that batch in flight; a read would wait for pending writes. */
+    boolean isStrictlyOrdered() {
+        Result.Received received = lastReceived;
+        GridState state = client.state();
+        Query info = new Query.QueueInfo(queue);
+        Answer.Queue answer = received != null
+                        && state != null
+                        && state.hasElements(received)
+                        && state.query(info) instanceof Answer.Queue local
+                ? local
+                : Failures.expect(Answer.Queue.class, calls.read(info));
+        return Boolean.TRUE.equals(answer.settings().deliveries().strict());
+    }
+
+    Delivery<E> resume(Delivery<E> delivery) {
+        io.ngrid.api.DeliveryId id = delivery.id();
+        return new ClusterDelivery<>(
+                client,
+                calls.timeoutNanos(),
+                new DeliveryRef(queue, id.queue(), id.sequence(), id.receipt()),
+                delivery.attempt(),
+                delivery.element());
+    }
+}

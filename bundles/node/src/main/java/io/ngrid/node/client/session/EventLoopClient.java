@@ -1,0 +1,274 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.OverloadedException;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.LoggedWarnings;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapState;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.callback.CallbackExecutor;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes calls to the node's event loop, where {@link ClientProxy} processes them, and applies backpressure for the
+ * whole node [R7]. At the limit, the calling thread blocks up to the call's timeout and then gets an
+ * {@link OverloadedException}. Threads that complete futures must not block, so they get it immediately.
+ */
+public final class EventLoopClient implements GridClient {
+    /** Maximum number of pending calls. */
+    public static final int MAX_CALLS = 65_536;
+
+    private static final long MAX_NANOS = Long.MAX_VALUE / 4;
+
+    /** The event loop's inbox. Thread-safe; preserves the order of each thread's calls. */
+    public interface Inbox {
+        /**
+         * Queues a call for {@link ClientProxy#submit}.
+         *
+         * @return false if the loop no longer accepts calls; it then never sees this one
+         */
+        boolean submit(PendingCall<?> call);
+
+        /** Queues a previously submitted call for {@link ClientProxy#cancel}. */
+        void cancel(PendingCall<?> call);
+
+        /** See {@link GridClient#state}. */
+        @Nullable
+        GridState state();
+
+        /** See {@link GridClient#level}. */
+        default int level() {
+            GridState state = state();
+            return state == null ? UNKNOWN : state.level();
+        }
+
+        /** See {@link GridClient#olderNodes}. */
+        default String olderNodes() {
+            return "";
+        }
+    }
+
+    private final LoggedWarnings warnings = new LoggedWarnings();
+    private final Inbox inbox;
+    private final LongSupplier nanoTime;
+    private final LongSupplier thread;
+    private final CallLimiter limiter;
+    private final @Nullable CallbackExecutor callbacks;
+    private final PendingCall.Owner owner = new PendingCall.Owner() {
+        @Override
+        public void onCompleted(PendingCall<?> call) {
+            limiter.release(call.bytes());
+        }
+
+        @Override
+        public void onCancelled(PendingCall<?> call) {
+            inbox.cancel(call);
+        }
+
+        @Override
+        public void onUnclaimed(QueueAction.Poll poll, WriteResult done) {
+            UnclaimedElements.store(EventLoopClient.this, inbox.state(), poll, done);
+        }
+
+        @Override
+        public long thread() {
+            return thread.getAsLong();
+        }
+    };
+
+    private volatile @Nullable Thread callbackThread;
+
+    /**
+     * Creates a client that runs no application code.
+     *
+     * @param nanoTime the loop's clock
+     */
+    public EventLoopClient(Inbox inbox, LongSupplier nanoTime) {
+        this(inbox, nanoTime, EventLoopClient::currentThreadId);
+    }
+
+    /**
+     * Creates a client whose results reach application code.
+     *
+     * @param callbacks completes the futures that applications hold
+     */
+    public EventLoopClient(Inbox inbox, LongSupplier nanoTime, CallbackExecutor callbacks) {
+        this(inbox, nanoTime, EventLoopClient::currentThreadId, MAX_CALLS, MAX_PENDING_BYTES, callbacks);
+    }
+
+    /**
+     * Creates a client whose callers are not threads.
+     *
+     * @param thread supplies the ID of the current caller
+     */
+    public EventLoopClient(Inbox inbox, LongSupplier nanoTime, LongSupplier thread) {
+        this(inbox, nanoTime, thread, MAX_CALLS, MAX_PENDING_BYTES, null);
+    }
+
+    EventLoopClient(Inbox inbox, LongSupplier nanoTime, int maxCalls, long maxBytes) {
+        this(inbox, nanoTime, EventLoopClient::currentThreadId, maxCalls, maxBytes, null);
+    }
+
+    EventLoopClient(
+            Inbox inbox,
+            LongSupplier nanoTime,
+            LongSupplier thread,
+            int maxCalls,
+            long maxBytes,
+            @Nullable CallbackExecutor callbacks) {
+        this.callbacks = callbacks;
+        this.inbox = inbox;
+        this.nanoTime = nanoTime;
+        this.thread = thread;
+        this.limiter = new CallLimiter(maxCalls, maxBytes);
+    }
+
+    /** Registers the current thread as the callback thread. Must be the first task that runs on it. */
+    public void enterCallbackThread() {
+        callbackThread = Thread.currentThread();
+    }
+
+    @Override
+    public @Nullable CallbackExecutor callbacks() {
+        return callbacks;
+    }
+
+    private static long currentThreadId() {
+        return Thread.currentThread().getId();
+    }
+
+    @Override
+    public CompletableFuture<WriteResult> write(Action action, long timeoutNanos) {
+        return submit(new PendingWrite(action, nanoTime.getAsLong(), 0, clamp(timeoutNanos), owner), false);
+    }
+
+    @Override
+    public CompletableFuture<WriteResult> pollWaiting(QueueAction.Poll poll, long waitNanos, long timeoutNanos) {
+        return submitWaiting(poll, waitNanos, timeoutNanos);
+    }
+
+    @Override
+    public CompletableFuture<WriteResult> receiveWaiting(
+            DeliveryAction.Receive receive, long waitNanos, long timeoutNanos) {
+        return submitWaiting(receive, waitNanos, timeoutNanos);
+    }
+
+    @Override
+    public CompletableFuture<WriteResult> offerWaiting(QueueAction.Offer offer, long waitNanos, long timeoutNanos) {
+        return submitWaiting(offer, waitNanos, timeoutNanos);
+    }
+
+    private CompletableFuture<WriteResult> submitWaiting(Action action, long waitNanos, long timeoutNanos) {
+        long now = nanoTime.getAsLong();
+        return submit(new PendingWrite(action, now, clamp(waitNanos), clamp(timeoutNanos), owner), true);
+    }
+
+    @Override
+    public CompletableFuture<ReadResult> read(Query query, long timeoutNanos) {
+        return submit(new PendingRead(query, nanoTime.getAsLong(), clamp(timeoutNanos), owner), false);
+    }
+
+    @Override
+    public boolean hasCreated(Action creation) {
+        GridState state = inbox.state();
+        return state != null && state.hasCreated(creation);
+    }
+
+    @Override
+    public @Nullable GridState state() {
+        return inbox.state();
+    }
+
+    @Override
+    public LoggedWarnings warnings() {
+        return warnings;
+    }
+
+    @Override
+    public long changedIndex() {
+        GridState state = inbox.state();
+        return state == null ? 0 : state.deleted().changedIndex();
+    }
+
+    @Override
+    public int level() {
+        return inbox.level();
+    }
+
+    @Override
+    public String olderNodes() {
+        return inbox.olderNodes();
+    }
+
+    @Override
+    public int keyLevel(String map) {
+        GridState state = inbox.state();
+        MapState found = state == null ? null : state.maps().get(map).getOrNull();
+        return found == null ? UNKNOWN : found.keyLevel();
+    }
+
+    @Override
+    public @Nullable String deadLettersAfter(String queue, int attempts) {
+        GridState state = inbox.state();
+        QueueState found = state == null ? null : state.queues().get(queue).getOrNull();
+        return found == null ? null : found.deadLettersAfter(attempts);
+    }
+
+    @Override
+    public void withdraw(CompletableFuture<?> call) {
+        if (call instanceof PendingCall<?> pending && !pending.isDone()) {
+            inbox.cancel(pending);
+        }
+    }
+
+    @Override
+    public void abandon(CompletableFuture<?> call) {
+        if (call instanceof PendingWrite write) {
+            write.abandon();
+        }
+    }
+
+    @Override
+    public void awaited(CompletableFuture<?> call) {
+        if (call instanceof PendingCall<?> pending) {
+            pending.awaited = true;
+        }
+    }
+
+    @Override
+    public boolean onCallbackThread() {
+        return Thread.currentThread() == callbackThread;
+    }
+
+    private <T> CompletableFuture<T> submit(PendingCall<T> call, boolean interruptible) {
+        try {
+            long maxWaitNanos = onCallbackThread() || CallbackExecutor.isCallbackThread()
+                    ? 0
+                    : call.definiteDeadline() - nanoTime.getAsLong();
+            if (!limiter.acquire(call.bytes(), maxWaitNanos, interruptible)) {
+                return CompletableFuture.failedFuture(
+                        new OverloadedException("not executed: too many operations are pending on this node"));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return CompletableFuture.failedFuture(new CancellationException("interrupted before it was sent"));
+        }
+        if (!inbox.submit(call)) {
+            limiter.release(call.bytes());
+            return CompletableFuture.failedFuture(new NodeClosedException("not executed: the node is closed"));
+        }
+        return call;
+    }
+
+    private static long clamp(long nanos) {
+        return Math.max(0, Math.min(nanos, MAX_NANOS));
+    }
+}

@@ -1,0 +1,126 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.QueueAction;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call from its submission to its completion. The caller holds it as a future. Only the event loop accesses the
+ * non-final fields.
+ *
+ * @param <T> type of the result
+ */
+public abstract sealed class PendingCall<T> extends CompletableFuture<T> permits PendingWrite, PendingRead {
+    /** Is notified of the progress of calls. */
+    interface Owner {
+        /** Called just before the future completes, on the callback thread or the calling thread. */
+        void onCompleted(PendingCall<?> call);
+
+        /** Called on the caller's thread after it has cancelled the future. */
+        void onCancelled(PendingCall<?> call);
+
+        /** The ID of the calling thread. */
+        long thread();
+
+        /**
+         * Called when a poll has removed elements that its caller no longer waits for. Any thread except the event
+         * loop.
+         */
+        default void onUnclaimed(QueueAction.Poll poll, GridClient.WriteResult done) {}
+
+        /** An owner that ignores all notifications. */
+        static Owner noOp(long thread) {
+            return new Owner() {
+                @Override
+                public void onCompleted(PendingCall<?> call) {}
+
+                @Override
+                public void onCancelled(PendingCall<?> call) {}
+
+                @Override
+                public long thread() {
+                    return thread;
+                }
+            };
+        }
+    }
+
+    private static final long MAX_MARGIN_NANOS = 50_000_000;
+
+    final long timeoutNanos;
+    final long startNanos;
+
+    /** ID of the calling thread. */
+    final long thread;
+
+    final Owner owner;
+
+    /** Whether completing it only unblocks a thread. Set by that thread, possibly after the call has completed. */
+    volatile boolean awaited;
+
+    /** Submission order. Set once, by the proxy. */
+    long id;
+    /**
+     * Position in the issue order of all calls: a read sees the writes with a lower position. Reassigned for each
+     * proposal.
+     */
+    long arrival;
+    /** When the event loop next examines it. */
+    long due;
+
+    /** Its neighbours in the linked list of the {@link DeadlineQueue}, if it is in that list. */
+    @Nullable
+    PendingCall<?> dueBefore;
+
+    @Nullable
+    PendingCall<?> dueAfter;
+
+    long deadline;
+    boolean finished;
+
+    PendingCall(long startNanos, long timeoutNanos, Owner owner) {
+        this.thread = owner.thread();
+        this.startNanos = startNanos;
+        this.timeoutNanos = timeoutNanos;
+        this.deadline = startNanos + timeoutNanos;
+        this.owner = owner;
+    }
+
+    /** Its size for the purpose of byte limits. */
+    abstract long bytes();
+
+    /**
+     * The deadline if the call is known not to be executed. Slightly early, so that the caller gets the reason within
+     * its timeout.
+     */
+    final long definiteDeadline() {
+        return deadline - Math.min(MAX_MARGIN_NANOS, timeoutNanos / 20);
+    }
+
+    final void succeed(T value) {
+        owner.onCompleted(this);
+        complete(value);
+    }
+
+    final void fail(RuntimeException error) {
+        owner.onCompleted(this);
+        completeExceptionally(error);
+    }
+
+    /** Fails a call that its caller has withdrawn. */
+    final void withdraw() {
+        fail(new CancellationException("withdrawn before it took effect"));
+    }
+
+    @Override
+    public boolean cancel(boolean mayInterruptIfRunning) {
+        boolean wasDone = isDone();
+        boolean cancelled = super.cancel(mayInterruptIfRunning);
+        if (cancelled && !wasDone) {
+            owner.onCancelled(this);
+        }
+        return cancelled;
+    }
+}

@@ -1,0 +1,28 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.rpc.Request;
+
+/** A read that has not completed. */
+public final class PendingRead extends PendingCall<GridClient.ReadResult> {
+    final Query query;
+
+    boolean sent;
+    /** Whether the leader has rejected it, so that it must be resent. */
+    boolean needsResend;
+    /** The value of {@code after} in the last request. */
+    long sentAfter;
+
+    LastRefusal rejection = LastRefusal.NONE;
+
+    PendingRead(Query query, long startNanos, long timeoutNanos, Owner owner) {
+        super(startNanos, timeoutNanos, owner);
+        this.query = query;
+    }
+
+    @Override
+    long bytes() {
+        return Request.OVERHEAD_BYTES + query.bytes();
+    }
+}

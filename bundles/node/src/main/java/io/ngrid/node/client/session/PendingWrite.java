@@ -1,0 +1,103 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.rpc.Request;
+
+/** A write that has not completed, including a poll, receive or offer that waits [S5]. */
+public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
+    enum Phase {
+        /** Not sent yet; has no sequence. */
+        QUEUED,
+        /** Sent with its sequence, and not settled. */
+        IN_FLIGHT,
+        /** Waiting for an element or for free capacity; has no sequence. */
+        WAITING
+    }
+
+    final Action action;
+    final long waitNanos;
+    private final long bytes;
+
+    Phase phase = Phase.QUEUED;
+    long sequence;
+    /** Attempts sent with the current sequence. */
+    int attempts;
+    /** How many of those attempts the leader has rejected. */
+    int rejectedAttempts;
+
+    LastRefusal rejection = LastRefusal.NONE;
+    boolean needsResend;
+    /** Whether the caller has withdrawn it. It then completes as soon as it is known to have no effect. */
+    boolean withdrawn;
+    /** A poll that has timed out, and stays in flight only to recover the elements that it may have removed [S3]. */
+    boolean orphaned;
+    /** The wake that triggered the current proposal, or 0. Valid only on {@link #wakeConnection}. */
+    long wake;
+
+    long wakeConnection;
+    /** Bodies received so far. */
+    final BodyAssembler parts = new BodyAssembler();
+    /** Position in the wait list. */
+    long position;
+    /** Whether it has been on the wait list before. */
+    boolean waitedBefore;
+
+    PendingWrite(Action action, long startNanos, long waitNanos, long timeoutNanos, Owner owner) {
+        super(startNanos, timeoutNanos, owner);
+        this.action = action;
+        this.waitNanos = waitNanos;
+        this.bytes = Request.OVERHEAD_BYTES + action.bytes();
+    }
+
+    /** Prepares a woken call for another proposal, with a new sequence. */
+    void prepareRetry(long now, long wakeNumber, long connection) {
+        sequence = 0;
+        attempts = 0;
+        rejectedAttempts = 0;
+        rejection = LastRefusal.NONE;
+        needsResend = false;
+        wake = wakeNumber;
+        wakeConnection = connection;
+        deadline = now + timeoutNanos;
+    }
+
+    /**
+     * The action to send. An orphaned poll asks for zero elements: the state machine returns the stored result if the
+     * poll was executed, and otherwise rejects it, so that nothing more is removed for a caller that has gone.
+     */
+    Action request() {
+        return orphaned && action instanceof QueueAction.Poll poll ? new QueueAction.Poll(poll.queue(), 0) : action;
+    }
+
+    boolean waits() {
+        return waitNanos > 0;
+    }
+
+    long waitEnd() {
+        return startNanos + waitNanos;
+    }
+
+    /** Whether every attempt with its sequence is known not to have been executed [S4]. */
+    boolean knownNotExecuted() {
+        return attempts == rejectedAttempts;
+    }
+
+    @Override
+    long bytes() {
+        return bytes;
+    }
+
+    /** Declares that the caller will not use the result, which may have arrived already. Any thread; at most once. */
+    void abandon() {
+        var unused = thenAccept(this::unclaimed);
+    }
+
+    /** Passes polled elements that have no caller to the owner. */
+    void unclaimed(GridClient.WriteResult done) {
+        if (action instanceof QueueAction.Poll poll && !done.bodies().isEmpty()) {
+            owner.onUnclaimed(poll, done);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.ngrid.node.client.session;
+
+import java.util.ArrayList;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queued and in-flight reads of a proxy [L1]. A read stays queued until all writes issued before it have their
+ * sequences. It may be resent any number of times.
+ */
+final class ReadPipeline {
+    static final int MAX_IN_FLIGHT = 1_024;
+    static final long MAX_BYTES = 8 << 20;
+
+    /** Sends a read in the current session. */
+    interface Sender {
+        void send(PendingRead read, long after);
+    }
+
+    private final Sender sender;
+    private final TreeMap<Long, PendingRead> queue = new TreeMap<>();
+    private final TreeMap<Long, PendingRead> inFlight = new TreeMap<>();
+    private final ResendTimer resendTimer = new ResendTimer();
+    private long bytes; // of the reads in flight
+    private long queuedBytes;
+
+    ReadPipeline(Sender sender) {
+        this.sender = sender;
+    }
+
+    void add(PendingRead read) {
+        queue.put(read.arrival, read);
+        queuedBytes += read.bytes();
+    }
+
+    @Nullable
+    PendingRead first() {
+        return queue.isEmpty() || !admits(queue.firstEntry().getValue())
+                ? null
+                : queue.firstEntry().getValue();
+    }
+
+    /** Whether another read may be sent. One that exceeds the byte limit is sent alone. */
+    private boolean admits(PendingRead read) {
+        return inFlight.size() < MAX_IN_FLIGHT && (inFlight.isEmpty() || bytes + read.bytes() <= MAX_BYTES);
+    }
+
+    int queuedCount() {
+        return queue.size();
+    }
+
+    long queuedBytes() {
+        return queuedBytes;
+    }
+
+    int inFlightCount() {
+        return inFlight.size();
+    }
+
+    @Nullable
+    PendingRead inFlight(long number) {
+        return inFlight.get(number);
+    }
+
+    void sendFirst(SequenceWindow window) {
+        PendingRead read = queue.pollFirstEntry().getValue();
+        queuedBytes -= read.bytes();
+        read.sent = true;
+        inFlight.put(read.id, read);
+        bytes += read.bytes();
+        send(read, window);
+    }
+
+    void remove(PendingRead read) {
+        boolean removed = read.sent ? inFlight.remove(read.id) == read : queue.remove(read.arrival) == read;
+        if (!removed) {
+            throw new IllegalStateException("read " + read.id + " is not tracked, sent=" + read.sent);
+        }
+        if (read.sent) {
+            bytes -= read.bytes();
+        } else {
+            queuedBytes -= read.bytes();
+        }
+    }
+
+    void onRejected(PendingRead read, LastRefusal refusal, long now) {
+        read.rejection = refusal;
+        read.needsResend = true;
+        resendTimer.scheduleAfterBackoff(now);
+    }
+
+    void resetBackoff() {
+        resendTimer.resetBackoff();
+    }
+
+    /** Resends all reads in flight, after a change of leader, connection or session. */
+    void resendAll(SequenceWindow window) {
+        resendTimer.reset();
+        new ArrayList<>(inFlight.values()).forEach(read -> send(read, window));
+    }
+
+    void tick(SequenceWindow window, long now) {
+        if (resendTimer.fireIfDue(now)) {
+            for (PendingRead read : new ArrayList<>(inFlight.values())) {
+                if (read.needsResend) {
+                    send(read, window);
+                }
+            }
+        }
+    }
+
+    /**
+     * Resends the reads that wait for a sequence which was settled locally. The state machine does not know that yet,
+     * so they could wait forever.
+     */
+    void onSequenceClosed(long sequence, SequenceWindow window) {
+        for (PendingRead read : new ArrayList<>(inFlight.values())) {
+            if (read.sentAfter == sequence) {
+                send(read, window);
+            }
+        }
+    }
+
+    long nextDueNanos(long limit) {
+        return resendTimer.nextDueNanos(limit);
+    }
+
+    private void send(PendingRead read, SequenceWindow window) {
+        read.needsResend = false;
+        read.sentAfter = window.highestBefore(read.arrival);
+        sender.send(read, read.sentAfter);
+    }
+}

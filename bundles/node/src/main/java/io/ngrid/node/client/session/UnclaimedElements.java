@@ -1,0 +1,77 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.api.Printable;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.client.CatalogClient;
+import io.ngrid.node.client.Failures;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.Payloads;
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.CatalogAction;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.queue.QueueState;
+import io.ngrid.spi.FeatureLevel;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores polled elements as dead letters when they arrive after their caller has stopped waiting. */
+final class UnclaimedElements {
+    static final String REASON = "it was polled, but arrived after its caller had stopped waiting";
+
+    /** Much longer than {@code operation.timeout}: the cluster has just been slow, and this node has the only copy. */
+    static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(UnclaimedElements.class);
+
+    private UnclaimedElements() {}
+
+    /** Starts the writes and logs their outcome; {@code state} is the one that this node applied last. */
+    static void store(
+            GridClient client, @Nullable GridState state, QueueAction.Poll poll, GridClient.WriteResult done) {
+        QueueState polled =
+                state == null ? null : state.queues().get(poll.queue()).getOrNull();
+        if (polled != null
+                && polled.created() > Failures.expect(Result.Polled.class, done).queue()) {
+            return; // their queue was deleted; the new one of that name may have another codec
+        }
+        // A dead-letter queue accepts elements only through the queue that it belongs to.
+        String origin = polled == null ? null : polled.origin();
+        String queue = origin == null ? poll.queue() : origin;
+        String legacy = client.level() < FeatureLevel.DELIVERIES ? CatalogClient.legacyDeadLetterQueue(queue) : null;
+        if (legacy != null) { // if this fails, so do the offers
+            var unused = client.write(new CatalogAction.CreateQueue(QueueSettings.of(legacy, "bytes")), TIMEOUT_NANOS);
+        }
+        for (List<byte[]> bodies : Payloads.chunks(done.bodies(), Payloads::size)) {
+            Action store = legacy == null
+                    ? new DeliveryAction.AddDeadLetters(queue, bodies, REASON)
+                    : new QueueAction.Offer(legacy, bodies);
+            var unused = client.write(store, TIMEOUT_NANOS)
+                    .thenApply(
+                            stored -> Failures.expect(Result.Flag.class, stored).value())
+                    .whenComplete((kept, error) -> log(queue, bodies.size(), Boolean.TRUE.equals(kept), error));
+        }
+    }
+
+    private static void log(String queue, int count, boolean kept, @Nullable Throwable error) {
+        if (kept) {
+            LOG.warn(
+                    "queue={} dead_letters={} reason=\"{}\": use ngrid:queue-redrive to return them to the queue",
+                    queue,
+                    count,
+                    REASON);
+        } else {
+            LOG.error(
+                    "queue={} dead_letters={} kept=no reason=\"{}\": the elements may be lost: {}",
+                    queue,
+                    count,
+                    REASON,
+                    error == null ? "the dead-letter queue is full" : Printable.message(error.getMessage()));
+        }
+    }
+}

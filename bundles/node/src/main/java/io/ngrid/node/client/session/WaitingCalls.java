@@ -1,0 +1,120 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.Request;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that wait for an element or for free capacity, in order, and the counts last reported to the leader [S5].
+ */
+final class WaitingCalls {
+    private static final GridClient.WriteResult EMPTY_POLL =
+            new GridClient.WriteResult(new Result.Polled(0, List.of()), List.of());
+    private static final GridClient.WriteResult NOTHING_RECEIVED =
+            new GridClient.WriteResult(Result.Received.NOTHING, List.of());
+    private static final GridClient.WriteResult FULL = new GridClient.WriteResult(new Result.Flag(false), List.of());
+
+    private record Key(String queue, boolean room) {}
+
+    private final Map<Key, TreeMap<Long, PendingWrite>> lists = new LinkedHashMap<>();
+    private final Map<Key, Integer> reported = new LinkedHashMap<>();
+    private final Set<Key> changed = new LinkedHashSet<>();
+    private long first;
+    private long last;
+
+    /**
+     * Appends a call. One that has waited for an element before goes to the front, so that a failed proposal does not
+     * cost it its turn. One that waits for capacity goes to the back again, because the next may need less.
+     */
+    void add(PendingWrite call) {
+        Key key = key(call);
+        call.position = call.waitedBefore && !key.room ? --first : ++last;
+        call.waitedBefore = true;
+        lists.computeIfAbsent(key, k -> new TreeMap<>()).put(call.position, call);
+        changed.add(key);
+    }
+
+    void remove(PendingWrite call) {
+        Key key = key(call);
+        TreeMap<Long, PendingWrite> list = lists.get(key);
+        if (list == null || list.remove(call.position) != call) {
+            throw new IllegalStateException("call " + call.id + " is not waiting for " + key);
+        }
+        if (list.isEmpty()) {
+            lists.remove(key);
+        }
+        changed.add(key);
+    }
+
+    @Nullable
+    PendingWrite first(String queue, boolean room) {
+        TreeMap<Long, PendingWrite> list = lists.get(new Key(queue, room));
+        return list == null ? null : list.firstEntry().getValue();
+    }
+
+    /** Called for a new connection, on which the leader knows of no waiting calls. */
+    void resetReported() {
+        reported.clear();
+        changed.clear();
+        changed.addAll(lists.keySet());
+    }
+
+    /** Sends the counts that have changed since the last report. */
+    void reportChanges(Consumer<Request> leader) {
+        for (Key key : changed) {
+            TreeMap<Long, PendingWrite> list = lists.get(key);
+            int waiters = list == null ? 0 : list.size();
+            Integer previous = waiters == 0 ? reported.remove(key) : reported.put(key, waiters);
+            if ((previous == null ? 0 : previous) != waiters) {
+                leader.accept(new Request.Interest(key.queue(), key.room(), waiters));
+            }
+        }
+        changed.clear();
+    }
+
+    /** The number of waiting calls by queue name. */
+    Map<String, Integer> counts() {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        lists.forEach((key, list) -> counts.merge(key.queue(), list.size(), Integer::sum));
+        return counts;
+    }
+
+    static boolean waitsForRoom(PendingWrite call) {
+        return call.action instanceof QueueAction.Offer;
+    }
+
+    /** The result of a call whose wait has expired. */
+    static GridClient.WriteResult expiredResult(PendingWrite call) {
+        if (waitsForRoom(call)) {
+            return FULL;
+        }
+        return call.action instanceof DeliveryAction.Receive ? NOTHING_RECEIVED : EMPTY_POLL;
+    }
+
+    static String queue(PendingWrite call) {
+        if (call.action instanceof QueueAction.Offer offer) {
+            return offer.queue();
+        }
+        if (call.action instanceof QueueAction.Poll poll) {
+            return poll.queue();
+        }
+        if (call.action instanceof DeliveryAction.Receive receive) {
+            return receive.queue();
+        }
+        throw new IllegalStateException("only polls, receives and offers wait, not " + call.action);
+    }
+
+    private static Key key(PendingWrite call) {
+        return new Key(queue(call), waitsForRoom(call));
+    }
+}

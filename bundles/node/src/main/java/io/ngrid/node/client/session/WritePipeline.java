@@ -1,0 +1,172 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.node.command.Action;
+import io.ngrid.node.rpc.Request;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queued and in-flight writes of a proxy, across its sessions. Assigns sequences, resends, and fills gaps [S1]. A
+ * write keeps its sequence until it is settled [S3].
+ */
+final class WritePipeline {
+    private final Consumer<Request> out;
+    private final TreeMap<Long, PendingWrite> queue = new TreeMap<>();
+    private final ResendTimer resendTimer = new ResendTimer();
+    private long queuedBytes;
+    private UUID session;
+    private SequenceWindow window = new SequenceWindow();
+    private int resendCount; // writes in flight that must be resent
+
+    WritePipeline(UUID session, Consumer<Request> out) {
+        this.session = session;
+        this.out = out;
+    }
+
+    UUID session() {
+        return session;
+    }
+
+    SequenceWindow window() {
+        return window;
+    }
+
+    /** Switches to a new session. Nothing may be in flight; queued writes carry over. */
+    void startSession(UUID newSession) {
+        if (window.size() > 0) {
+            throw new IllegalStateException(
+                    "session " + session + " ends with " + window.size() + " operations in flight");
+        }
+        session = newSession;
+        window = new SequenceWindow();
+        resendTimer.reset();
+    }
+
+    // ---- queued writes
+
+    void add(PendingWrite write) {
+        write.phase = PendingWrite.Phase.QUEUED;
+        queue.put(write.arrival, write);
+        queuedBytes += write.bytes();
+    }
+
+    int queuedCount() {
+        return queue.size();
+    }
+
+    long queuedBytes() {
+        return queuedBytes;
+    }
+
+    @Nullable
+    PendingWrite first() {
+        return queue.isEmpty() ? null : queue.firstEntry().getValue();
+    }
+
+    /**
+     * Whether the first queued write may be sent. Nothing overtakes a write that awaits a resend, since that would only
+     * cause a gap.
+     */
+    boolean admits(PendingWrite first) {
+        return resendCount == 0 && window.admits(first);
+    }
+
+    void sendFirst(long connection) {
+        PendingWrite write = queue.pollFirstEntry().getValue();
+        queuedBytes -= write.bytes();
+        window.add(write);
+        write.phase = PendingWrite.Phase.IN_FLIGHT;
+        send(write, connection);
+    }
+
+    void dequeue(PendingWrite write) {
+        if (queue.remove(write.arrival) != write) {
+            throw new IllegalStateException("write " + write.id + " is not queued");
+        }
+        queuedBytes -= write.bytes();
+    }
+
+    // ---- in flight
+
+    @Nullable
+    PendingWrite inFlight(UUID sessionId, long sequence) {
+        return sessionId.equals(session) ? window.get(sequence) : null;
+    }
+
+    /** Resends all writes in flight, in order, after a change of leader or connection. */
+    void resendAll(long connection) {
+        window.from(0).forEach(write -> send(write, connection));
+    }
+
+    /** Records that an attempt was not executed [S4]. */
+    void onRejected(PendingWrite write, LastRefusal refusal) {
+        if (write.knownNotExecuted()) {
+            throw new IllegalStateException(
+                    "sequence " + write.sequence + " was sent " + write.attempts + " times but rejected more often");
+        }
+        write.rejectedAttempts++;
+        write.rejection = refusal;
+    }
+
+    void resendLater(PendingWrite write, long now) {
+        markForResend(write);
+        resendTimer.scheduleAfterBackoff(now);
+    }
+
+    void fillGap(long from, long now) {
+        window.from(from).forEach(this::markForResend);
+        resendTimer.scheduleSoon(now);
+    }
+
+    private void markForResend(PendingWrite write) {
+        resendCount += write.needsResend ? 0 : 1;
+        write.needsResend = true;
+    }
+
+    private void clearResendMark(PendingWrite write) {
+        resendCount -= write.needsResend ? 1 : 0;
+        write.needsResend = false;
+    }
+
+    void settle(PendingWrite write) {
+        clearResendMark(write);
+        window.settle(write);
+    }
+
+    void onSuccess() {
+        resendTimer.resetBackoff();
+    }
+
+    /** Resends the marked writes if the timer is due. */
+    void tick(long now, long connection) {
+        if (resendTimer.fireIfDue(now)) {
+            for (PendingWrite write : window.from(0)) {
+                if (write.needsResend) {
+                    send(write, connection);
+                }
+            }
+        }
+    }
+
+    void resetTimer() {
+        resendTimer.reset();
+    }
+
+    long nextDueNanos(long limit) {
+        return resendTimer.nextDueNanos(limit);
+    }
+
+    private void send(PendingWrite write, long connection) {
+        boolean resent = write.attempts > 0;
+        write.attempts++;
+        clearResendMark(write);
+        // a wake is valid only on its connection [S5]
+        long wake = write.wakeConnection == connection ? write.wake : 0;
+        List<Long> closed = window.closed();
+        Action action = write.request();
+        out.accept(new Request.Write(session, write.sequence, window.floor(), closed, resent, wake, action));
+    }
+}

@@ -1,0 +1,293 @@
+package io.ngrid.node.rpc;
+
+import io.ngrid.node.command.ActionCodec;
+import io.ngrid.node.command.AnswerCodec;
+import io.ngrid.node.command.ByteReader;
+import io.ngrid.node.command.ByteWriter;
+import io.ngrid.node.command.Outcome;
+import io.ngrid.node.command.QueryCodec;
+import io.ngrid.node.command.ResultCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Encodes the bodies of CLIENT_REQUEST and CLIENT_RESPONSE: u8 version (1), u8 code, fields. Bytes after the last known
+ * field are ignored. The codes are part of the wire format; never reuse one.
+ */
+public final class ClientCodec {
+    /** Maximum number of requests or responses in one body. */
+    public static final int MAX_JOINED = 1_024;
+
+    private static final int VERSION = 1;
+
+    /** Used by both requests and responses. */
+    private static final int JOINED = 13;
+
+    private static final int OPEN = 1;
+    private static final int WRITE = 2;
+    private static final int READ = 3;
+    private static final int INTEREST = 4;
+    private static final int DECLINE = 5;
+    private static final int BATCH = 6;
+
+    private static final int OPENED = 1;
+    private static final int EXECUTED = 2;
+    private static final int READ_EMPTY = 3;
+    private static final int SETTLED = 4;
+    private static final int GAP = 5;
+    private static final int SESSION_UNKNOWN = 6;
+    private static final int NOT_EXECUTED = 7;
+    private static final int ANSWERED = 8;
+    private static final int NOT_ANSWERED = 9;
+    private static final int WAKE = 10;
+    private static final int PART = 11;
+    private static final int RESULTS = 12;
+
+    private ClientCodec() {}
+
+    /** Joins up to {@link #MAX_JOINED} encoded requests or responses into one body. Requires feature level 5. */
+    public static byte[] join(List<byte[]> bodies) {
+        return ByteWriter.encode(out -> {
+            out.u8(VERSION);
+            out.u8(JOINED);
+            out.varint(bodies.size());
+            bodies.forEach(out::bytes);
+        });
+    }
+
+    /**
+     * Decodes a single or joined body into its requests, in order.
+     *
+     * @throws IllegalArgumentException if any of them is malformed
+     */
+    public static List<Request> decodeRequests(byte[] body) {
+        return split(body, ClientCodec::decodeRequest);
+    }
+
+    /**
+     * Decodes a single or joined body into its responses, in order.
+     *
+     * @throws IllegalArgumentException if any of them is malformed
+     */
+    public static List<Response> decodeResponses(byte[] body) {
+        return split(body, ClientCodec::decodeResponse);
+    }
+
+    private static <T> List<T> split(byte[] body, Function<byte[], T> decoder) {
+        ByteReader in = new ByteReader(body);
+        if (in.u8() != VERSION || in.u8() != JOINED) {
+            return List.of(decoder.apply(body));
+        }
+        int count = in.integer();
+        if (count < 1 || count > MAX_JOINED) {
+            throw new IllegalArgumentException("a message joins " + count + " bodies; allowed: 1 to " + MAX_JOINED);
+        }
+        List<T> all = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            all.add(decoder.apply(in.bytes()));
+        }
+        return all;
+    }
+
+    public static byte[] encode(Request request) {
+        return ByteWriter.encode(out -> write(out, request));
+    }
+
+    /**
+     * Decodes one request.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static Request decodeRequest(byte[] body) {
+        ByteReader in = new ByteReader(body);
+        in.version("client request", VERSION);
+        int code = in.u8();
+        return switch (code) {
+            case OPEN -> new Request.Open(in.uuid(), in.varint());
+            case WRITE ->
+                new Request.Write(
+                        in.uuid(),
+                        in.sequence(),
+                        in.sequence(),
+                        in.sequences(),
+                        in.bool(),
+                        in.varint(),
+                        ActionCodec.read(in));
+            case READ -> new Request.Read(in.uuid(), in.varint(), in.varint(), in.varint(), QueryCodec.read(in));
+            case INTEREST -> new Request.Interest(in.string(), in.bool(), in.integer());
+            case DECLINE -> new Request.Decline(in.string(), in.bool(), in.varint());
+            case BATCH -> Request.Batch.of(in.bytes());
+            default -> throw new IllegalArgumentException("unknown client request code " + code);
+        };
+    }
+
+    private static void write(ByteWriter out, Request request) {
+        out.u8(VERSION);
+        if (request instanceof Request.Write write) {
+            out.u8(WRITE);
+            out.uuid(write.session());
+            out.varint(write.sequence());
+            out.varint(write.floor());
+            out.longs(write.closed());
+            out.bool(write.resent());
+            out.varint(write.wake());
+            write.action().encode(out);
+        } else if (request instanceof Request.Batch batch) {
+            out.u8(BATCH);
+            out.bytes(batch.payload());
+        } else if (request instanceof Request.Read read) {
+            out.u8(READ);
+            out.uuid(read.session());
+            out.varint(read.read());
+            out.varint(read.after());
+            out.varint(read.timeoutMillis());
+            QueryCodec.write(out, read.query());
+        } else if (request instanceof Request.Open open) {
+            out.u8(OPEN);
+            out.uuid(open.session());
+            out.varint(open.start());
+        } else if (request instanceof Request.Interest interest) {
+            out.u8(INTEREST);
+            out.string(interest.queue());
+            out.bool(interest.room());
+            out.varint(interest.waiters());
+        } else if (request instanceof Request.Decline decline) {
+            out.u8(DECLINE);
+            out.string(decline.queue());
+            out.bool(decline.room());
+            out.varint(decline.wake());
+        } else {
+            throw new IllegalStateException("no encoding for " + request.getClass());
+        }
+    }
+
+    public static byte[] encode(Response response) {
+        return ByteWriter.encode(out -> write(out, response));
+    }
+
+    /**
+     * Decodes one response.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static Response decodeResponse(byte[] body) {
+        ByteReader in = new ByteReader(body);
+        in.version("client response", VERSION);
+        int code = in.u8();
+        return switch (code) {
+            case OPENED -> new Response.Opened(in.uuid());
+            case EXECUTED -> new Response.Executed(in.uuid(), in.varint(), ResultCodec.read(in), in.arrays());
+            case READ_EMPTY -> new Response.ReadEmpty(in.uuid(), in.varint());
+            case SETTLED -> new Response.Settled(in.uuid(), in.varint());
+            case GAP -> new Response.Gap(in.uuid(), in.varint(), in.varint());
+            case SESSION_UNKNOWN -> new Response.SessionUnknown(in.uuid(), in.varint());
+            case NOT_EXECUTED -> new Response.NotExecuted(in.uuid(), in.varint(), rejectReason(in.u8()), in.string());
+            case ANSWERED ->
+                new Response.Answered(
+                        in.varint(), AnswerCodec.read(in), in.arrays(), in.remaining() > 0 ? in.varint() : 0);
+            case NOT_ANSWERED -> new Response.NotAnswered(in.varint(), rejectReason(in.u8()), in.string());
+            case PART -> new Response.Part(in.uuid(), in.varint(), in.integer(), in.arrays());
+            case WAKE -> new Response.Wake(in.string(), in.bool(), in.varint());
+            case RESULTS -> new Response.Results(in.uuid(), in.varint(), results(in));
+            default -> throw new IllegalArgumentException("unknown client response code " + code);
+        };
+    }
+
+    private static void write(ByteWriter out, Response response) {
+        out.u8(VERSION);
+        if (response instanceof Response.Executed executed) {
+            out.u8(EXECUTED);
+            out.uuid(executed.session());
+            out.varint(executed.sequence());
+            ResultCodec.write(out, executed.result());
+            out.arrays(executed.bodies());
+        } else if (response instanceof Response.Results results) {
+            out.u8(RESULTS);
+            out.uuid(results.session());
+            out.varint(results.first());
+            out.varint(results.results().size());
+            for (Outcome.Part part : results.results()) {
+                out.varint(part.count());
+                ResultCodec.write(out, ((Outcome.Executed) part.outcome()).result());
+            }
+        } else if (response instanceof Response.Answered answered) {
+            out.u8(ANSWERED);
+            out.varint(answered.read());
+            AnswerCodec.write(out, answered.answer());
+            out.arrays(answered.bodies());
+            out.varint(answered.index());
+        } else if (response instanceof Response.Part part) {
+            out.u8(PART);
+            out.uuid(part.session());
+            out.varint(part.sequence());
+            out.varint(part.from());
+            out.arrays(part.bodies());
+        } else if (response instanceof Response.Wake wake) {
+            out.u8(WAKE);
+            out.string(wake.queue());
+            out.bool(wake.room());
+            out.varint(wake.wake());
+        } else if (response instanceof Response.Opened opened) {
+            out.u8(OPENED);
+            out.uuid(opened.session());
+        } else {
+            writeUnexecuted(out, response);
+        }
+    }
+
+    private static List<Outcome.Part> results(ByteReader in) {
+        List<Outcome.Part> results = new ArrayList<>();
+        for (long left = in.varint(); left > 0; left--) {
+            int count = in.integer();
+            if (count < 1 || count > Request.MAX_WRITES_IN_FLIGHT) {
+                throw new IllegalArgumentException("invalid length of a run of results: " + count);
+            }
+            results.add(new Outcome.Part(count, new Outcome.Executed(ResultCodec.read(in))));
+        }
+        return results;
+    }
+
+    private static void writeUnexecuted(ByteWriter out, Response response) {
+        if (response instanceof Response.ReadEmpty empty) {
+            out.u8(READ_EMPTY);
+            out.uuid(empty.session());
+            out.varint(empty.sequence());
+        } else if (response instanceof Response.Settled settled) {
+            out.u8(SETTLED);
+            out.uuid(settled.session());
+            out.varint(settled.sequence());
+        } else if (response instanceof Response.Gap gap) {
+            out.u8(GAP);
+            out.uuid(gap.session());
+            out.varint(gap.sequence());
+            out.varint(gap.from());
+        } else if (response instanceof Response.SessionUnknown unknown) {
+            out.u8(SESSION_UNKNOWN);
+            out.uuid(unknown.session());
+            out.varint(unknown.sequence());
+        } else if (response instanceof Response.NotExecuted rejected) {
+            out.u8(NOT_EXECUTED);
+            out.uuid(rejected.session());
+            out.varint(rejected.sequence());
+            out.u8(rejected.reason().code());
+            out.string(rejected.message());
+        } else if (response instanceof Response.NotAnswered rejected) {
+            out.u8(NOT_ANSWERED);
+            out.varint(rejected.read());
+            out.u8(rejected.reason().code());
+            out.string(rejected.message());
+        } else {
+            throw new IllegalStateException("no encoding for " + response.getClass());
+        }
+    }
+
+    private static Response.RejectReason rejectReason(int code) {
+        for (Response.RejectReason reason : Response.RejectReason.values()) {
+            if (reason.code() == code) {
+                return reason;
+            }
+        }
+        throw new IllegalArgumentException("unknown rejection code " + code);
+    }
+}

@@ -1,0 +1,127 @@
+package io.ngrid.node.rpc;
+
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.command.Query;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** The body of a CLIENT_REQUEST, sent by a node's proxy to the leader. */
+public sealed interface Request {
+    /** Added to the payload size of each request for the purpose of byte limits. */
+    long OVERHEAD_BYTES = 128;
+
+    /** Size of the sequence window of a session [S1]. */
+    int MAX_WRITES_IN_FLIGHT = 1_024;
+
+    /** Its approximate size, for the purpose of byte limits. */
+    default long bytes() {
+        return OVERHEAD_BYTES;
+    }
+
+    /** The number of operations in it, for the purpose of limits. */
+    default int operations() {
+        return 1;
+    }
+
+    /**
+     * Opens the node's session. The first request to every new leader and on every new connection.
+     *
+     * @param start the node's start number
+     */
+    record Open(UUID session, long start) implements Request {}
+
+    /**
+     * A write.
+     *
+     * @param floor the lowest sequence that is not settled
+     * @param closed the settled sequences above the floor
+     * @param resent whether an earlier attempt had the same sequence
+     * @param wake the number of the wake that triggered it, or 0 [S5]
+     */
+    record Write(UUID session, long sequence, long floor, List<Long> closed, boolean resent, long wake, Action action)
+            implements Request {
+        @Override
+        public long bytes() {
+            return OVERHEAD_BYTES + action.bytes();
+        }
+    }
+
+    /**
+     * First attempts of consecutive writes, which become one log entry. Requires feature level 3.
+     *
+     * @param payload the encoded command
+     */
+    record Batch(Command.Batch command, byte[] payload) implements Request {
+        /** Combines one or more writes with consecutive sequences. */
+        static Batch of(List<Write> writes) {
+            Write last = writes.get(writes.size() - 1);
+            Command.Batch command = new Command.Batch(
+                    last.session(),
+                    writes.get(0).sequence(),
+                    last.floor(),
+                    last.closed(),
+                    List.of(),
+                    Command.steps(writes.stream().map(Write::action).toList()));
+            return new Batch(command, CommandCodec.encode(command));
+        }
+
+        static Batch of(byte[] payload) {
+            if (CommandCodec.decode(payload) instanceof Command.Batch command) {
+                return new Batch(command, payload);
+            }
+            throw new IllegalArgumentException("a batch request contains a command that is not a batch");
+        }
+
+        /** Splits the batch into its writes. */
+        public List<Write> writes() {
+            List<Write> writes = new ArrayList<>();
+            for (Command.Step step : command.steps()) {
+                for (int i = 0; i < step.count(); i++) {
+                    long sequence = command.first() + writes.size();
+                    writes.add(new Write(
+                            command.session(), sequence, command.floor(), command.closed(), false, 0, step.action(i)));
+                }
+            }
+            return writes;
+        }
+
+        @Override
+        public int operations() {
+            return command.count();
+        }
+
+        @Override
+        public long bytes() {
+            return command.steps().stream()
+                    .mapToLong(step -> step.count() * OVERHEAD_BYTES + step.bytes())
+                    .sum();
+        }
+    }
+
+    /**
+     * A linearizable read [L1].
+     *
+     * @param read the ID that the proxy has assigned to it
+     * @param after the highest unanswered sequence that was issued before it, or 0
+     * @param timeoutMillis the time after which the leader may discard it
+     */
+    record Read(UUID session, long read, long after, long timeoutMillis, Query query) implements Request {
+        @Override
+        public long bytes() {
+            return OVERHEAD_BYTES + query.bytes();
+        }
+    }
+
+    /**
+     * Reports how many callers on this node are waiting on a queue, and replaces the previous report [S5].
+     *
+     * @param room true if they wait for free capacity, false if they wait for elements
+     */
+    record Interest(String queue, boolean room, int waiters) implements Request {}
+
+    /** Returns a wake that no caller needs any longer. The components are those of the {@link Response.Wake}. */
+    record Decline(String queue, boolean room, long wake) implements Request {}
+}

@@ -1,0 +1,85 @@
+package io.ngrid.node.rpc;
+
+import io.ngrid.node.command.MapAction;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Combines the consecutive writes of one event loop iteration into one request, which the leader appends as one entry.
+ * A write that is resent or was triggered by a wake is sent alone. Event loop only.
+ */
+public final class WriteBatcher {
+    static final long MAX_BYTES = 256 << 10;
+
+    private final BooleanSupplier supported;
+    private final Consumer<Request> out;
+    private final List<Request.Write> buffered = new ArrayList<>();
+    private final Set<ByteBuffer> putKeys = new HashSet<>();
+    private long bytes;
+
+    /**
+     * Creates an empty batcher.
+     *
+     * @param supported whether the cluster's feature level supports batches
+     */
+    public WriteBatcher(BooleanSupplier supported, Consumer<Request> out) {
+        this.supported = supported;
+        this.out = out;
+    }
+
+    /** Sends a request, or buffers it for the current batch. */
+    public void send(Request request) {
+        if (request instanceof Request.Write write
+                && !write.resent()
+                && write.wake() == 0
+                && write.action().mayShareAnEntry()
+                && supported.getAsBoolean()) {
+            if (!fits(write)) {
+                flush();
+            }
+            if (write.action() instanceof MapAction.Put put) {
+                putKeys.add(ByteBuffer.wrap(put.key()));
+            }
+            buffered.add(write);
+            bytes += write.bytes();
+        } else {
+            flush();
+            out.accept(request);
+        }
+    }
+
+    /**
+     * An entry may put a key only once: the version of a value is the entry's index, and two values must not share a
+     * version.
+     */
+    private boolean fits(Request.Write write) {
+        if (buffered.isEmpty()) {
+            return true;
+        }
+        Request.Write last = buffered.get(buffered.size() - 1);
+        return last.sequence() + 1 == write.sequence()
+                && last.session().equals(write.session())
+                && bytes + write.bytes() <= MAX_BYTES
+                && !(write.action() instanceof MapAction.Put put && putKeys.contains(ByteBuffer.wrap(put.key())));
+    }
+
+    public void flush() {
+        if (!buffered.isEmpty()) {
+            Request next = buffered.size() == 1 ? buffered.get(0) : Request.Batch.of(buffered);
+            discard();
+            out.accept(next);
+        }
+    }
+
+    /** Discards the buffered writes after a change of leader. The proxy resends them. */
+    public void discard() {
+        buffered.clear();
+        putKeys.clear();
+        bytes = 0;
+    }
+}

@@ -1,0 +1,196 @@
+package io.ngrid.node.client.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ngrid.api.NodeClosedException;
+import io.ngrid.api.OverloadedException;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Query;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.state.GridState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests the limits on a node's pending calls [R7]. */
+class EventLoopClientTest {
+    private static final long SECOND = 1_000_000_000;
+    private static final long HOUR = 3_600 * SECOND;
+
+    /** An inbox that records its calls. */
+    private static final class RecordingInbox implements EventLoopClient.Inbox {
+        final List<PendingCall<?>> calls = new ArrayList<>();
+        final List<PendingCall<?>> cancelled = new ArrayList<>();
+        boolean closed;
+
+        @Override
+        public synchronized boolean submit(PendingCall<?> call) {
+            calls.add(call);
+            return !closed;
+        }
+
+        @Override
+        public synchronized void cancel(PendingCall<?> call) {
+            cancelled.add(call);
+        }
+
+        @Override
+        public @Nullable GridState state() {
+            return null;
+        }
+
+        synchronized PendingWrite write(int index) {
+            return (PendingWrite) calls.get(index);
+        }
+
+        synchronized int size() {
+            return calls.size();
+        }
+    }
+
+    private static final GridClient.WriteResult OK =
+            new GridClient.WriteResult(new io.ngrid.node.command.Result.Flag(true), List.of());
+
+    private final RecordingInbox inbox = new RecordingInbox();
+
+    private static QueueAction.Offer offer(int bytes) {
+        return new QueueAction.Offer("q", List.of(new byte[bytes]));
+    }
+
+    @Test
+    void callLimitBlocksCallersAndThenFailsThem() {
+        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 2, 1 << 20);
+        CompletableFuture<?> first = client.write(offer(1), SECOND);
+        client.read(new Query.QueueSize("q"), SECOND);
+        long before = System.nanoTime();
+        CompletableFuture<?> third = client.write(offer(1), SECOND / 10);
+        assertThat(System.nanoTime() - before).isGreaterThan(SECOND / 12);
+        assertThatThrownBy(third::join).hasCauseInstanceOf(OverloadedException.class);
+        assertThat(first).isNotDone();
+        assertThat(inbox.calls).hasSize(2);
+        inbox.write(0).succeed(OK);
+        assertThat(client.write(offer(1), SECOND)).isNotDone();
+    }
+
+    @Test
+    void byteLimitAdmitsOversizedCallOnlyAlone() {
+        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 100, 1_000);
+        CompletableFuture<?> large = client.write(offer(5_000), SECOND);
+        assertThat(large).isNotDone();
+        assertThat(client.write(offer(1), 0)).isCompletedExceptionally();
+        inbox.write(0).succeed(OK);
+        assertThat(client.write(offer(400), 0)).isNotDone();
+        assertThat(client.write(offer(400), 0)).isCompletedExceptionally();
+    }
+
+    @Test
+    void readCountsItsKeyAgainstByteLimit() {
+        byte[] key = new byte[1_000];
+        for (Query query : List.of(new Query.Get("m", key), new Query.MapPage("m", key, 1))) {
+            EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 100, 2_000);
+            assertThat(client.read(query, SECOND)).isNotDone();
+            assertThat(client.read(query, 0)).isCompletedExceptionally();
+            assertThat(client.read(new Query.MapPage("m", null, 1), 0))
+                    .as("the first page has no key")
+                    .isNotDone();
+        }
+    }
+
+    @Test
+    void appliesDefaultLimits() {
+        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime);
+        for (int i = 0; i < EventLoopClient.MAX_CALLS; i++) {
+            assertThat(client.write(offer(0), SECOND)).isNotDone();
+        }
+        assertThat(client.write(offer(0), 0)).isCompletedExceptionally();
+        EventLoopClient other = new EventLoopClient(inbox, System::nanoTime);
+        for (int i = 0; i < 7; i++) {
+            assertThat(other.write(offer(8 << 20), SECOND)).isNotDone();
+        }
+        assertThat(other.write(offer(8 << 20), 0)).isCompletedExceptionally();
+    }
+
+    @Test
+    void blockedCallerProceedsWhenCapacityIsReleased() throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 1, 1 << 20);
+            client.write(offer(1), HOUR);
+            List<Future<CompletableFuture<?>>> waiting = new ArrayList<>();
+            for (int i = 0; i < 3; i++) {
+                waiting.add(threads.submit(() -> client.write(offer(1), HOUR)));
+            }
+            for (int i = 0; i < 3; i++) {
+                int served = i;
+                await().until(() -> inbox.size() == served + 1);
+                inbox.write(served).succeed(OK);
+            }
+            for (Future<CompletableFuture<?>> call : waiting) {
+                assertThat(call.get()).isNotNull();
+            }
+            await().until(() -> inbox.size() == 4);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void interruptUnblocksOnlyInterruptibleCalls() throws Exception {
+        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 1, 1 << 20);
+        client.write(offer(1), HOUR);
+        AtomicReference<CompletableFuture<?>> waiting = new AtomicReference<>();
+        Thread thread = new Thread(() -> waiting.set(client.pollWaiting(new QueueAction.Poll("q", 1), HOUR, HOUR)));
+        thread.start();
+        await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+        thread.interrupt();
+        thread.join();
+        assertThat(waiting.get()).isCancelled();
+        // An uninterruptible call keeps waiting until its timeout, and preserves the flag.
+        Thread.currentThread().interrupt();
+        CompletableFuture<?> write = client.write(offer(1), SECOND / 10);
+        assertThat(Thread.interrupted()).isTrue();
+        assertThatThrownBy(write::join).hasCauseInstanceOf(OverloadedException.class);
+        inbox.write(0).succeed(OK);
+        assertThat(client.write(offer(1), 0)).isNotDone();
+    }
+
+    @Test
+    void callbackThreadNeverBlocks() {
+        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 1, 1 << 20);
+        client.enterCallbackThread();
+        assertThat(client.onCallbackThread()).isTrue();
+        client.write(offer(1), HOUR);
+        assertThatThrownBy(client.write(offer(1), HOUR)::join).hasCauseInstanceOf(OverloadedException.class);
+    }
+
+    @Test
+    void closedNodeRejectsCalls() {
+        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime, 1, 1 << 20);
+        inbox.closed = true;
+        for (int i = 0; i < 3; i++) {
+            assertThatThrownBy(client.write(offer(1), SECOND)::join).hasCauseInstanceOf(NodeClosedException.class);
+        }
+        assertThat(client.onCallbackThread()).isFalse();
+    }
+
+    @Test
+    void forwardsCancellationToEventLoop() {
+        EventLoopClient client = new EventLoopClient(inbox, System::nanoTime);
+        CompletableFuture<?> call = client.write(offer(1), SECOND);
+        call.cancel(true);
+        call.cancel(true);
+        assertThat(inbox.cancelled).hasSize(1);
+        client.withdraw(call);
+        assertThat(inbox.cancelled).as("the call has already completed").hasSize(1);
+        client.withdraw(client.write(offer(1), SECOND));
+        assertThat(inbox.cancelled).hasSize(2);
+    }
+}

@@ -1,0 +1,111 @@
+package io.ngrid.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.MapAction;
+import io.ngrid.node.command.QueueAction;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class WriteBatcherTest {
+    private static final UUID SESSION = new UUID(0, 1);
+
+    private final List<Request> sent = new ArrayList<>();
+    private boolean supported = true;
+    private final WriteBatcher batches = new WriteBatcher(() -> supported, sent::add);
+    private long sequence;
+
+    private Request.Write send(Action action, boolean resent, long wake) {
+        Request.Write write = new Request.Write(SESSION, ++sequence, 1, List.of(), resent, wake, action);
+        batches.send(write);
+        return write;
+    }
+
+    private Request.Write send(Action action) {
+        return send(action, false, 0);
+    }
+
+    private static Action offer(String queue, int bytes) {
+        return new QueueAction.Offer(queue, List.of(new byte[bytes]));
+    }
+
+    private static Action put(String key) {
+        return new MapAction.Put("m", key.getBytes(StandardCharsets.UTF_8), new byte[1], MapAction.Condition.ALWAYS, 0);
+    }
+
+    private List<Integer> sizes() {
+        batches.flush();
+        return sent.stream().map(Request::operations).toList();
+    }
+
+    @Test
+    void combinesWritesOfOneIteration() {
+        List<Request> writes = List.of(
+                send(offer("a", 1)),
+                send(offer("a", 2)),
+                send(offer("b", 3)),
+                send(new QueueAction.Poll("a", 1)),
+                send(put("k")));
+        assertThat(sent).isEmpty();
+        assertThat(sizes()).containsExactly(5);
+        Request.Batch batch = (Request.Batch) sent.get(0);
+        assertThat(batch.writes()).usingRecursiveComparison().isEqualTo(writes);
+        assertThat(batch.bytes())
+                .isEqualTo(writes.stream().mapToLong(Request::bytes).sum());
+        assertThat(sizes()).hasSize(1);
+    }
+
+    @Test
+    void sendsSingleWriteUnbatched() {
+        Request write = send(offer("a", 1));
+        batches.flush();
+        assertThat(sent).containsExactly(write);
+    }
+
+    @Test
+    void sendsResentAndWokenWritesAlone() {
+        send(offer("a", 1));
+        send(offer("a", 1), true, 0);
+        send(new QueueAction.Poll("a", 1), false, 7);
+        send(new QueueAction.Clear("a"));
+        assertThat(sizes()).containsExactly(1, 1, 1, 1);
+        assertThat(sent).noneMatch(Request.Batch.class::isInstance);
+    }
+
+    @Test
+    void aKeyIsPutOnceInABatch() {
+        send(put("k"));
+        send(put("l"));
+        send(put("k"));
+        send(put("m"));
+        assertThat(sizes()).containsExactly(2, 2);
+    }
+
+    @Test
+    void limitsBatchSize() {
+        for (int i = 0; i < 5; i++) {
+            send(offer("a", 100_000));
+        }
+        send(offer("a", 1 << 20));
+        assertThat(sizes()).containsExactly(2, 2, 1, 1);
+    }
+
+    @Test
+    void doesNotBatchBelowFeatureLevel() {
+        supported = false;
+        send(offer("a", 1));
+        send(offer("a", 1));
+        assertThat(sizes()).containsExactly(1, 1);
+    }
+
+    @Test
+    void doesNotSendDiscardedWrites() {
+        send(offer("a", 1));
+        batches.discard();
+        assertThat(sizes()).isEmpty();
+    }
+}
