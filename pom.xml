@@ -45,6 +45,7 @@
     <netty.version>4.2.20.Final</netty.version>
     <kryo.version>5.6.2</kryo.version>
     <vavr.version>0.10.7</vavr.version>
+    <jackson.version>2.22.4</jackson.version>
     <slf4j.version>2.0.17</slf4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
 
@@ -226,6 +227,11 @@
         <groupId>io.vavr</groupId>
         <artifactId>vavr</artifactId>
         <version>${vavr.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

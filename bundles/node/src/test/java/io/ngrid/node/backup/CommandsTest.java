@@ -2,6 +2,7 @@ package io.ngrid.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import io.ngrid.api.Codecs;
 import io.ngrid.api.NGridNode;
 import io.ngrid.api.NodeId;
@@ -76,7 +77,8 @@ class CommandsTest {
                 jar(Identity.class),
                 jar(NqueueStorageFactory.class),
                 jar(NGridNodes.class),
-                jar(HashMap.class));
+                jar(HashMap.class),
+                jar(JsonFactory.class));
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",

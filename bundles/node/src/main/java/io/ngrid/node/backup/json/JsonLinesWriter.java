@@ -6,6 +6,8 @@ import io.ngrid.api.Codecs;
 import io.ngrid.api.ConfigurationException;
 import io.ngrid.api.DeliverySettings;
 import io.ngrid.api.FullPolicy;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
 import io.ngrid.node.backup.content.ContentSink;
 import io.ngrid.node.command.RestoreAction;
 import io.ngrid.node.command.Result;
@@ -17,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -58,103 +61,95 @@ public final class JsonLinesWriter implements ContentSink {
 
     @Override
     public void begin(long queues, long maps, long producers) {
-        write(new JsonText()
-                .raw("{")
-                .member("export", VERSION)
-                .member("queues", queues)
-                .member("maps", maps)
-                .member("producers", producers));
+        write(new Line("export", VERSION)
+                .put("queues", queues)
+                .put("maps", maps)
+                .put("producers", producers));
     }
 
     @Override
     public void queue(Queue queue) {
-        name = queue.settings().name();
+        QueueSettings settings = queue.settings();
+        name = settings.name();
         deadLetterQueue = Objects.requireNonNullElse(queue.deadLetterQueue(), name + ".dlq");
         noted = false;
-        elements = codec(
-                "queue " + name, queue.settings().codec(), queue.settings().classes());
-        JsonText line = line("queue");
-        line.name("codec").string(queue.settings().codec());
-        list(line, "classes", queue.settings().classes());
-        if (queue.settings().capacity() < Long.MAX_VALUE) {
-            line.name("capacity").raw(queue.settings().capacity());
-        }
-        line.name("fullPolicy").string(policy(queue.settings().fullPolicy()));
-        DeliverySettings deliveries = queue.settings().deliveries();
-        write(line.member("maxDeliveries", deliveries.maxDeliveries())
-                .member("elementTtl", deliveries.elementTtl())
-                .member("capacityBytes", deliveries.capacityBytes())
-                .member("strict", deliveries.strict())
-                .member("deadLetterQueue", deliveries.deadLetters())
-                .member("level", queue.level())
-                .member("elements", queue.elements())
-                .member("deadLetters", queue.deadLetters() > 0 ? queue.deadLetters() : null));
+        elements = codec("queue " + name, settings.codec(), settings.classes());
+        DeliverySettings deliveries = settings.deliveries();
+        write(new Line("queue", name)
+                .put("codec", settings.codec())
+                .put("classes", nullIfEmpty(settings.classes()))
+                .put("capacity", settings.capacity() < Long.MAX_VALUE ? settings.capacity() : null)
+                .put("fullPolicy", policy(settings.fullPolicy()))
+                .put("maxDeliveries", deliveries.maxDeliveries())
+                .put("elementTtl", deliveries.elementTtl())
+                .put("capacityBytes", deliveries.capacityBytes())
+                .put("strict", deliveries.strict())
+                .put("deadLetterQueue", deliveries.deadLetters())
+                .put("level", queue.level())
+                .put("elements", queue.elements())
+                .put("deadLetters", queue.deadLetters() > 0 ? queue.deadLetters() : null));
     }
 
     @Override
     public void element(SavedElement element) {
         SavedElement.DeadLetter letter = element.deadLetter();
         // Scripts select lines by "queue", and must not mistake a dead letter for an element.
-        JsonText line = new JsonText().raw("{").member("queue", letter == null ? name : deadLetterQueue);
+        Line line = new Line("queue", letter == null ? name : deadLetterQueue);
         value(line, "element", elements, element.body());
         if (letter != null) {
-            line.member("deadLetterOf", name)
-                    .member("reason", letter.reason())
-                    .member("failedAttempts", letter.attempts())
-                    .member("age", Duration.ofNanos(letter.ageNanos()));
+            line.put("deadLetterOf", name)
+                    .put("reason", letter.reason())
+                    .put("failedAttempts", letter.attempts())
+                    .put("age", Duration.ofNanos(letter.ageNanos()));
         }
         if (element.attempts() > 0) {
-            line.member("attempts", element.attempts());
+            line.put("attempts", element.attempts());
         }
         if (element.delayNanos() > 0) {
-            line.member(element.retry() ? "retryDelay" : "delay", Duration.ofNanos(element.delayNanos()));
+            line.put(element.retry() ? "retryDelay" : "delay", Duration.ofNanos(element.delayNanos()));
         }
-        write(ttl(line, element.ttlNanos()).member("node", element.node()));
+        write(ttl(line, element.ttlNanos()).put("node", element.node()));
     }
 
-    private static JsonText ttl(JsonText line, long nanos) {
+    private static Line ttl(Line line, long nanos) {
         return nanos == RestoreAction.DEFAULT_TTL
                 ? line
-                : line.member("ttl", nanos == RestoreAction.NO_TTL ? "none" : Duration.ofNanos(nanos));
+                : line.put("ttl", nanos == RestoreAction.NO_TTL ? "none" : Duration.ofNanos(nanos));
     }
 
     @Override
     public void map(Map map) {
-        name = map.settings().name();
+        MapSettings settings = map.settings();
+        name = settings.name();
         noted = false;
-        keys = codec("map " + name, map.settings().keyCodec(), map.settings().keyClasses());
-        elements =
-                codec("map " + name, map.settings().valueCodec(), map.settings().valueClasses());
-        JsonText line = line("map");
-        line.name("keyCodec").string(map.settings().keyCodec());
-        list(line, "keyClasses", map.settings().keyClasses());
-        line.name("valueCodec").string(map.settings().valueCodec());
-        list(line, "valueClasses", map.settings().valueClasses());
-        write(line.member("ttl", map.settings().ttl())
-                .name("level")
-                .raw(map.level())
-                .name("keyLevel")
-                .raw(map.keyLevel())
-                .name("entries")
-                .raw(map.entries()));
+        keys = codec("map " + name, settings.keyCodec(), settings.keyClasses());
+        elements = codec("map " + name, settings.valueCodec(), settings.valueClasses());
+        write(new Line("map", name)
+                .put("keyCodec", settings.keyCodec())
+                .put("keyClasses", nullIfEmpty(settings.keyClasses()))
+                .put("valueCodec", settings.valueCodec())
+                .put("valueClasses", nullIfEmpty(settings.valueClasses()))
+                .put("ttl", settings.ttl())
+                .put("level", map.level())
+                .put("keyLevel", map.keyLevel())
+                .put("entries", map.entries()));
     }
 
     @Override
     public void entry(SavedEntry entry) {
-        JsonText line = value(line("map"), "key", keys, entry.key());
+        Line line = value(new Line("map", name), "key", keys, entry.key());
         write(ttl(value(line, "value", elements, entry.value()), entry.ttlNanos()));
     }
 
     @Override
     public void producer(SavedProducer producer) {
-        JsonText line =
-                new JsonText().raw("{").member("producer", producer.name()).member("sequence", producer.sequence());
+        Line line = new Line("producer", producer.name()).put("sequence", producer.sequence());
         if (producer.result() instanceof Result.Step step) {
-            line.member("status", status(step.verdict())).member("position", step.position());
+            line.put("status", status(step.verdict())).put("position", step.position());
         } else {
-            line.member("offeredTo", producer.target()).member("added", ((Result.Flag) producer.result()).value());
+            line.put("offeredTo", producer.target()).put("added", ((Result.Flag) producer.result()).value());
         }
-        write(line.member("idle", Duration.ofNanos(producer.idleNanos())));
+        write(line.put("idle", Duration.ofNanos(producer.idleNanos())));
     }
 
     static String status(Result.Verdict verdict) {
@@ -182,38 +177,28 @@ public final class JsonLinesWriter implements ContentSink {
         };
     }
 
-    private JsonText line(String kind) {
-        return new JsonText().raw("{").name(kind).string(name);
+    private static @Nullable List<String> nullIfEmpty(List<String> names) {
+        return names.isEmpty() ? null : names;
     }
 
-    private static void list(JsonText line, String member, List<String> names) {
-        if (!names.isEmpty()) {
-            line.name(member).raw("[");
-            for (int i = 0; i < names.size(); i++) {
-                line.raw(i > 0 ? "," : "").string(names.get(i));
-            }
-            line.raw("]");
-        }
-    }
-
-    private void write(JsonText line) {
+    private void write(Line line) {
         try {
-            out.write(line.raw("}\n").toString());
+            out.write(ObjectRenderer.of(line.members) + '\n');
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private JsonText value(JsonText line, String member, Codec<?> codec, byte[] body) {
+    private Line value(Line line, String member, Codec<?> codec, byte[] body) {
         Object object = decoded(codec, body);
         if (codec == Codecs.string() && object instanceof String text) {
-            return line.name(member).string(text);
+            return line.put(member, text);
         }
         String shown = codec == Codecs.bytes() || object == body ? null : ObjectRenderer.of(object, LONGEST_SHOWN);
         if (shown != null) {
-            line.name(member).raw(shown);
+            line.put(member, new ObjectRenderer.Rendered(shown));
         }
-        return line.name(member + BASE64).string(Base64.getEncoder().encodeToString(body));
+        return line.put(member + BASE64, Base64.getEncoder().encodeToString(body));
     }
 
     /** The object of some bytes; the bytes themselves if there is none. */
@@ -243,5 +228,21 @@ public final class JsonLinesWriter implements ContentSink {
             }
         }
         return Codecs.bytes();
+    }
+
+    /** The members of one line, in order. Null values are omitted. */
+    private static final class Line {
+        final LinkedHashMap<String, Object> members = new LinkedHashMap<>();
+
+        Line(String kind, Object name) {
+            members.put(kind, name);
+        }
+
+        Line put(String name, @Nullable Object value) {
+            if (value != null) {
+                members.put(name, value);
+            }
+            return this;
+        }
     }
 }

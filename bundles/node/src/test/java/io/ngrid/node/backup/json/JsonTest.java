@@ -87,7 +87,7 @@ class JsonTest {
                         .isEqualTo(read);
             } catch (IllegalArgumentException e) {
                 refused++;
-                assertThat(e).hasMessageStartingWith("this is no JSON, at character ");
+                assertThat(e).hasMessageStartingWith("invalid JSON at character ");
             }
         }
         assertThat(refused).isGreaterThan(20_000);
@@ -135,17 +135,44 @@ class JsonTest {
     @Test
     void whatMustNotBePrintedIsEscapedAndComesBack() {
         String nasty = "\"a\\\u001b[31m\n\u202eb\ud83d\ude00\udc00";
-        String line = new JsonText().raw("{").name("k").string(nasty).raw("}").toString();
+        String line = ObjectRenderer.of(Map.of("k", nasty));
         assertThat(line).isEqualTo("{\"k\":\"\\\"a\\\\\\u001b[31m\\n\\u202eb\ud83d\ude00\\udc00\"}");
         assertThat(JsonReader.object(line)).containsEntry("k", nasty);
     }
 
     @Test
     void theDepthIsLimited() {
-        String deepest = "[".repeat(JsonReader.DEEPEST - 1) + "]".repeat(JsonReader.DEEPEST - 1);
+        String deepest = "[".repeat(JsonReader.MAX_DEPTH - 1) + "]".repeat(JsonReader.MAX_DEPTH - 1);
         assertThat(JsonReader.object("{\"a\":" + deepest + "}")).hasSize(1);
         assertThatThrownBy(() -> JsonReader.object("{\"a\":[" + deepest + "]}"))
-                .hasMessageContaining("more than 10000 objects and arrays lie within each other");
+                .hasMessageContaining("nesting depth (10001) exceeds the maximum allowed (10000");
+    }
+
+    /** Exports have always used these escapes, which differ from Jackson's defaults. */
+    @Test
+    void keepsTheEscapesOfTheExportFormat() {
+        assertThat(ObjectRenderer.of("\b\f\t\u007f/\u00e9\udb40\udc01"))
+                .isEqualTo("\"\\u0008\\u000c\\t\\u007f/\u00e9\\udb40\\udc01\"");
+    }
+
+    @Test
+    void readsLoneSurrogatesInNames() {
+        Map<String, Object> object = Map.of("\udc00", 1L, "\ud800", 2L, "\\ud800", 3L);
+        assertThat(JsonReader.object(ObjectRenderer.of(object))).isEqualTo(object);
+    }
+
+    @Test
+    void omitsJacksonsApiFromMessages() {
+        assertThatThrownBy(() -> JsonReader.object("{\"a\":1"))
+                .hasMessageEndingWith("expected close marker for Object");
+        assertThatThrownBy(() -> JsonReader.object("{\"a\":NaN}")).hasMessageEndingWith("Non-standard token 'NaN'");
+    }
+
+    @Test
+    void readsValuesBeyondJacksonsDefaultLimits() {
+        Map<String, Object> object = Map.of("n".repeat(60_000), "v".repeat(21_000_000));
+        assertThat(JsonReader.object(ObjectRenderer.of(object)).equals(object)).isTrue();
+        assertThat(JsonReader.object("{\"a\":0." + "5".repeat(2_000) + "}")).containsKey("a");
     }
 
     private static class Base {
