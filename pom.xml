@@ -35,7 +35,7 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- What consumer bundles import has versions of its own: a new api jar restarts every consumer. -->
+    <!-- The bundles that consumers import are versioned separately, because a new api jar restarts every consumer. -->
     <ngrid.api.version>1.3.0</ngrid.api.version>
     <ngrid.services.version>1.3.0</ngrid.services.version>
     <ngrid.kryo.version>5.6.2</ngrid.kryo.version>
@@ -104,7 +104,7 @@
         <scope>import</scope>
       </dependency>
 
-      <!-- NGrid. The parent's version, because some modules have a version of their own. -->
+      <!-- NGrid. The parent's version, because some modules have a separate version. -->
       <dependency>
         <groupId>io.ngrid</groupId>
         <artifactId>ngrid-kryo</artifactId>

@@ -13,7 +13,7 @@
   <packaging>pom</packaging>
 
   <name>NGrid :: Bundles</name>
-  <description>What all bundles share: annotations, test libraries, OSGi metadata</description>
+  <description>Shared build settings: annotations, test libraries, OSGi metadata</description>
 
   <modules>
     <module>kryo</module>
@@ -161,7 +161,7 @@ Import-Package: ${ngrid-imports}, *
               <goal>jar</goal>
             </goals>
             <configuration>
-              <!-- Only what users program against. -->
+              <!-- Only the packages that users program against. -->
               <sourceFileIncludes>
                 <include>io/ngrid/api/*.java</include>
                 <include>io/ngrid/management/*.java</include>

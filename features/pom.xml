@@ -16,7 +16,7 @@
   <description>The Karaf feature repository, the files of etc and bin, the KAR and the Maven repository</description>
 
   <dependencies>
-    <!-- Only for the order of the build: src/main/feature/feature.xml names what is installed. -->
+    <!-- Only to order the build: src/main/feature/feature.xml names what is installed. -->
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-kryo</artifactId>
@@ -187,7 +187,7 @@
               <ignoreDependencyFlag>true</ignoreDependencyFlag>
               <archive>
                 <manifestEntries>
-                  <!-- A KAR in deploy/ only offers the features: starting them would put a new version beside the old. -->
+                  <!-- A KAR in deploy/ only offers the features: starting them would run a new version in parallel with the old one. -->
                   <Karaf-Feature-Start>false</Karaf-Feature-Start>
                 </manifestEntries>
               </archive>

@@ -13,7 +13,7 @@
   <packaging>pom</packaging>
 
   <name>NGrid :: Integration tests</name>
-  <description>Tests that need more than one bundle, and what they share</description>
+  <description>Tests that need more than one bundle, and their shared tools</description>
 
   <modules>
     <!-- Always built: Maven resolves the test dependencies of the bundles even when it skips their tests. -->

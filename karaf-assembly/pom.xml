@@ -22,7 +22,7 @@
       <version>${karaf.version}</version>
       <type>kar</type>
     </dependency>
-    <!-- In compile scope: eventadmin is to be a startup bundle, or the first boot hangs. -->
+    <!-- In compile scope: eventadmin must be a startup bundle, or the first boot hangs. -->
     <dependency>
       <groupId>org.apache.karaf.features</groupId>
       <artifactId>standard</artifactId>
@@ -38,7 +38,7 @@
       <type>xml</type>
       <scope>runtime</scope>
     </dependency>
-    <!-- Not for the container: what bin/ngrid-demo runs. -->
+    <!-- Not installed in the container: bin/ngrid-demo runs it. -->
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-demo</artifactId>
@@ -52,7 +52,7 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <!-- A boot feature's configfiles reach etc at the first start only; here one can edit them before. -->
+        <!-- A boot feature's configfiles reach etc at the first start only; copying them allows editing them before that. -->
         <directory>../features/src/main/etc</directory>
         <targetPath>etc</targetPath>
       </resource>

@@ -13,7 +13,7 @@
   <version>1.3.0</version>
 
   <name>NGrid :: API</name>
-  <description>What a consumer bundle imports: queues, maps, node, codecs, errors</description>
+  <description>The public API: queues, maps, node, codecs and exceptions</description>
 
   <dependencies>
     <dependency>

@@ -12,7 +12,7 @@
   <artifactId>ngrid-election</artifactId>
 
   <name>NGrid :: Election</name>
-  <description>Which node leads: heartbeats, epochs, votes, handover</description>
+  <description>Leader election: heartbeats, epochs, votes and leadership transfer</description>
 
   <dependencies>
     <dependency>

@@ -13,7 +13,7 @@
   <artifactId>ngrid</artifactId>
 
   <name>NGrid :: Plain Java</name>
-  <description>All that a node needs without OSGi, as one dependency</description>
+  <description>A single dependency for running a node without OSGi</description>
 
   <dependencies>
     <dependency>
@@ -24,7 +24,7 @@
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-node</artifactId>
     </dependency>
-    <!-- The node finds these by the service loader. -->
+    <!-- The node finds these through ServiceLoader. -->
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-transport</artifactId>

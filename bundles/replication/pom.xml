@@ -12,7 +12,7 @@
   <artifactId>ngrid-replication</artifactId>
 
   <name>NGrid :: Replication</name>
-  <description>The replicated log: quorum commit, catch-up, and how a cluster forms</description>
+  <description>The replicated log: quorum commit, catch-up, and cluster formation</description>
 
   <dependencies>
     <dependency>

@@ -29,13 +29,13 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- bnd.bnd says what is taken of this one. -->
+    <!-- bnd.bnd lists the packages that are embedded from it. -->
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-spi</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- A real node behind the services. -->
+    <!-- The tests run the services on a real node. -->
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-node</artifactId>

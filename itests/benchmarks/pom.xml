@@ -12,7 +12,7 @@
   <artifactId>ngrid-benchmarks</artifactId>
 
   <name>NGrid :: Integration tests :: Benchmarks</name>
-  <description>NGrid's parts beside their peers, in one run</description>
+  <description>Benchmarks that compare NGrid with similar products in one run</description>
 
   <properties>
     <artemis.version>2.41.0</artemis.version>
@@ -23,14 +23,14 @@
     <xchart.version>3.8.8</xchart.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <!-- What Chronicle Queue asks for on JDK 17. -->
+    <!-- Required by Chronicle Queue on JDK 17. -->
     <ngrid.test.jvmOptions>-Xmx1g --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=jdk.unsupported/sun.misc=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.io=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</ngrid.test.jvmOptions>
   </properties>
 
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <!-- Artemis asks for another version than NGrid, which would have its classes twice. -->
+        <!-- Artemis depends on another version than NGrid, which would duplicate its classes. -->
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
@@ -81,7 +81,7 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
-    <!-- The peers: only here. -->
+    <!-- The compared products, used only in this module. -->
     <dependency>
       <groupId>org.apache.activemq</groupId>
       <artifactId>artemis-journal</artifactId>
@@ -103,7 +103,7 @@
       <artifactId>chronicle-queue</artifactId>
       <version>${chronicle.version}</version>
       <exclusions>
-        <!-- It reports its use over the network. -->
+        <!-- It sends usage statistics over the network. -->
         <exclusion>
           <groupId>net.openhft</groupId>
           <artifactId>chronicle-analytics</artifactId>

@@ -1,11 +1,11 @@
-# For the scripts in this directory, which source it. Begins at the top of the repository.
+# Sourced by the scripts in this directory. Changes to the root of the repository.
 set -eu
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 bin=${JAVA_HOME:+$JAVA_HOME/bin/} # where java and javac are
 launcher= # a command that runs the JVM; a script may set it
 
 # build MODULE PHASE: runs Maven up to that phase if a source is newer than the last build, and sets classpath.
-# NGRID_CLASSES: a directory of classes that take the place of others.
+# NGRID_CLASSES: a directory of classes that override those of the build.
 build() {
   local list=itests/$1/target/classpath
   if [ ! -f "$list" ] || [ -n "$(find pom.xml bundles/*/pom.xml bundles/*/src/main itests/*/pom.xml itests/*/src/main \
@@ -16,8 +16,8 @@ build() {
   classpath=${NGRID_CLASSES:+$NGRID_CLASSES:}itests/$1/target/classes:$(cat "$list")
 }
 
-# start LOG_LEVEL ARGUMENT...: becomes a JVM with that classpath.
-# NGRID_JVM: more options of the JVM, as an agent. NGRID_LOG: another level of the log.
+# start LOG_LEVEL ARGUMENT...: executes a JVM with that classpath.
+# NGRID_JVM: additional JVM options, such as an agent. NGRID_LOG: overrides the log level.
 start() {
   local level=${NGRID_LOG:-$1}
   shift

@@ -12,7 +12,7 @@
   <artifactId>ngrid-fuzz</artifactId>
 
   <name>NGrid :: Integration tests :: Fuzz</name>
-  <description>Bad input for parsers, nodes and their files, from a seed</description>
+  <description>Seeded fuzzing of parsers, nodes and their files</description>
 
   <dependencies>
     <dependency>
@@ -48,7 +48,7 @@
       <artifactId>ngrid-transport</artifactId>
     </dependency>
     <dependency>
-      <!-- Read while it runs: a part of a message may be null where its type says so. -->
+      <!-- Needed at run time, to find the message components that may be null. -->
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>compile</scope>

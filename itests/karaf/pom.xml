@@ -33,7 +33,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- What is tested -->
+    <!-- Under test -->
     <dependency>
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-karaf</artifactId>
@@ -94,7 +94,7 @@
       </exclusions>
     </dependency>
 
-    <!-- What tests it -->
+    <!-- Test libraries -->
     <dependency>
       <groupId>org.apache.karaf.itests</groupId>
       <artifactId>common</artifactId>
@@ -110,7 +110,7 @@
       <artifactId>pax-exam-junit4</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Pax Exam and the container resolve these by themselves; listed here, they are in the local repository when they do. -->
+    <!-- Pax Exam and the container resolve these at run time; listing them puts them in the local repository. -->
     <dependency>
       <groupId>org.ops4j.pax.exam</groupId>
       <artifactId>pax-exam-features</artifactId>
@@ -240,7 +240,7 @@
         <configuration>
           <!-- Karaf does not run on every JVM that NGrid runs on. -->
           <jvm>${java.home}/bin/java</jvm>
-          <!-- The container eats the standard input of the process that starts it. -->
+          <!-- The container consumes the standard input of the process that starts it. -->
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
           <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>

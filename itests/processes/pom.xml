@@ -12,7 +12,7 @@
   <artifactId>ngrid-processes</artifactId>
 
   <name>NGrid :: Integration tests :: Processes</name>
-  <description>Nodes in processes of their own, killed and restarted</description>
+  <description>Tests with nodes in separate processes</description>
 
   <dependencies>
     <dependency>
@@ -252,7 +252,7 @@
             <ngrid.kar>${io.ngrid:ngrid-features:kar}</ngrid.kar>
             <ngrid.stock.karaf>${project.build.directory}/stock/apache-karaf-${karaf.version}</ngrid.stock.karaf>
             <org.ops4j.pax.url.mvn.localRepository>${settings.localRepository}</org.ops4j.pax.url.mvn.localRepository>
-            <!-- Plain nodes run on the JVM of the tests; Karaf runs on the JVM of the build, it may refuse the other. -->
+            <!-- Plain nodes run on the JVM of the tests; Karaf may not support it, and runs on the JVM of the build. -->
             <ngrid.karaf.java.home>${java.home}</ngrid.karaf.java.home>
           </systemPropertyVariables>
         </configuration>

@@ -12,7 +12,7 @@
   <artifactId>ngrid-simulation</artifactId>
 
   <name>NGrid :: Integration tests :: Simulation</name>
-  <description>Whole clusters in one thread, from a seed</description>
+  <description>Deterministic simulation of whole clusters</description>
 
   <properties>
     <!-- Simulated runs are long enough for the optimizing compiler. -->
@@ -83,7 +83,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Its mutants are for itests/model too. -->
+        <!-- itests/model reuses its mutants. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

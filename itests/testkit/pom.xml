@@ -12,7 +12,7 @@
   <artifactId>ngrid-testkit</artifactId>
 
   <name>NGrid :: Integration tests :: Testkit</name>
-  <description>In-memory twins of the seams, and what else several tests share</description>
+  <description>In-memory implementations of the SPI, and shared test utilities</description>
 
   <dependencies>
     <dependency>
@@ -23,7 +23,7 @@
       <groupId>io.ngrid</groupId>
       <artifactId>ngrid-spi</artifactId>
     </dependency>
-    <!-- For tests that run others, with a mutant: they bring it along. -->
+    <!-- For running tests against a mutant; the calling module provides it. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

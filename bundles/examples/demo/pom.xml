@@ -13,7 +13,7 @@
   <artifactId>ngrid-demo</artifactId>
 
   <name>NGrid :: Examples :: Demo</name>
-  <description>Three containers, a leader killed, and a count of what arrived: bin/ngrid-demo</description>
+  <description>The failover demo, bin/ngrid-demo</description>
 
 </project>
 

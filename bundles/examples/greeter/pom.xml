@@ -3,7 +3,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Without a parent: copy this directory to anywhere, and change what you like. -->
+  <!-- No parent POM, so this directory can be copied as a template. -->
   <groupId>com.example</groupId>
   <artifactId>greeter</artifactId>
   <version>1.0.0</version>

@@ -3,13 +3,13 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Without a parent: copy this directory to anywhere, and change what you like. -->
+  <!-- No parent POM, so this directory can be copied as a template. -->
   <groupId>com.example</groupId>
   <artifactId>worker</artifactId>
   <version>1.0.0</version>
 
   <name>Worker</name>
-  <description>The smallest bundle that works on the elements of a distributed queue</description>
+  <description>A minimal bundle that processes the elements of a distributed queue</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

@@ -3,7 +3,7 @@
 
   <feature name="ngrid" version="${project.version}" description="Durable replicated queues and maps: node, configuration, shell commands">
     <feature version="${project.version}">ngrid-core</feature>
-    <!-- Not within the conditional: there a configfile is left out of the KAR. -->
+    <!-- Outside the conditional, because the KAR omits a conditional configfile. -->
     <configfile finalname="${karaf.etc}/io.ngrid.node.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/node</configfile>
     <configfile finalname="${karaf.etc}/io.ngrid.queue-default.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/queue-default</configfile>
     <configfile finalname="${karaf.etc}/io.ngrid.map-default.cfg">mvn:io.ngrid/ngrid-features/${project.version}/cfg/map-default</configfile>

@@ -15,7 +15,7 @@
       <key>sftpEnabled</key>
       <value>false</value>
     </edit>
-    <!-- A node neither asks nor fills a user's Maven repository: all it needs is in system/. -->
+    <!-- Do not read or write the user's Maven repository: system/ has all artifacts. -->
     <edit>
       <file>org.ops4j.pax.url.mvn.cfg</file>
       <operation>put</operation>
