@@ -3,52 +3,54 @@ package io.ngrid.api;
 import java.time.Duration;
 
 /**
- * One part of a step that happens as a whole or not at all; see {@link NGridNode#atomically}. Queues, maps and deliveries make them.
- * A part holds bytes, not objects: it may be used later, more than once, and on another node of the cluster.
+ * One part of an atomic operation; see {@link NGridNode#atomically}. Parts are created by queues, maps and deliveries.
+ *
+ * <p>A part holds encoded bytes rather than objects, so it can be used later, more than once, and on any node of the
+ * cluster.
  *
  * @since 1.1
  */
 public sealed interface AtomicPart {
     /**
-     * Acknowledges an element; see {@link Delivery#acking}.
+     * Acknowledges a delivery; see {@link Delivery#acking}.
      *
-     * @param queue name of its queue
-     * @param delivery the delivery
+     * @param queue the name of the queue
+     * @param delivery the ID of the delivery
      */
     record Ack(String queue, DeliveryId delivery) implements AtomicPart {}
 
     /**
-     * Appends an element; see {@link DistributedQueue#offering}.
+     * Appends an element to a queue; see {@link DistributedQueue#offering}.
      *
-     * @param queue name of the queue
-     * @param element the element as its codec writes it
-     * @param delay how long nobody gets it; zero for none
+     * @param queue the name of the queue
+     * @param element the encoded element
+     * @param delay the time before the element becomes available, or zero for no delay
      */
     record Offer(String queue, byte[] element, Duration delay) implements AtomicPart {}
 
     /**
-     * Puts a value; see {@link DistributedMap#putting}.
+     * Puts a value into a map; see {@link DistributedMap#putting}.
      *
-     * @param map name of the map
-     * @param key the key as its codec writes it
-     * @param value the value as its codec writes it
+     * @param map the name of the map
+     * @param key the encoded key
+     * @param value the encoded value
      */
     record Put(String map, byte[] key, byte[] value) implements AtomicPart {}
 
     /**
-     * Removes a value, if there is one; see {@link DistributedMap#removing}.
+     * Removes a key from a map if it is present; see {@link DistributedMap#removing}.
      *
-     * @param map name of the map
-     * @param key the key as its codec writes it
+     * @param map the name of the map
+     * @param key the encoded key
      */
     record Remove(String map, byte[] key) implements AtomicPart {}
 
     /**
-     * Holds the step back unless a value has a version; see {@link DistributedMap#expecting}.
+     * Makes the operation conditional on the version of a map entry; see {@link DistributedMap#expecting}.
      *
-     * @param map name of the map
-     * @param key the key as its codec writes it
-     * @param version the version; 0 stands for no value
+     * @param map the name of the map
+     * @param key the encoded key
+     * @param version the expected version, or 0 if the key must be absent
      */
     record Expect(String map, byte[] key, long version) implements AtomicPart {}
 }

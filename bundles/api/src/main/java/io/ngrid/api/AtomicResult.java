@@ -1,30 +1,34 @@
 package io.ngrid.api;
 
 /**
- * What became of a step of several parts. Anything but {@link Status#DONE} means that nothing has happened.
+ * The result of an {@linkplain NGridNode#atomically atomic operation}. Any status other than {@link Status#DONE} means
+ * that none of its parts was applied.
  *
- * @param status whether it happened
- * @param part position of the part that was in the way, from 0; -1 if none was
+ * @param status whether the operation was applied and, if not, why
+ * @param part the zero-based position of the part that prevented the operation, or -1 if there is none
  * @since 1.1
  */
 public record AtomicResult(Status status, int part) {
-    /** Everything has happened. */
+    /** The result of an operation that was applied. */
     public static final AtomicResult DONE = new AtomicResult(Status.DONE, -1);
 
-    /** What became of a step. */
+    /** The status of an atomic operation. */
     public enum Status {
-        /** Everything has happened. */
+        /** All parts were applied. */
         DONE,
-        /** Nothing has happened: a value has another version than expected. Read it again, decide anew. */
+        /**
+         * No part was applied because a map entry does not have the expected version. Read the entry again before
+         * retrying.
+         */
         CHANGED,
-        /** Nothing has happened: a queue has no room for what is offered to it. */
+        /** No part was applied because a queue does not have enough capacity for the offered elements. */
         FULL
     }
 
     /**
-     * Whether everything has happened.
+     * Returns whether the operation was applied.
      *
-     * @return false if nothing has
+     * @return {@code true} if all parts were applied, {@code false} if none was
      */
     public boolean isDone() {
         return status == Status.DONE;

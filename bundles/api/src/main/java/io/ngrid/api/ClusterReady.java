@@ -3,11 +3,13 @@ package io.ngrid.api;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * An OSGi service that is registered once the container's node {@linkplain NGridNode#canServe can serve calls}. A component that
- * references it can use queues and maps while it is activated, including those that its first call creates.
+ * A marker OSGi service that is registered once the container's node {@linkplain NGridNode#canServe can serve calls}. A
+ * component that references it can use queues and maps during activation, including those that are created on first
+ * use.
  *
- * <p>It is a start condition, not a health check. It stays registered through elections, the loss of the quorum, restarts of the node, and
- * updates of every NGrid bundle except {@code api} and {@code services}, so none of these deactivates a component.
+ * <p>This is a start condition, not a health check. The service stays registered across elections, quorum loss, node
+ * restarts and updates of any NGrid bundle except {@code api} and {@code services}, so none of these events deactivates
+ * a component.
  *
  * @since 1.3
  */

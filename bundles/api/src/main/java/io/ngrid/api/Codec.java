@@ -5,30 +5,30 @@ import java.util.List;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Turns a consumer's objects into bytes and back. The grid stores and ships bytes only; it never loads a class because
- * a peer named it.
+ * Converts application objects to and from bytes. NGrid stores and replicates only bytes, and never loads a class named
+ * by a peer.
  *
- * <p>A codec is called by the thread that calls the queue or map, and by callback threads, possibly at the same time:
- * it must be safe for that. Encoding must not depend on anything but the object. The codec of a map's keys must be
- * deterministic: keys are equal when their bytes are.
+ * <p>Implementations must be thread-safe: a codec is called concurrently by application threads and by callback
+ * threads. The encoded form must depend only on the object. A codec for map keys must be deterministic, because keys
+ * are compared by their encoded bytes.
  *
- * @param <T> type of the objects
+ * @param <T> the type of the objects
  */
 @ConsumerType
 public interface Codec<T> {
     /**
-     * The name under which the codec stands in the settings of a queue or map: {@code bytes}, {@code string},
-     * {@code kryo}, or the codec's own.
+     * Returns the name that identifies this codec in the settings of a queue or map.
      *
-     * @return the name
+     * @return {@code bytes}, {@code string}, {@code kryo} or the name of a custom codec
      */
     String name();
 
     /**
-     * The names of the classes that this codec stores by position, in order. NGrid records them with a queue or map, and refuses a
-     * codec that has a recorded class at another position. A codec that wraps {@link Codecs#kryo} should delegate this method.
+     * Returns the names of the classes that this codec identifies by position. NGrid records the list with a queue or
+     * map, and rejects a codec that has a recorded class at a different position. A codec that wraps
+     * {@link Codecs#kryo} should delegate this method.
      *
-     * @return the names; empty by default, which disables the check
+     * @return the class names in registration order; empty by default, which disables the check
      * @since 1.2
      */
     default List<String> registeredClassNames() {
@@ -38,25 +38,28 @@ public interface Codec<T> {
     /**
      * Encodes an object.
      *
-     * @param object the object, not null
-     * @return its bytes; the array belongs to the caller
+     * @param object the object to encode, never {@code null}
+     * @return the encoded bytes; the caller takes ownership of the array
      * @throws CodecException if the object cannot be encoded
      */
     byte[] encode(T object);
 
     /**
-     * Encodes an object for readers that know a feature level of the cluster. The level is a number that only rises; it
-     * says what every node of the cluster understands. NGrid itself calls this method: for elements and values with the
-     * cluster's level, for keys with the level at which the map was created (4 at most), so that the bytes of a key never change
-     * during the life of a map.
+     * Encodes an object in a format that is readable at the given feature level. The feature level of a cluster
+     * identifies the formats that all of its nodes support, and never decreases.
      *
-     * <p>A codec with one format has nothing to do here. A codec that has gained a format writes it from the level on at
-     * which all can read it. A codec that wraps {@link Codecs#kryo} has nothing to do either: within this method that one encodes
-     * for the level, elsewhere for the latest.
+     * <p>NGrid encodes through this method. For elements and values it passes the current level of the cluster. For
+     * keys it passes the level at which the map was created, capped at 4, so the encoding of a key is stable for the
+     * lifetime of the map.
      *
-     * @param object the object, not null
-     * @param level feature level that every reader knows, 0 or more
-     * @return its bytes; the array belongs to the caller
+     * <p>A codec with a single format does not need to override this method. A codec that introduces a new format
+     * should write it only from the level at which all nodes can read it. A codec that wraps {@link Codecs#kryo} does
+     * not need to override it either: the Kryo codec encodes for the given level when called from within this method,
+     * and for the latest level otherwise.
+     *
+     * @param object the object to encode, never {@code null}
+     * @param level the feature level that all readers support, 0 or greater
+     * @return the encoded bytes; the caller takes ownership of the array
      * @throws CodecException if the object cannot be encoded
      */
     default byte[] encode(T object, int level) {
@@ -64,11 +67,13 @@ public interface Codec<T> {
     }
 
     /**
-     * The codec to use for the keys of a map. NGrid compares keys by their bytes, so equal keys must have equal ones; that
-     * can take another format than the codec's elements have. NGrid asks once, when a map is opened; {@link #decode} of
-     * either codec reads the bytes of both. A codec that wraps another may return a wrapper of that one's answer.
+     * Returns the codec to use for map keys. NGrid compares keys by their encoded bytes, so equal keys must have
+     * identical encodings, which may require a different format from the one used for elements and values.
      *
-     * @return a codec of keys, by default this one
+     * <p>NGrid calls this method once, when a map is opened. The {@link #decode} method of both codecs must accept both
+     * formats. A wrapping codec can return a wrapper around the key codec of its delegate.
+     *
+     * @return the codec for keys; this codec by default
      */
     default Codec<T> forKeys() {
         return this;
@@ -77,8 +82,8 @@ public interface Codec<T> {
     /**
      * Decodes an object.
      *
-     * @param bytes what {@link #encode(Object, int)} returned at any level, here or on another node; not changed
-     * @return the object, fresh and not null
+     * @param bytes the result of {@link #encode(Object, int)} at any level and on any node; must not be modified
+     * @return a new object, never {@code null}
      * @throws CodecException if the bytes cannot be decoded
      */
     T decode(byte[] bytes);

@@ -6,56 +6,58 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An element, key or value could not be encoded or decoded. An element that cannot be decoded by a peek or an iteration
- * stays where it is; one that was taken is kept in the queue's dead letters ({@link DistributedQueue#redrive}). Of a batch
- * the exception tells the first such element, its suppressed exceptions tell the others, and {@link #decoded} has the rest
- * of the batch.
+ * Thrown when an element, key or value cannot be encoded or decoded.
+ *
+ * <p>An element that fails to decode in a peek or an iteration stays in the queue. An element that has already been
+ * removed is kept as a dead letter; see {@link DistributedQueue#redrive}. For a batch, this exception describes the
+ * first undecodable element, its suppressed exceptions describe the others, and {@link #decoded} returns the rest of
+ * the batch.
  */
 public class CodecException extends NGridException {
     private static final long serialVersionUID = 1L;
 
-    @SuppressWarnings("serial") // elements need not be serializable
+    @SuppressWarnings("serial") // elements may not be serializable
     private final transient @Nullable List<?> decoded;
 
     private final transient @Nullable List<byte[]> undecoded;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public CodecException(String message) {
         this(message, null);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public CodecException(String message, @Nullable Throwable cause) {
         this(message, cause, List.of());
     }
 
     /**
-     * Makes the exception for a batch of taken elements.
+     * Creates an exception for a batch that was removed from a queue and only partly decoded.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
-     * @param decoded the elements of the batch that could be decoded
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
+     * @param decoded the elements of the batch that were decoded
      */
     public CodecException(String message, @Nullable Throwable cause, List<?> decoded) {
         this(message, cause, decoded, List.of());
     }
 
     /**
-     * Makes the exception for taken elements that could not be kept either.
+     * Creates an exception for removed elements that could be neither decoded nor kept as dead letters.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
-     * @param decoded the elements taken with them that could be decoded
-     * @param undecoded the bytes of those that could not
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
+     * @param decoded the elements of the batch that were decoded
+     * @param undecoded the bytes of the remaining elements
      */
     public CodecException(String message, @Nullable Throwable cause, List<?> decoded, List<byte[]> undecoded) {
         super(message, cause);
@@ -64,19 +66,20 @@ public class CodecException extends NGridException {
     }
 
     /**
-     * The elements that {@code pollBatch} took together with the one that cannot be decoded: no other call gets them.
+     * Returns the elements that {@code pollBatch} removed along with the undecodable ones. They are no longer in the
+     * queue, so the caller is responsible for processing them.
      *
-     * @return the elements in their order; empty for other calls, and after serialization
+     * @return the elements in queue order; empty for other operations and after deserialization
      */
     public List<?> decoded() {
         return decoded == null ? List.of() : decoded;
     }
 
     /**
-     * The bytes of taken elements that can neither be decoded nor be kept as dead letters, as while the disk is full: they are
-     * nowhere else.
+     * Returns the bytes of removed elements that could be neither decoded nor kept as dead letters, for example because
+     * the disk is full. This exception holds the only copy.
      *
-     * @return the elements as they were stored; nearly always empty, and empty after serialization
+     * @return the elements in their stored form; normally empty, and always empty after deserialization
      */
     public List<byte[]> undecoded() {
         return undecoded == null ? List.of() : undecoded;

@@ -7,83 +7,101 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The codecs that come with NGrid. All are safe for any number of threads. */
+/** Factory methods for the built-in codecs, all of which are thread-safe. */
 public final class Codecs {
     private static final Codec<byte[]> BYTES = new Bytes();
-    private static final Codec<String> STRING = new Text();
+    private static final Codec<String> STRING = new Utf8();
 
     private Codecs() {}
 
     /**
-     * Bytes as they are; copied, so that neither side sees the other's changes.
+     * Returns a codec that stores byte arrays unchanged. It copies arrays in both directions, so later modifications
+     * are not shared between the application and NGrid.
      *
-     * @return the codec {@code bytes}
+     * @return the {@code bytes} codec
      */
     public static Codec<byte[]> bytes() {
         return BYTES;
     }
 
     /**
-     * Text as UTF-8. Bytes that are no UTF-8, and text with half of a surrogate pair, are a {@link CodecException}.
+     * Returns a codec that stores strings as UTF-8. Malformed UTF-8 and strings with unpaired surrogates cause a
+     * {@link CodecException}.
      *
-     * @return the codec {@code string}
+     * @return the {@code string} codec
      */
     public static Codec<String> string() {
         return STRING;
     }
 
     /**
-     * Objects of registered classes. An object is stored under the number of its class, its position in the list, so
-     * <b>the list may only grow at its end</b>, and must be the same wherever the codec is used; a class may be renamed or
-     * moved. The cluster records the list with a queue or map, and refuses a codec that has a recorded class at another position.
-     * An unknown class in place of a recorded one is treated as a rename, with a warning unless {@link #withClassNames} declares it.
-     * No class is ever loaded because stored bytes name one.
+     * Returns a codec that stores objects of the registered classes with Kryo.
      *
-     * <p>What the codec takes comes back equal; everything else is a {@link CodecException} when it is encoded, which names
-     * class and field and says what to do. Known without being registered are the primitive types and their wrappers,
-     * String, {@code java.time}, UUID, BigDecimal, BigInteger, Locale, Optional and the like, the public collections of
-     * {@code java.util} and {@code java.util.concurrent}, and arrays of all that is known. Views, unmodifiable,
-     * synchronized and checked collections come back as plain ones. A comparator must be the natural order, its reverse,
-     * {@link String#CASE_INSENSITIVE_ORDER}, or of a registered class.
+     * <p><b>Registration.</b> A class is identified by its position in the list, so <b>new classes may only be
+     * appended</b>, and the list must be the same wherever the codec is used. Classes may be renamed or moved. The
+     * cluster records the list with each queue or map, and rejects a codec that has a recorded class at a different
+     * position. An unknown class in place of a recorded one is treated as a rename, and logs a warning unless it is
+     * declared with {@link #withClassNames}. Stored data never causes a class to be loaded by name.
      *
-     * <p>Fields of a class may come and go, whatever their type: a field that the stored object lacks keeps what the class's
-     * no-argument constructor (private ones count) gives it, a missing component of a record is null or 0, and one that
-     * the class lacks is passed over. The type of a field may not change. Enum constants are stored by name. Static and
-     * transient fields are not stored, nor is the object around an inner class. Cycles, and more than 500 objects within
-     * each other, are refused; an object that occurs twice comes back as two.
+     * <p><b>Supported types.</b> Any object that the codec accepts is decoded to an equal object. Any other object
+     * fails to encode with a {@link CodecException} that names the class, the field and a remedy. These types need no
+     * registration:
      *
-     * <p>{@code readResolve} is applied unless it changes stored fields, so constants keep their identity. An object that needs
-     * {@code writeObject}, {@code readObject}, {@code writeReplace} or {@code Externalizable} to keep its state is refused. To detect
-     * this, every object of a class with such methods is read back when it is encoded, which may call them.
+     * <ul>
+     *   <li>primitives, their wrappers and {@code String}
+     *   <li>the {@code java.time} types, {@code UUID}, {@code BigDecimal}, {@code BigInteger}, {@code Locale},
+     *       {@code Optional} and similar value types
+     *   <li>the public collections of {@code java.util} and {@code java.util.concurrent}
+     *   <li>arrays of any supported or registered type
+     * </ul>
      *
-     * <p>{@link Codec#forKeys} gives the codec for keys: equal keys have equal bytes, also when one has a list of
-     * {@code List.of} and the other an ArrayList, or their sets have another order. A class of keys may gain fields: old
-     * entries are found by keys whose new fields are null, 0 or false. A LinkedList, TreeSet or the like counts as equal to
-     * other lists, sets and maps only in a field that is declared as a List, Set or Map.
+     * <p>Views and unmodifiable, synchronized or checked collections are decoded as plain collections. A comparator
+     * must be the natural order, its reverse, {@link String#CASE_INSENSITIVE_ORDER} or an instance of a registered
+     * class. Enum constants are stored by name. Static fields, transient fields and the enclosing instance of an inner
+     * class are not stored. Cyclic references and nesting deeper than 500 objects are rejected. An object that is
+     * referenced twice is decoded as two objects.
      *
-     * <p>All this holds from feature level 1 on, and for {@link Codec#encode(Object)} by itself. At level 0, while nodes of the
-     * first version may be in the cluster, the codec writes what they read: there fewer collections are known, a class may gain
-     * only fields of simple types, components of records may not change, and objects that would come back changed are refused.
+     * <p><b>Class evolution.</b> Fields of any type may be added and removed, but the type of a field must not change.
+     * A field that is missing from the stored data keeps the value assigned by the no-argument constructor, which may
+     * be private. A missing record component is {@code null} or 0. A stored field that the class no longer declares is
+     * skipped.
      *
-     * @param loader class loader of the consumer, the only one asked for a class; never the thread's
-     * @param classes the classes, in order
-     * @param <T> type of the objects
-     * @return the codec {@code kryo}
-     * @throws ConfigurationException if a class occurs twice
+     * <p><b>Serialization hooks.</b> {@code readResolve} is applied unless it changes stored fields, so constants keep
+     * their identity. An object that relies on {@code writeObject}, {@code readObject}, {@code writeReplace} or
+     * {@code Externalizable} to preserve its state is rejected. To detect this, the codec verifies a round trip
+     * whenever it encodes an instance of a class with such methods, and may invoke them in the process.
+     *
+     * <p><b>Map keys.</b> {@link Codec#forKeys} returns a codec that encodes equal keys to identical bytes, even if one
+     * key contains a {@code List.of} list and the other an {@code ArrayList}, or their sets iterate in different
+     * orders. Fields may be added to a key class: a key whose new fields are {@code null}, 0 or {@code false} matches
+     * the existing entry. A {@code LinkedList}, {@code TreeSet} or similar collection matches other lists, sets or maps
+     * only in a field declared as {@code List}, {@code Set} or {@code Map}.
+     *
+     * <p><b>Feature level 0.</b> The rules above apply from feature level 1, and to direct calls of
+     * {@link Codec#encode(Object)}. At level 0 the cluster may still contain nodes of the first release, so the codec
+     * writes their format. That format supports fewer collections, allows only fields of simple types to be added and
+     * allows no changes to record components. Objects that it would not preserve are rejected.
+     *
+     * @param loader the application's class loader; the codec uses no other, including the thread context class loader
+     * @param classes the classes to register, in order
+     * @param <T> the type of the objects
+     * @return the {@code kryo} codec
+     * @throws ConfigurationException if a class is listed twice
      */
     public static <T> Codec<T> kryo(ClassLoader loader, Class<?>... classes) {
         return new KryoCodec<>(loader, classes);
     }
 
     /**
-     * Declares the names by which the cluster knows the classes of a codec, after classes were renamed or moved. This is the
-     * equivalent of {@code old name = new name} in a configuration file. The encoded bytes do not change.
+     * Returns a codec that reports its classes under the names that the cluster has recorded. Use this method after
+     * renaming or moving a class; it is the equivalent of {@code old name = new name} in a configuration file. The
+     * encoded bytes do not change.
      *
-     * @param codec the codec
-     * @param names the recorded name of each of its classes, in order
-     * @param <T> type of the objects
-     * @return a codec with these {@link Codec#registeredClassNames}
-     * @throws ConfigurationException if there is not exactly one name for each class
+     * @param codec the codec to wrap
+     * @param names the recorded name of each class of the codec, in registration order
+     * @param <T> the type of the objects
+     * @return a codec whose {@link Codec#registeredClassNames} returns {@code names}
+     * @throws ConfigurationException if the number of names differs from the number of classes
      * @since 1.2
      */
     public static <T> Codec<T> withClassNames(Codec<T> codec, List<String> names) {
@@ -112,7 +130,7 @@ public final class Codecs {
         }
     }
 
-    private static final class Text implements Codec<String> {
+    private static final class Utf8 implements Codec<String> {
         @Override
         public String name() {
             return "string";
@@ -126,7 +144,7 @@ public final class Codecs {
                 utf8.get(bytes);
                 return bytes;
             } catch (CharacterCodingException e) {
-                throw new CodecException("the text holds half of a surrogate pair and cannot be written as UTF-8", e);
+                throw new CodecException("the string contains an unpaired surrogate and cannot be encoded as UTF-8", e);
             }
         }
 
@@ -138,7 +156,7 @@ public final class Codecs {
                         .decode(ByteBuffer.wrap(bytes))
                         .toString();
             } catch (CharacterCodingException e) {
-                throw new CodecException(bytes.length + " bytes are no UTF-8 text: " + e.getMessage(), e);
+                throw new CodecException(bytes.length + " bytes are not valid UTF-8: " + e.getMessage(), e);
             }
         }
     }

@@ -2,24 +2,27 @@ package io.ngrid.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** A setting, name or address is not valid, or contradicts what the cluster has agreed on. The message names the setting, its value and what is allowed. */
+/**
+ * Thrown when a setting, name or address is invalid or conflicts with the settings stored in the cluster. The message
+ * names the setting, its value and the allowed values.
+ */
 public class ConfigurationException extends NGridException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public ConfigurationException(String message) {
         super(message);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public ConfigurationException(String message, @Nullable Throwable cause) {
         super(message, cause);

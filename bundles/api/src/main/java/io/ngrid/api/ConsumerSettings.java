@@ -3,47 +3,51 @@ package io.ngrid.api;
 import java.time.Duration;
 
 /**
- * How a listener gets its elements. On a queue with {@code order = strict} it gets one at a time, regardless of {@code concurrency} and
- * {@code prefetch}.
+ * Controls how a {@link QueueConsumer} delivers elements to its listener. On a queue with {@code order = strict}, the
+ * listener receives one element at a time regardless of {@code concurrency} and {@code prefetch}.
  *
- * @param concurrency how many elements it works on at once, 1 to {@value #MAX_CONCURRENCY}; each has a thread
- * @param prefetch how many elements wait here beside those, 0 to {@value #MAX_PREFETCH}. They spare fast listeners the way to the
- *     cluster; but nobody else gets them meanwhile, even if he is idle
- * @param lease how long the work of a dead process waits, from {@link #MIN_LEASE} to {@link Delivery#MAX_LEASE}. While this process
- *     lives, leases are made longer in time
- * @param handlingMax the maximum time for one element, at least {@code lease}. After that the listener is interrupted and the attempt has
- *     failed: the element is given back when the listener returns or the lease ends
+ * @param concurrency the number of elements processed concurrently, each on a separate thread; 1 to
+ *     {@value #MAX_CONCURRENCY}
+ * @param prefetch the number of additional elements buffered locally; 0 to {@value #MAX_PREFETCH}. Prefetching saves a
+ *     fast listener the round trip to the cluster, but buffered elements are unavailable to other consumers, even idle
+ *     ones
+ * @param lease the time after which the elements of a crashed process are redelivered; {@link #MIN_LEASE} to
+ *     {@link Delivery#MAX_LEASE}. A running consumer extends its leases automatically
+ * @param handlingMax the maximum processing time for one element; at least {@code lease}. When it is exceeded, the
+ *     listener is interrupted and the attempt fails. The element returns to the queue when the listener returns or the
+ *     lease expires
  * @since 1.1
  */
 public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Duration handlingMax) {
-    /** The greatest {@code concurrency}. */
+    /** The maximum {@code concurrency}. */
     public static final int MAX_CONCURRENCY = 1_000;
 
-    /** The greatest {@code prefetch}. */
+    /** The maximum {@code prefetch}. */
     public static final int MAX_PREFETCH = 10_000;
 
     /**
-     * The maximum number of hung threads that a consumer replaces. With more, it is {@linkplain QueueConsumer#isSuspended suspended}.
-     * With the default {@code max.deliveries}, a single element that hangs in every attempt becomes a dead letter before that.
+     * The maximum number of hung threads that a consumer replaces. If more threads hang, the consumer is
+     * {@linkplain QueueConsumer#isSuspended suspended}. With the default {@code max.deliveries}, a single element that
+     * hangs on every attempt becomes a dead letter before this limit is exceeded.
      *
      * @since 1.2
      */
     public static final int MAX_HUNG_THREADS = DeliverySettings.DEFAULT_MAX_DELIVERIES;
 
-    /** The shortest {@code lease}: below, one pause of the JVM would cost it. */
+    /** The minimum {@code lease}. A shorter lease could expire during a single JVM pause. */
     public static final Duration MIN_LEASE = Duration.ofSeconds(1);
 
-    /** The longest {@code handlingMax}. */
+    /** The maximum {@code handlingMax}. */
     public static final Duration LONGEST_HANDLING_MAX = Duration.ofDays(365);
 
-    /** One element at a time, none that waits, 30 seconds of lease, and an hour for each. */
+    /** The defaults: concurrency 1, no prefetch, a 30-second lease and at most one hour per element. */
     public static final ConsumerSettings DEFAULT =
             new ConsumerSettings(1, 0, Duration.ofSeconds(30), Duration.ofHours(1));
 
     /**
-     * Checks the settings.
+     * Creates and validates the settings.
      *
-     * @throws ConfigurationException if a value is not allowed
+     * @throws ConfigurationException if a value is out of range
      */
     public ConsumerSettings {
         check(
@@ -64,47 +68,47 @@ public record ConsumerSettings(int concurrency, int prefetch, Duration lease, Du
         return value.compareTo(min) >= 0 && value.compareTo(max) <= 0;
     }
 
-    private static void check(String key, Object value, boolean allowed, String what) {
-        if (!allowed) {
-            throw new ConfigurationException(key + " = " + value + " is not allowed; allowed: " + what);
+    private static void check(String key, Object value, boolean valid, String allowedValues) {
+        if (!valid) {
+            throw new ConfigurationException(key + " = " + value + " is not allowed; allowed: " + allowedValues);
         }
     }
 
     /**
-     * The same settings with another number of elements worked on at once.
+     * Returns a copy of these settings with the given concurrency.
      *
-     * @param value the number
-     * @return the settings
+     * @param value the number of elements to process concurrently
+     * @return the new settings
      */
     public ConsumerSettings withConcurrency(int value) {
         return new ConsumerSettings(value, prefetch, lease, handlingMax);
     }
 
     /**
-     * The same settings with another number of elements that wait here.
+     * Returns a copy of these settings with the given prefetch.
      *
-     * @param value the number
-     * @return the settings
+     * @param value the number of additional elements to buffer locally
+     * @return the new settings
      */
     public ConsumerSettings withPrefetch(int value) {
         return new ConsumerSettings(concurrency, value, lease, handlingMax);
     }
 
     /**
-     * The same settings with another lease.
+     * Returns a copy of these settings with the given lease.
      *
-     * @param value the lease
-     * @return the settings
+     * @param value the lease duration
+     * @return the new settings
      */
     public ConsumerSettings withLease(Duration value) {
         return new ConsumerSettings(concurrency, prefetch, value, handlingMax);
     }
 
     /**
-     * The same settings with another time after which a listener counts as hung.
+     * Returns a copy of these settings with the given maximum processing time.
      *
-     * @param value the time
-     * @return the settings
+     * @param value the time after which the listener is interrupted
+     * @return the new settings
      */
     public ConsumerSettings withHandlingMax(Duration value) {
         return new ConsumerSettings(concurrency, prefetch, lease, value);

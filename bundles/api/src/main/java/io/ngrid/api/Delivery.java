@@ -5,161 +5,175 @@ import java.util.concurrent.CompletableFuture;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * An element that a receive has handed out. It is still in the queue, invisible to others, until its receiver acknowledges it or
- * its lease ends; then it is handed out again, in its own place before later elements.
+ * An element leased to a consumer by {@link DistributedQueue#receive}. The element stays in the queue, invisible to
+ * other consumers, until it is acknowledged or its lease expires. After expiry it is redelivered from its original
+ * position, ahead of later elements.
  *
- * <p><b>Lease.</b> It is counted in the cluster's time, which stands still while no node runs, and nothing ends within five seconds
- * after a new leader has begun. It belongs to no connection: it outlives the leader, and the node that the element was received on.
- * Whoever needs longer calls {@link #extend} in time.
+ * <p><b>Leases.</b> Leases are measured in cluster time, which does not advance while all nodes are down. No lease
+ * expires in the first five seconds after a new leader takes over. A lease is not tied to a connection: it survives the
+ * failure of the leader and of the node that received the element. Call {@link #extend} before the lease expires if
+ * processing takes longer.
  *
- * <p><b>Late calls.</b> A delivery is valid while its lease lasts and nobody has settled it. On one that is not, {@code ack}, {@code
- * extend} and {@code reject} throw StaleDeliveryException and change nothing; {@code nack} and {@code release} return, since the
- * element is back or gone already. So an element is acknowledged once at most.
+ * <p><b>Stale deliveries.</b> A delivery is valid until its lease expires or it is <i>settled</i>, that is,
+ * acknowledged, rejected or returned to the queue. On a stale delivery, {@code ack}, {@code extend} and {@code reject}
+ * throw {@link StaleDeliveryException} and have no effect, while {@code nack} and {@code release} return normally
+ * because the element has already been returned or removed. An element is therefore acknowledged at most once.
  *
- * <p><b>Unknown outcome.</b> After an {@code ack} that ended with OutcomeUnknownException the element is gone, or comes again: do
- * nothing, or call {@code ack} once more.
+ * <p><b>Unknown outcome.</b> If {@code ack} throws {@link OutcomeUnknownException}, the element has either been removed
+ * or will be redelivered. It is safe both to ignore the exception and to retry {@code ack}.
  *
- * <p>Safe for any number of threads.
+ * <p>Deliveries are thread-safe.
  *
- * @param <E> type of the element
+ * @param <E> the type of the element
  * @since 1.1
  */
 @ProviderType
 public interface Delivery<E> {
-    /** The longest lease. */
+    /** The maximum duration of a lease. */
     Duration MAX_LEASE = Duration.ofHours(1);
 
-    /** The longest delay, of a delayed offer too. */
+    /** The maximum delay of a redelivery or a delayed offer. */
     Duration MAX_DELAY = Duration.ofDays(366);
 
-    /** Most characters of a reason; more are cut off. */
+    /** The maximum length of a reason, in characters. Longer reasons are truncated. */
     int MAX_REASON = 200;
 
     /**
-     * The element.
+     * Returns the element.
      *
-     * @return the element, the same object each time
+     * @return the element; every call returns the same instance
      */
     E element();
 
     /**
-     * The element's place in its queue: later offers have higher ones.
+     * Returns the sequence number of the element. Elements offered to the queue later have higher numbers.
      *
-     * @return the sequence
+     * @return the sequence number
      */
     long sequence();
 
     /**
-     * How often the element has been handed out, this time included.
+     * Returns the number of times the element has been delivered, including this delivery.
      *
-     * @return 1 for the first time
+     * @return the attempt number, starting at 1
      */
     int attempt();
 
     /**
-     * What tells this delivery from all others.
+     * Returns the unique ID of this delivery.
      *
      * @return the ID
      */
     DeliveryId id();
 
     /**
-     * The work is done: removes the element.
+     * Acknowledges that the element has been processed, which removes it from the queue.
      *
-     * @throws StaleDeliveryException if the delivery is not valid any more: somebody else has the element, or will get it
+     * @throws StaleDeliveryException if the delivery is no longer valid, for example because the element has been or
+     *     will be redelivered
      */
     void ack();
 
-    /** Gives the element back at once. Its attempt counts: after {@code max.deliveries} of them it becomes a dead letter. */
+    /**
+     * Returns the element to the queue for immediate redelivery. This counts as a failed attempt: after
+     * {@code max.deliveries} attempts the element becomes a dead letter.
+     */
     default void nack() {
         nack(Duration.ZERO);
     }
 
     /**
-     * Gives the element back for later.
+     * Returns the element to the queue for redelivery after a delay. This counts as a failed attempt.
      *
-     * @param delay how long nobody gets it, from now on; up to {@link #MAX_DELAY}
+     * @param delay the time from now until the element becomes available; at most {@link #MAX_DELAY}
      */
     default void nack(Duration delay) {
         nack(delay, "");
     }
 
     /**
-     * Gives the element back for later, and says why.
+     * Returns the element to the queue for redelivery after a delay, and records a reason. This counts as a failed
+     * attempt.
      *
-     * @param delay how long nobody gets it, from now on
-     * @param reason what went wrong, for people who find it among the dead letters; cut after {@value #MAX_REASON} characters
+     * @param delay the time from now until the element becomes available; at most {@link #MAX_DELAY}
+     * @param reason a description of the failure, shown if the element becomes a dead letter; truncated to
+     *     {@value #MAX_REASON} characters
      */
     void nack(Duration delay, String reason);
 
-    /** Gives the element back at once, untouched: this attempt does not count. */
+    /** Returns the unprocessed element to the queue for immediate redelivery. This does not count as an attempt. */
     default void release() {
         release(Duration.ZERO);
     }
 
     /**
-     * Gives the element back for later, untouched: this attempt does not count.
+     * Returns the unprocessed element to the queue for redelivery after a delay. This does not count as an attempt.
      *
-     * @param delay how long nobody gets it, from now on; up to {@link #MAX_DELAY}
+     * @param delay the time from now until the element becomes available; at most {@link #MAX_DELAY}
      */
     void release(Duration delay);
 
     /**
-     * Makes the lease end later.
+     * Extends the lease. A lease is never shortened: a duration below the remaining time has no effect.
      *
-     * @param lease how long it lasts from now on, up to {@link #MAX_LEASE}; a shorter one than what is left changes nothing
-     * @throws StaleDeliveryException if the delivery is not valid any more
+     * @param lease the new lease duration, measured from now; at most {@link #MAX_LEASE}
+     * @throws StaleDeliveryException if the delivery is no longer valid
      */
     void extend(Duration lease);
 
     /**
-     * Makes the element a dead letter, whatever its attempts: it can never be handled.
+     * Moves the element to the dead-letter queue regardless of its remaining attempts. Use this method for elements
+     * that can never be processed.
      *
-     * @param reason why, for people; cut after {@value #MAX_REASON} characters
-     * @throws StaleDeliveryException if the delivery is not valid any more
+     * @param reason a human-readable reason; truncated to {@value #MAX_REASON} characters
+     * @throws StaleDeliveryException if the delivery is no longer valid
      */
     void reject(String reason);
 
     /**
-     * Asynchronous {@link #ack}. Calls that follow each other go to the cluster together.
+     * Asynchronous variant of {@link #ack}. Consecutive calls are sent to the cluster in batches.
      *
-     * @return completes when the element is removed, or with what {@code ack} throws
+     * @return a future that completes when the element is removed, or fails with the exception that {@code ack} would
+     *     throw
      */
     CompletableFuture<Void> ackAsync();
 
     /**
-     * Asynchronous {@link #extend}. Calls that follow each other go to the cluster together.
+     * Asynchronous variant of {@link #extend}. Consecutive calls are sent to the cluster in batches.
      *
-     * @param lease how long it lasts from now on
-     * @return completes when the lease is longer, or with what {@code extend} throws
+     * @param lease the new lease duration, measured from now
+     * @return a future that completes when the lease is extended, or fails with the exception that {@code extend} would
+     *     throw
      */
     CompletableFuture<Void> extendAsync(Duration lease);
 
     /**
-     * Asynchronous {@link #release}. Calls that follow each other go to the cluster together.
+     * Asynchronous variant of {@link #release}. Consecutive calls are sent to the cluster in batches.
      *
-     * @return completes when the element is back
+     * @return a future that completes when the element is back in the queue
      */
     CompletableFuture<Void> releaseAsync();
 
     /**
-     * Acknowledges the element and does other things in one step: all of it happens, or nothing. So a worker that writes its results
-     * this way has handled each element exactly once, whatever dies meanwhile:
+     * Acknowledges the element and applies other changes in one atomic operation. A worker that writes its results this
+     * way processes each element exactly once, even if a process or node fails:
      *
      * <pre>{@code
      * AtomicResult result = order.ackWith(invoices.offering(invoice), totals.putting(customer, total));
      * }</pre>
      *
-     * @param others what else happens, in this order; limits and errors are those of {@link NGridNode#atomically}
-     * @return whether it happened, and if not, which of the others was in the way; the delivery is still valid then
-     * @throws StaleDeliveryException if the delivery is not valid any more; nothing has happened
+     * @param others the other parts, in the order in which to apply them; the limits and exceptions of
+     *     {@link NGridNode#atomically} apply
+     * @return the result; if the operation was not applied, the result identifies the responsible part of
+     *     {@code others} and the delivery remains valid
+     * @throws StaleDeliveryException if the delivery is no longer valid; no part was applied
      */
     AtomicResult ackWith(AtomicPart... others);
 
     /**
-     * The acknowledgement as a part of {@link NGridNode#atomically}.
+     * Returns a part for {@link NGridNode#atomically} that acknowledges this delivery.
      *
-     * @return the part; nothing has happened yet
+     * @return the part, which has no effect until it is submitted
      */
     AtomicPart acking();
 }

@@ -1,11 +1,12 @@
 package io.ngrid.api;
 
 /**
- * What tells a delivery from all others, those of the same element too.
+ * Uniquely identifies a delivery. Each redelivery of an element has a different ID.
  *
- * @param queue number that the queue got when it was created; one made again under the same name has another
- * @param sequence the element's sequence in its queue
- * @param receipt number of the handing out, from a counter of the queue that never falls
+ * @param queue the number assigned to the queue at creation; a queue that is recreated under the same name gets a new
+ *     number
+ * @param sequence the sequence number of the element in its queue
+ * @param receipt the number of this delivery, from a per-queue counter that never decreases
  * @since 1.1
  */
 public record DeliveryId(long queue, long sequence, long receipt) {}

@@ -3,10 +3,10 @@ package io.ngrid.api;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A {@link QueueListener} that gets deliveries in place of elements: to know the attempt, to settle them itself, or to acknowledge
- * them in one step with what it writes.
+ * A {@link QueueListener} that receives deliveries instead of bare elements. Implement this interface to read the
+ * attempt number, to settle deliveries explicitly, or to acknowledge them atomically with other writes.
  *
- * @param <E> type of the elements
+ * @param <E> the type of the elements
  * @since 1.1
  */
 @ConsumerType
@@ -14,9 +14,9 @@ public interface DeliveryListener<E> extends QueueListener<E> {
     @Override
     void onDelivery(Delivery<E> delivery) throws Exception;
 
-    /** Is not called. */
+    /** Never called by NGrid; always throws {@link UnsupportedOperationException}. */
     @Override
     default void onElement(E element) {
-        throw new UnsupportedOperationException("this listener takes deliveries");
+        throw new UnsupportedOperationException("a DeliveryListener handles onDelivery, not onElement");
     }
 }

@@ -4,15 +4,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cluster agreed on for the deliveries of a queue. Each setting may be unset: then its default holds, and whoever names it
- * first sets it.
+ * The cluster-wide delivery settings of a queue. Each setting may be {@code null}, meaning unset. The default applies
+ * to an unset setting until the first application or configuration file that specifies a value sets it.
  *
- * @param maxDeliveries after so many deliveries an element that is given back becomes a dead letter; 0 for no limit, unset for
- *     {@value #DEFAULT_MAX_DELIVERIES}
- * @param elementTtl an element that nobody has taken for so long expires; from 1 s, unset for never
- * @param capacityBytes greatest size of all elements together, from 1; unset for no bound
- * @param strict whether nothing is handed out while an element is in flight, or waits after it was given back; unset for false
- * @param deadLetters name of the queue that gets its dead letters; unset for {@code NAME.dlq}
+ * @param maxDeliveries the number of deliveries after which a returned element becomes a dead letter, or 0 for no
+ *     limit; {@value #DEFAULT_MAX_DELIVERIES} if unset
+ * @param elementTtl the time after which an unconsumed element expires, at least one second; elements never expire if
+ *     unset
+ * @param capacityBytes the maximum total size of the elements in bytes, at least 1; unbounded if unset
+ * @param strict whether delivery pauses while an element is in flight or waiting for redelivery; {@code false} if unset
+ * @param deadLetters the name of the dead-letter queue; {@code NAME.dlq} if unset
  * @since 1.1
  */
 public record DeliverySettings(
@@ -21,25 +22,25 @@ public record DeliverySettings(
         @Nullable Long capacityBytes,
         @Nullable Boolean strict,
         @Nullable String deadLetters) {
-    /** Deliveries of one element, if nobody has set another limit. */
+    /** The default maximum number of deliveries per element. */
     public static final int DEFAULT_MAX_DELIVERIES = 20;
 
-    /** Nothing is set. */
+    /** An instance in which every setting is unset. */
     public static final DeliverySettings UNSET = new DeliverySettings(null, null, null, null, null);
 
-    private static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
-    private static final Duration LONGEST_TTL = Duration.ofDays(3_660);
+    private static final Duration MIN_TTL = Duration.ofSeconds(1);
+    private static final Duration MAX_TTL = Duration.ofDays(3_660);
 
     /**
-     * Checks the settings.
+     * Creates and validates the settings.
      *
-     * @throws ConfigurationException if a value is not allowed
+     * @throws ConfigurationException if a value is invalid
      */
     public DeliverySettings {
         if (maxDeliveries != null && maxDeliveries < 0) {
             throw new ConfigurationException("max.deliveries = " + maxDeliveries + "; allowed: 0 (no limit) or more");
         }
-        if (elementTtl != null && (elementTtl.compareTo(SHORTEST_TTL) < 0 || elementTtl.compareTo(LONGEST_TTL) > 0)) {
+        if (elementTtl != null && (elementTtl.compareTo(MIN_TTL) < 0 || elementTtl.compareTo(MAX_TTL) > 0)) {
             throw new ConfigurationException("element.ttl = " + elementTtl + "; allowed: 1 s to 3660 days");
         }
         if (capacityBytes != null && capacityBytes < 1) {
@@ -51,10 +52,10 @@ public record DeliverySettings(
     }
 
     /**
-     * These settings; for what is unset here, others.
+     * Returns a copy of these settings in which unset values are taken from {@code others}.
      *
-     * @param others the others
-     * @return the settings
+     * @param others the fallback settings
+     * @return the merged settings
      */
     public DeliverySettings orElse(DeliverySettings others) {
         return new DeliverySettings(
@@ -66,50 +67,52 @@ public record DeliverySettings(
     }
 
     /**
-     * The same with another limit on deliveries.
+     * Returns a copy of these settings with the given delivery limit.
      *
-     * @param value after so many an element that is given back becomes a dead letter; 0 for no limit; null to leave it unset
-     * @return the settings
+     * @param value the number of deliveries after which a returned element becomes a dead letter, 0 for no limit, or
+     *     {@code null} for unset
+     * @return the new settings
      */
     public DeliverySettings withMaxDeliveries(@Nullable Integer value) {
         return new DeliverySettings(value, elementTtl, capacityBytes, strict, deadLetters);
     }
 
     /**
-     * The same with another time to live.
+     * Returns a copy of these settings with the given time to live.
      *
-     * @param value an element that nobody has taken for so long expires; null to leave it unset
-     * @return the settings
+     * @param value the time after which an unconsumed element expires, or {@code null} for unset
+     * @return the new settings
      */
     public DeliverySettings withElementTtl(@Nullable Duration value) {
         return new DeliverySettings(maxDeliveries, value, capacityBytes, strict, deadLetters);
     }
 
     /**
-     * The same with another bound in bytes.
+     * Returns a copy of these settings with the given capacity in bytes.
      *
-     * @param value greatest size of all elements together; null to leave it unset
-     * @return the settings
+     * @param value the maximum total size of the elements, or {@code null} for unset
+     * @return the new settings
      */
     public DeliverySettings withCapacityBytes(@Nullable Long value) {
         return new DeliverySettings(maxDeliveries, elementTtl, value, strict, deadLetters);
     }
 
     /**
-     * The same with another order.
+     * Returns a copy of these settings with strict ordering enabled or disabled.
      *
-     * @param value whether the elements of one receive are settled before the next are handed out; null to leave it unset
-     * @return the settings
+     * @param value whether the elements of one receive must be settled before further elements are delivered, or
+     *     {@code null} for unset
+     * @return the new settings
      */
     public DeliverySettings withStrict(@Nullable Boolean value) {
         return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, value, deadLetters);
     }
 
     /**
-     * The same with another queue for dead letters.
+     * Returns a copy of these settings with the given dead-letter queue.
      *
-     * @param value its name; null to leave it unset
-     * @return the settings
+     * @param value the name of the queue, or {@code null} for unset
+     * @return the new settings
      */
     public DeliverySettings withDeadLetters(@Nullable String value) {
         return new DeliverySettings(maxDeliveries, elementTtl, capacityBytes, strict, value);

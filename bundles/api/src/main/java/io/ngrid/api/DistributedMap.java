@@ -7,97 +7,103 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * A durable map that every node of the cluster shares. All operations are atomic and linearizable.
+ * A durable map that is replicated to every node of the cluster. Operations are atomic and linearizable. Every node
+ * holds all entries in memory.
  *
- * <p>Durability, time-outs, interruption, threads and errors are those of {@link DistributedQueue}.
+ * <p>The rules for durability, timeouts, interruption, threading and errors are the same as for
+ * {@link DistributedQueue}.
  *
- * <p><b>Keys and values.</b> {@code null} is refused with NullPointerException, as key and as value, except that
- * {@code remove(key, null)} returns false, as in ConcurrentHashMap. Keys are equal when
- * their encoded bytes are. A value is the one that a caller means, in {@code remove(key, value)}, {@code replace(key, old,
- * new)}, {@code containsValue} and the views, if {@code equals} says so or if its encoded bytes are the same: what callers
- * get are fresh copies, so an array would never be found otherwise. A key that the codec does not take throws, also when it
- * is only looked for. Values are held in memory on every node.
+ * <p><b>Keys and values.</b> {@code null} keys and values are rejected with {@link NullPointerException}, except that
+ * {@code remove(key, null)} returns {@code false}, as it does in {@code ConcurrentHashMap}. Keys are compared by their
+ * encoded bytes. A key that the codec cannot encode causes an exception, even in a lookup.
  *
- * <p><b>Functions</b> and {@code equals} run on the caller, in a loop over versions: {@code compute*}, {@code merge} and
- * {@code replaceAll} may call the function more than once for a key. {@code putAll} encodes all entries first, and is one
- * atomic entry per MiB.
+ * <p>In {@code remove(key, value)}, {@code replace(key, old, new)}, {@code containsValue} and the views, two values
+ * match if they are {@code equals} or have identical encodings. The second rule exists because the map always returns
+ * copies, so an array could never match otherwise.
  *
- * <p><b>Views.</b> {@code keySet}, {@code values} and {@code entrySet} are live and weakly consistent, and are read in
- * pages; their streams know no size. What is removed by way of a value or an entry, by an iterator too, goes only while the
- * key still has that value: one that others put meanwhile stays. Iterators and bulk operations visit the entries that existed when they
- * began. Only on a node that lags behind the leader may they also visit later ones.
+ * <p><b>Functions.</b> Mapping functions and {@code equals} run on the calling thread, in a compare-and-set loop on the
+ * version of the entry. The {@code compute} methods, {@code merge} and {@code replaceAll} may therefore invoke the
+ * function more than once for a key. {@code putAll} encodes all entries first and then writes them in batches of one
+ * MiB; each batch is atomic.
  *
- * <p><b>As an object.</b> {@code equals} and {@code hashCode} go by the entries, as Map says: they read the whole map from
- * the cluster, and throw as other reads do. Better not keep maps in hash sets. {@code toString} gives the name, not the
- * entries, and asks nobody.
+ * <p><b>Views.</b> {@code keySet}, {@code values} and {@code entrySet} are live, weakly consistent views that fetch
+ * entries in pages. Their streams do not report a size. Removal through a value or an entry, including through an
+ * iterator, succeeds only if the key still has that value, so it never discards a concurrent update. Iterators and bulk
+ * operations visit the entries that existed when they started; they may also visit later entries, but only on a node
+ * that lags behind the leader.
  *
- * @param <K> type of the keys
- * @param <V> type of the values
+ * <p><b>Object methods.</b> {@code equals} and {@code hashCode} follow the contract of {@link java.util.Map}: they read
+ * the entire map from the cluster and can fail like any other read, so avoid putting these maps into hash-based
+ * collections. {@code toString} returns the name rather than the entries, and does not contact the cluster.
+ *
+ * @param <K> the type of the keys
+ * @param <V> the type of the values
  */
 @ProviderType
 public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     /**
-     * The name of the map.
+     * Returns the name of this map.
      *
      * @return the name
      */
     String name();
 
     /**
-     * The number of entries. {@link #size()} is the same, saturated at Integer.MAX_VALUE.
+     * Returns the number of entries. Unlike {@link #size()}, the result is not capped at {@link Integer#MAX_VALUE}.
      *
-     * @return the number
+     * @return the number of entries
      */
     long sizeAsLong();
 
     /**
-     * The value that this node has applied, which may be older than the cluster's. Does not ask the cluster and never waits.
+     * Returns the value from this node's replica, which may be stale. This method does not contact the cluster and
+     * never blocks.
      *
-     * @param key the key
-     * @return the value, or null
+     * @param key the key to look up
+     * @return the value, or {@code null} if the replica does not contain the key
      */
     @Nullable
     V getLocal(K key);
 
     /**
-     * Asynchronous {@link #get}.
+     * Asynchronous variant of {@link #get}.
      *
-     * @param key the key; not to be changed before the result has come
-     * @return the value to come, or null
+     * @param key the key; must not be modified until the future completes
+     * @return a future of the value, or of {@code null} if the key is absent
      */
     CompletableFuture<@Nullable V> getAsync(K key);
 
     /**
-     * Asynchronous {@link #put}.
+     * Asynchronous variant of {@link #put}.
      *
-     * @param key the key; not to be changed before the result has come
-     * @param value the value; not to be changed before the result has come
-     * @return the previous value to come, or null
+     * @param key the key; must not be modified until the future completes
+     * @param value the value; must not be modified until the future completes
+     * @return a future of the previous value, or of {@code null} if the key was absent
      */
     CompletableFuture<@Nullable V> putAsync(K key, V value);
 
     /**
-     * Asynchronous {@link #putIfAbsent}.
+     * Asynchronous variant of {@link #putIfAbsent}.
      *
-     * @param key the key; not to be changed before the result has come
-     * @param value the value; not to be changed before the result has come
-     * @return the present value to come, or null if the new one was put
+     * @param key the key; must not be modified until the future completes
+     * @param value the value; must not be modified until the future completes
+     * @return a future of the existing value, or of {@code null} if the given value was stored
      */
     CompletableFuture<@Nullable V> putIfAbsentAsync(K key, V value);
 
     /**
-     * Asynchronous {@link #remove(Object)}.
+     * Asynchronous variant of {@link #remove(Object)}.
      *
-     * @param key the key; not to be changed before the result has come
-     * @return the removed value to come, or null
+     * @param key the key; must not be modified until the future completes
+     * @return a future of the removed value, or of {@code null} if the key was absent
      */
     CompletableFuture<@Nullable V> removeAsync(K key);
 
     /**
-     * A value with its version.
+     * Returns the value of a key together with its version.
      *
-     * @param key the key
-     * @return the value; without one, null and version 0
+     * @param key the key to look up
+     * @return the versioned value; a {@code null} value with version 0 if the key is absent
      * @since 1.1
      */
     default Versioned<V> getVersioned(K key) {
@@ -105,12 +111,12 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * Puts a value if the present one has a version.
+     * Stores a value only if the entry currently has the given version.
      *
      * @param key the key
-     * @param version what {@link #getVersioned} gave; 0 puts the value only if there is none
-     * @param value the value
-     * @return true if it was put, false if the version is another one
+     * @param version the expected version from {@link #getVersioned}, or 0 to store the value only if the key is absent
+     * @param value the new value
+     * @return {@code true} if the value was stored, {@code false} if the version did not match
      * @since 1.1
      */
     default boolean replaceIfVersion(K key, long version, V value) {
@@ -118,11 +124,11 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * A put as a part of {@link NGridNode#atomically}.
+     * Returns a part for {@link NGridNode#atomically} that puts a value into this map.
      *
      * @param key the key
      * @param value the value
-     * @return the part; nothing has happened yet
+     * @return the part, which has no effect until it is submitted
      * @since 1.1
      */
     default AtomicPart putting(K key, V value) {
@@ -130,10 +136,10 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * A removal as a part of {@link NGridNode#atomically}.
+     * Returns a part for {@link NGridNode#atomically} that removes a key from this map.
      *
      * @param key the key
-     * @return the part; nothing has happened yet
+     * @return the part, which has no effect until it is submitted
      * @since 1.1
      */
     default AtomicPart removing(K key) {
@@ -141,11 +147,12 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * A condition as a part of {@link NGridNode#atomically}: nothing happens unless the value has this version.
+     * Returns a part for {@link NGridNode#atomically} that makes the whole operation conditional on the version of an
+     * entry.
      *
      * @param key the key
-     * @param version what {@link #getVersioned} gave; 0 stands for no value
-     * @return the part; nothing has happened yet
+     * @param version the expected version from {@link #getVersioned}, or 0 if the key must be absent
+     * @return the part, which has no effect until it is submitted
      * @since 1.1
      */
     default AtomicPart expecting(K key, long version) {
@@ -153,14 +160,17 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * Puts a value that goes by itself after a time. A later put of any kind gives the key a new value with a time of its own, or none.
+     * Stores a value that expires after the given time to live. Any later put of the key replaces both the value and
+     * its expiry.
+     *
+     * <p>The time to live is measured in cluster time. An entry is removed a few tens of milliseconds after it is due,
+     * and never in the first five seconds after a new leader takes over.
      *
      * @param key the key
      * @param value the value
-     * @param ttl how long the value stays, in the cluster's time; above zero, up to {@link Delivery#MAX_DELAY}. It goes some
-     *     hundredths of a second late, and never within five seconds after a new leader has begun
-     * @return the previous value, or null
-     * @throws NotExecutedException while nodes of a version that does not know this may be in the cluster
+     * @param ttl the time to live; positive and at most {@link Delivery#MAX_DELAY}
+     * @return the previous value, or {@code null} if the key was absent
+     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.1
      */
     default @Nullable V put(K key, V value, Duration ttl) {
@@ -168,10 +178,10 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * Adds a listener, which receives every change made after this method returns.
+     * Adds a listener that receives every change made after this method returns.
      *
      * @param listener the listener
-     * @return its place; close it when the listener is to end
+     * @return the subscription; close it to stop the listener
      * @since 1.1
      */
     default MapSubscription addListener(MapListener<? super K, ? super V> listener) {
@@ -179,13 +189,15 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * Adds a listener that resumes after an index. With index 0 it first receives all entries. With an index ahead of the cluster it first
-     * receives {@link MapListener#onClear}, then all entries. Prefer {@link #addListener(MapListener, MapPosition)}, which detects a
-     * restore even after the new cluster has passed the index.
+     * Adds a listener that resumes after the given index. If the index is 0, the listener first receives all entries.
+     * If the index is ahead of the cluster, it first receives {@link MapListener#onClear} and then all entries.
+     *
+     * <p>Prefer {@link #addListener(MapListener, MapPosition)}, which detects a restore even after the restored cluster
+     * has passed the index.
      *
      * @param listener the listener
-     * @param afterIndex what {@link MapSubscription#index} was
-     * @return its place; close it when the listener is to end
+     * @param afterIndex an earlier result of {@link MapSubscription#index}
+     * @return the subscription; close it to stop the listener
      * @since 1.1
      */
     default MapSubscription addListener(MapListener<? super K, ? super V> listener, long afterIndex) {
@@ -193,13 +205,13 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V> {
     }
 
     /**
-     * Adds a listener that resumes after a position. If the position belongs to another cluster, is ahead of this one or has index 0, the
-     * listener first receives {@link MapListener#onClear}, then all entries.
+     * Adds a listener that resumes after the given position. If the position belongs to another cluster, is ahead of
+     * this cluster or has index 0, the listener first receives {@link MapListener#onClear} and then all entries.
      *
      * @param listener the listener
-     * @param after a result of {@link MapSubscription#position} for this map, or {@link MapPosition#START}
+     * @param after an earlier result of {@link MapSubscription#position} for this map, or {@link MapPosition#START}
      * @return the subscription; close it to stop the listener
-     * @throws NotExecutedException if the position is ahead of this node and the leader cannot be reached to check it
+     * @throws NotExecutedException if the position is ahead of this node and the leader cannot be reached to verify it
      * @since 1.2
      */
     default MapSubscription addListener(MapListener<? super K, ? super V> listener, MapPosition after) {

@@ -10,225 +10,240 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * A durable FIFO queue that every node of the cluster shares.
+ * A durable FIFO queue that is replicated to every node of the cluster.
  *
- * <p><b>Durability.</b> A write returns when it is on the disks of W nodes, W being the cluster's replication quorum,
- * and has been applied. While a quorum of disks survives, what was acknowledged is neither lost, nor doubled, nor
- * reordered.
+ * <p><b>Consuming.</b> {@code poll}, {@code take} and related methods remove an element before it is processed, so the
+ * element is lost if the consumer crashes. {@link #receive} instead leases the element until the consumer acknowledges
+ * it.
  *
- * <p><b>Answers and trouble.</b> {@code false} and {@code null} are answers of the cluster (full, empty). Trouble
- * throws: a {@link NotExecutedException} is definite, an {@link OutcomeUnknownException} is not. A poll of unknown
- * outcome may have consumed one element (one batch for {@link #pollBatch}). If it arrives after the timeout, it becomes a dead letter.
+ * <p><b>Durability.</b> A write returns once it has been applied and is stored on the disks of W nodes, where W is the
+ * cluster's replication quorum. As long as a quorum of disks survives, acknowledged writes are never lost, duplicated
+ * or reordered.
  *
- * <p><b>Time.</b> Every call ends. Methods without a time-out use the node's {@code operation.timeout}; {@code put} and
- * {@code take} wait without bound for room or an element, but each attempt is bounded. A time-out of a call's own is how
- * long it waits for room or an element, as the cluster sees it; while the cluster does not answer, such a call too may
- * need {@code operation.timeout} to end.
+ * <p><b>Errors.</b> {@code false} and {@code null} always mean that the queue was full or empty; failures are reported
+ * as exceptions. After a {@link NotExecutedException} the operation has definitely not taken effect. After an
+ * {@link OutcomeUnknownException} it may have. A poll with an unknown outcome may have removed one element, or one
+ * batch in the case of {@link #pollBatch}. An element that reaches this node after the poll has timed out becomes a
+ * dead letter.
  *
- * <p><b>Order.</b> The writes of one node take effect in the order in which they were made, asynchronous ones too. A
- * waiting call takes effect in the order of its proposal. A read sees the writes issued before it on the same node.
+ * <p><b>Timeouts.</b> No call hangs on an unresponsive cluster. Methods without a timeout parameter use the node's
+ * {@code operation.timeout}. {@code put} and {@code take} wait indefinitely for capacity or an element, but each
+ * attempt is bounded. A timeout parameter limits the wait for capacity or an element, as measured by the cluster; if
+ * the cluster does not respond, the call can still take {@code operation.timeout} to fail.
  *
- * <p><b>Interruption.</b> A call interrupted before it was sent, or known not to be executed, throws
- * InterruptedException; otherwise it ends with its result, or with OutcomeUnknownException at its deadline, and the
- * thread's interrupt flag set. Methods that cannot throw InterruptedException behave in the second way.
+ * <p><b>Ordering.</b> Writes issued on one node, including asynchronous writes, take effect in the order in which they
+ * were issued. A call that has to wait takes effect in the order in which it is proposed to the log. A read observes
+ * all writes issued earlier on the same node.
  *
- * <p><b>Threads.</b> Safe for any number of threads. Asynchronous results complete in order on a callback thread of the node. A
- * completion may block or make blocking calls; later completions then overtake it. Cancelling the result of an offer stops the wait, not
- * the operation; for polls see {@link #pollAsync}. The arguments of an asynchronous
- * call must not be changed before its result has come: a service encodes them only when there is a node to take them.
+ * <p><b>Interruption.</b> An interrupted call throws {@link InterruptedException} if it has not been sent yet or is
+ * known not to have been executed. Otherwise it continues until it has a result, or throws
+ * {@link OutcomeUnknownException} at its deadline, and leaves the thread's interrupt status set. Methods that do not
+ * declare {@code InterruptedException} always behave in the second way.
  *
- * <p><b>As a collection.</b> {@code null} elements are refused with NullPointerException; {@code contains(null)} and
- * {@code remove(null)} return false. Elements returned are fresh
- * copies. Elements leave the queue only at its head: {@code remove(Object)}, {@code removeAll}, {@code retainAll}, {@code
- * removeIf} and an iterator's {@code remove} throw UnsupportedOperationException. Iterators, spliterators and streams are
- * weakly consistent and read in pages; none knows a size, and none returns an element that was offered after its creation.
- * {@code equals} and {@code hashCode} are those of Object, so two
- * handles of one queue differ. {@code toString} gives the name, not the elements, and asks nobody.
+ * <p><b>Threading.</b> Queues are thread-safe. Futures complete in order on a callback thread of the node. A callback
+ * may block or make blocking calls, in which case later completions overtake it. Cancelling the future of an offer
+ * stops the wait but not the operation; for polls, see {@link #pollAsync}. Do not modify the arguments of an
+ * asynchronous call until its future completes, because an OSGi service defers encoding until a node is available.
  *
- * <p>{@code addAll} encodes all elements first, then appends them in their order, a MiB at a time; if the queue is full it
- * throws IllegalStateException, and those before are in it. {@link #offerAll} is all or none.
+ * <p><b>Collection methods.</b> {@code null} elements are rejected with {@link NullPointerException};
+ * {@code contains(null)} and {@code remove(null)} return {@code false}. Returned elements are copies. Elements can be
+ * removed only from the head: {@code remove(Object)}, {@code removeAll}, {@code retainAll}, {@code removeIf} and
+ * {@code Iterator.remove} throw {@link UnsupportedOperationException}. Iterators, spliterators and streams are weakly
+ * consistent and fetch elements in pages. They do not report a size, and never return an element offered after their
+ * creation. {@code equals} and {@code hashCode} use identity, so two handles for the same queue are not equal.
+ * {@code toString} returns the name rather than the elements, and does not contact the cluster.
  *
- * <p><b>Two ways to take.</b> {@code poll}, {@code take} and their kin remove an element before it is handled: a consumer that dies
- * meanwhile has lost it. {@link #receive} lends it until the consumer acknowledges it.
+ * <p>{@code addAll} encodes all elements first and then appends them in order, in batches of one MiB. If the queue
+ * fills up, it throws {@link IllegalStateException} and the elements appended so far remain in the queue. Use
+ * {@link #offerAll} to append all elements or none.
  *
- * <p><b>Dead letters.</b> What was handed out too often, was rejected, or cannot be decoded by whoever polled it, is kept in a queue of
- * its own, {@code NAME.dlq} unless {@code dead.letters} says otherwise. It is read like any queue. {@link #deadLetters} tells why each
- * is there, {@link #redrive} puts them back. A poll of an element that cannot be decoded throws CodecException; the next call gets the
- * next element. A receive passes such elements over.
+ * <p><b>Dead letters.</b> An element that exceeds the delivery limit, is rejected, or cannot be decoded by the consumer
+ * that polled it moves to a dead-letter queue. That queue is named {@code NAME.dlq} unless {@code dead.letters}
+ * specifies another name, and can be read like any other queue. {@link #deadLetters} reports why each element is there,
+ * and {@link #redrive} moves elements back. Polling an undecodable element throws {@link CodecException}, and the next
+ * call returns the next element. {@code receive} skips undecodable elements.
  *
- * @param <E> type of the elements
+ * @param <E> the type of the elements
  */
 @ProviderType
 public interface DistributedQueue<E> extends BlockingQueue<E> {
-    /** Most elements of one {@code receive}. */
+    /** The maximum number of elements that one {@code receive} can return. */
     int MAX_RECEIVE = 1_000;
 
     /**
-     * The name of the queue.
+     * Returns the name of this queue.
      *
      * @return the name
      */
     String name();
 
     /**
-     * Appends an element.
+     * Appends an element if the queue has capacity for it.
      *
-     * @return true when W disks have it, false if the queue is full
+     * @return {@code true} if the element was durably stored, {@code false} if the queue is full
      */
     @Override
     boolean offer(E element);
 
     /**
-     * Appends an element, waiting for room.
+     * Appends an element, waiting up to the given time for capacity.
      *
-     * @param element the element
-     * @param timeout how long to wait at most
-     * @return true when W disks have it, false if the queue stayed full
-     * @throws InterruptedException if interrupted before it was sent or known not executed
+     * @param element the element to append
+     * @param timeout the maximum time to wait
+     * @return {@code true} if the element was durably stored, {@code false} if the queue remained full
+     * @throws InterruptedException if the thread is interrupted and the operation is known not to have been executed
      */
     boolean offer(E element, Duration timeout) throws InterruptedException;
 
     /**
-     * Appends all elements in their order as one atomic operation: all or none.
+     * Atomically appends the given elements in order: either all are appended or none.
      *
-     * @param elements the elements; an empty collection returns true without asking the cluster
-     * @return true when W disks have them, false if they do not all fit
+     * @param elements the elements to append; an empty collection returns {@code true} without contacting the cluster
+     * @return {@code true} if the elements were durably stored, {@code false} if they do not all fit
      */
     boolean offerAll(Collection<? extends E> elements);
 
     /**
-     * Takes the head, waiting for an element.
+     * Removes and returns the head of the queue, waiting up to the given time for an element.
      *
-     * @param timeout how long to wait at most
-     * @return the head, or null if the queue stayed empty
-     * @throws InterruptedException if interrupted before it was sent or known not executed
+     * @param timeout the maximum time to wait
+     * @return the head, or {@code null} if the queue remained empty
+     * @throws InterruptedException if the thread is interrupted and the operation is known not to have been executed
      */
     @Nullable
     E poll(Duration timeout) throws InterruptedException;
 
     /**
-     * Takes up to {@code max} elements from the head as one atomic operation.
+     * Atomically removes and returns up to {@code max} elements from the head of the queue.
      *
-     * @param max 1 to 10,000
-     * @return the elements in their order; empty if the queue is empty
-     * @throws CodecException if some cannot be decoded; they are kept as dead letters, and {@link CodecException#decoded} has the
-     *     others
+     * @param max the maximum number of elements, 1 to 10,000
+     * @return the elements in queue order; empty if the queue is empty
+     * @throws CodecException if some elements cannot be decoded; they become dead letters, and
+     *     {@link CodecException#decoded} returns the others
      */
     List<E> pollBatch(int max);
 
     /**
-     * Takes up to {@code max} elements from the head as one atomic operation, waiting for a first one.
+     * Atomically removes and returns up to {@code max} elements from the head of the queue, waiting up to the given
+     * time for the first one.
      *
-     * @param max 1 to 10,000
-     * @param timeout how long to wait at most
-     * @return the elements in their order; empty if the queue stayed empty
-     * @throws CodecException if some cannot be decoded; they are kept as dead letters, and {@link CodecException#decoded} has the
-     *     others
-     * @throws InterruptedException if interrupted before it was sent or known not executed
+     * @param max the maximum number of elements, 1 to 10,000
+     * @param timeout the maximum time to wait
+     * @return the elements in queue order; empty if the queue remained empty
+     * @throws CodecException if some elements cannot be decoded; they become dead letters, and
+     *     {@link CodecException#decoded} returns the others
+     * @throws InterruptedException if the thread is interrupted and the operation is known not to have been executed
      */
     List<E> pollBatch(int max, Duration timeout) throws InterruptedException;
 
     /**
-     * Moves all elements that are there when it begins into a collection.
+     * Transfers to a collection all elements that are in the queue when the call starts.
      *
-     * @param target the collection; not this queue, whichever handle it is
-     * @return how many it has got
-     * @throws DrainException as for {@link #drainTo(Collection, int)}
+     * @param target the destination; must not be a handle for this queue
+     * @return the number of elements transferred
+     * @throws DrainException see {@link #drainTo(Collection, int)}
      */
     @Override
     int drainTo(Collection<? super E> target);
 
     /**
-     * Moves elements into a collection, up to a number and no more than are there when it begins. They are taken from the
-     * queue first and added then, some at a time, so that no other caller gets them too. From a BlockingQueue that is full,
-     * and from a collection that cannot be changed, nothing is taken in vain.
+     * Transfers up to {@code max} elements to a collection, but no more than the queue holds when the call starts.
+     * Elements are removed from the queue in batches before they are added to the collection, so no other consumer can
+     * receive them. No elements are removed for a {@code BlockingQueue} that is full or for an unmodifiable collection.
      *
-     * @param target the collection; not this queue, whichever handle it is
-     * @param max how many at most
-     * @return how many it has got
-     * @throws DrainException if the collection is full or refuses an element: {@link DrainException#elements} has what was
-     *     taken and not handed over, the others are in the collection or still in the queue
-     * @throws CodecException if some cannot be decoded; they are kept as dead letters, and the others taken with them are in the
-     *     collection
+     * @param target the destination; must not be a handle for this queue
+     * @param max the maximum number of elements to transfer
+     * @return the number of elements transferred
+     * @throws DrainException if the collection is full or rejects an element; {@link DrainException#elements} returns
+     *     the elements that were removed but not added, and all others are in the collection or still in the queue
+     * @throws CodecException if some elements cannot be decoded; they become dead letters, and the rest of their batch
+     *     is in the collection
      * @throws IllegalArgumentException if the collection is this queue
-     * @throws UnsupportedOperationException if the collection says at once that it cannot be changed; nothing was taken. One that
-     *     says so only when an element comes, as {@code Arrays.asList}, gives a DrainException
+     * @throws UnsupportedOperationException if the collection is found to be unmodifiable before any element is
+     *     removed. A collection that fails only when an element is added, such as {@code Arrays.asList}, causes a
+     *     {@code DrainException} instead
      */
     @Override
     int drainTo(Collection<? super E> target, int max);
 
     /**
-     * The number of elements. {@link #size()} is the same, saturated at Integer.MAX_VALUE.
+     * Returns the number of elements. Unlike {@link #size()}, the result is not capped at {@link Integer#MAX_VALUE}.
      *
-     * @return the number
+     * @return the number of elements
      */
     long sizeAsLong();
 
     /**
-     * Asynchronous {@link #offer(Object)}.
+     * Asynchronous variant of {@link #offer(Object)}.
      *
-     * @param element the element; not to be changed before the result has come
-     * @return the result to come
+     * @param element the element to append; must not be modified until the future completes
+     * @return a future of {@code true} if the element was durably stored, or {@code false} if the queue is full
      */
     CompletableFuture<Boolean> offerAsync(E element);
 
     /**
-     * Asynchronous {@link #offerAll}.
+     * Asynchronous variant of {@link #offerAll}.
      *
-     * @param elements the elements; neither they nor the collection are to be changed before the result has come
-     * @return the result to come
+     * @param elements the elements to append; neither the collection nor its elements may be modified until the future
+     *     completes
+     * @return a future of {@code true} if the elements were durably stored, or {@code false} if they do not all fit
      */
     CompletableFuture<Boolean> offerAllAsync(Collection<? extends E> elements);
 
     /**
-     * Asynchronous {@link #poll()}; does not wait for an element.
+     * Asynchronous variant of {@link #poll()}. Does not wait for an element.
      *
-     * <p>{@code cancel} returns false once the poll may have been sent, which is as soon as a node has accepted the call. If the caller
-     * completes the future, for example with {@code orTimeout}, an element that arrives later becomes a dead letter. This applies to the
-     * returned future only: a dependent stage that is cancelled or times out does not affect the poll.
+     * <p>{@code cancel} returns {@code false} once the poll may have been sent, which is as soon as a node has accepted
+     * the call. If the caller completes the future, for example with {@code orTimeout}, an element that arrives later
+     * becomes a dead letter. This applies only to the returned future: cancelling or timing out a dependent stage does
+     * not affect the poll.
      *
-     * @return the head to come, or null if the queue is empty
+     * @return a future of the head, or of {@code null} if the queue is empty
      */
     CompletableFuture<@Nullable E> pollAsync();
 
     /**
-     * Asynchronous {@link #pollBatch(int)}; does not wait for an element. Cancellation and timeouts work as for {@link #pollAsync}.
+     * Asynchronous variant of {@link #pollBatch(int)}. Does not wait for an element. Cancellation and timeouts work as
+     * described for {@link #pollAsync}.
      *
-     * @param max 1 to 10,000
-     * @return the elements to come
+     * @param max the maximum number of elements, 1 to 10,000
+     * @return a future of the elements in queue order
      */
     CompletableFuture<List<E>> pollBatchAsync(int max);
 
     /**
-     * Elements from a position counted from the head, without taking them.
+     * Returns a range of elements without removing them.
      *
-     * @param offset how many to pass over, from 0
-     * @param max how many to return at most, 1 to 10,000
-     * @return the elements in their order
+     * @param offset the number of elements to skip from the head, 0 or greater
+     * @param max the maximum number of elements, 1 to 10,000
+     * @return the elements in queue order
      */
     List<E> browse(long offset, int max);
 
     /**
-     * Puts dead letters back into their own places, the oldest first, as far as there is room. They have all their attempts again, and no
-     * time to live. Those of clusters before feature level 4 come to the end of the queue. Each is either there or here, whatever happens
-     * meanwhile. Elements that become dead letters during the call stay there; at feature levels 4 and 5 only the number is limited to
-     * that at its start.
+     * Moves dead letters back into this queue, oldest first, as far as capacity allows. Each element returns to its
+     * original position with its attempt count reset and without a time to live. Dead letters created before feature
+     * level 4 are appended to the tail instead.
      *
-     * @param max how many at most
-     * @return how many were put back
-     * @throws NotExecutedException while nodes of a version that does not know this may be in the cluster
+     * <p>Each element is in exactly one of the two queues at all times, even if a failure interrupts the call. Elements
+     * that become dead letters during the call are not moved. At feature levels 4 and 5 the guarantee is weaker: the
+     * call moves at most as many elements as there were dead letters when it started.
+     *
+     * @param max the maximum number of elements to move
+     * @return the number of elements moved
+     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      */
     default long redrive(long max) {
         throw new UnsupportedOperationException("redrive");
     }
 
     /**
-     * Why elements of this queue are dead letters, in the order of their sequences.
+     * Describes the dead letters of this queue.
      *
-     * @param fromSequence the first sequence of interest, 0 for all
-     * @param max how many at most, 1 to 10,000
-     * @return the dead letters
-     * @throws NotExecutedException while nodes of a version that does not know this may be in the cluster
+     * @param fromSequence the lowest sequence number to include, or 0 to start at the beginning
+     * @param max the maximum number of results, 1 to 10,000
+     * @return the descriptions in sequence order
+     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.1
      */
     default List<DeadLetter> deadLetters(long fromSequence, int max) {
@@ -236,15 +251,16 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Takes the head on loan, waiting for an element: it stays in the queue, invisible to others, until it is acknowledged or its
-     * lease ends.
+     * Leases the head of the queue, waiting up to the given time for an element. The element stays in the queue,
+     * invisible to other consumers, until it is acknowledged or its lease expires.
      *
-     * @param wait how long to wait for an element at most
-     * @param lease how long nobody else gets it, from the time it is handed out; up to {@link Delivery#MAX_LEASE}
-     * @return the element, or empty if there was none
-     * @throws InterruptedException if interrupted before it was sent or known not executed; what may have been handed out is given
-     *     back by the end of its lease at the latest
-     * @throws NotExecutedException while nodes of a version that does not know deliveries may be in the cluster
+     * @param wait the maximum time to wait for an element
+     * @param lease the lease duration, measured from the time of delivery; at most {@link Delivery#MAX_LEASE}
+     * @return the delivery, or an empty optional if no element became available
+     * @throws InterruptedException if the thread is interrupted before the request is sent, or the request is known not
+     *     to have been executed; an element that was leased regardless is redelivered no later than when its lease
+     *     expires
+     * @throws NotExecutedException if the cluster's feature level does not support deliveries yet
      * @since 1.1
      */
     default Optional<Delivery<E>> receive(Duration wait, Duration lease) throws InterruptedException {
@@ -253,15 +269,16 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Takes several elements from the head on loan, waiting for a first one. Each is acknowledged by itself. An element that was
-     * handed out often comes alone: if it kills its consumer, it does not take others with it.
+     * Leases up to {@code max} elements from the head of the queue, waiting up to the given time for the first one.
+     * Each delivery is acknowledged individually. An element that has been redelivered many times is delivered alone,
+     * so that a poison message that crashes its consumer does not use up the attempts of other elements.
      *
-     * @param max how many at most, 1 to {@value #MAX_RECEIVE}
-     * @param wait how long to wait for a first element at most
-     * @param lease how long nobody else gets them, from the time they are handed out; up to {@link Delivery#MAX_LEASE}
-     * @return the elements in their order; empty if there were none
-     * @throws InterruptedException as for {@link #receive(Duration, Duration)}
-     * @throws NotExecutedException while nodes of a version that does not know deliveries may be in the cluster
+     * @param max the maximum number of elements, 1 to {@value #MAX_RECEIVE}
+     * @param wait the maximum time to wait for the first element
+     * @param lease the lease duration, measured from the time of delivery; at most {@link Delivery#MAX_LEASE}
+     * @return the deliveries in queue order; empty if no element became available
+     * @throws InterruptedException see {@link #receive(Duration, Duration)}
+     * @throws NotExecutedException if the cluster's feature level does not support deliveries yet
      * @since 1.1
      */
     default List<Delivery<E>> receive(int max, Duration wait, Duration lease) throws InterruptedException {
@@ -269,11 +286,11 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * A delivery that was received through another handle of this queue, for use through this one: its node may have been closed
-     * since.
+     * Rebinds a delivery that was received through another handle for this queue, so that it can be settled even if the
+     * node of that handle has been closed.
      *
-     * @param delivery the delivery
-     * @return the same delivery, settled by way of this handle
+     * @param delivery the delivery to rebind
+     * @return the same delivery, bound to this handle
      * @since 1.1
      */
     default Delivery<E> resume(Delivery<E> delivery) {
@@ -281,13 +298,15 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Appends an element, once however often this is called with the same ID, also after the process has started again.
+     * Appends an element idempotently. Repeated calls with the same ID append it only once, even across restarts of the
+     * calling process.
      *
-     * @param element the element
-     * @param id tells this operation from the producer's others
-     * @return as for {@link #offer(Object)}; for an ID that was executed, what it came to then
-     * @throws OutcomeUnknownException if the producer has gone on to a higher sequence: not executed now, maybe then
-     * @throws IllegalArgumentException if the ID was used for another queue or operation
+     * @param element the element to append
+     * @param id the ID that distinguishes this operation from the producer's other operations
+     * @return the same as {@link #offer(Object)}; for a repeated ID, the result of the original call
+     * @throws OutcomeUnknownException if the producer has already used a higher sequence number; this call has no
+     *     effect, but an earlier call with this ID may have been executed
+     * @throws IllegalArgumentException if the ID was used for a different queue or operation
      * @since 1.1
      */
     default boolean offer(E element, OperationId id) {
@@ -295,13 +314,13 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Appends all elements in their order, once however often this is called with the same ID.
+     * Appends the given elements atomically and idempotently. Repeated calls with the same ID append them only once.
      *
-     * @param elements the elements, at least one
-     * @param id tells this operation from the producer's others
-     * @return as for {@link #offerAll(Collection)}; for an ID that was executed, what it came to then
-     * @throws OutcomeUnknownException as for {@link #offer(Object, OperationId)}
-     * @throws IllegalArgumentException as for {@link #offer(Object, OperationId)}
+     * @param elements the elements to append in order; must not be empty
+     * @param id the ID that distinguishes this operation from the producer's other operations
+     * @return the same as {@link #offerAll(Collection)}; for a repeated ID, the result of the original call
+     * @throws OutcomeUnknownException see {@link #offer(Object, OperationId)}
+     * @throws IllegalArgumentException see {@link #offer(Object, OperationId)}
      * @since 1.1
      */
     default boolean offerAll(Collection<? extends E> elements, OperationId id) {
@@ -309,12 +328,12 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Appends an element that nobody gets before a time has passed. It keeps the place of its offer: when it is due, it comes before
-     * what was offered after it.
+     * Appends an element that becomes available only after a delay. The element keeps its position in the queue: once
+     * it is due, it is delivered ahead of elements that were offered later.
      *
-     * @param element the element
-     * @param delay how long nobody gets it; shorter than the queue's {@code element.ttl}
-     * @return true when W disks have it, false if the queue is full
+     * @param element the element to append
+     * @param delay the time before the element becomes available; must be shorter than the queue's {@code element.ttl}
+     * @return {@code true} if the element was durably stored, {@code false} if the queue is full
      * @since 1.1
      */
     default boolean offerDelayed(E element, Duration delay) {
@@ -322,10 +341,10 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * An offer as a part of {@link NGridNode#atomically}.
+     * Returns a part for {@link NGridNode#atomically} that appends an element to this queue.
      *
-     * @param element the element
-     * @return the part; nothing has happened yet
+     * @param element the element to append
+     * @return the part, which has no effect until it is submitted
      * @since 1.1
      */
     default AtomicPart offering(E element) {
@@ -333,11 +352,11 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * A delayed offer as a part of {@link NGridNode#atomically}.
+     * Returns a part for {@link NGridNode#atomically} that appends a delayed element to this queue.
      *
-     * @param element the element
-     * @param delay how long nobody gets it; zero for none
-     * @return the part; nothing has happened yet
+     * @param element the element to append
+     * @param delay the time before the element becomes available, or zero for no delay
+     * @return the part, which has no effect until it is submitted
      * @since 1.1
      */
     default AtomicPart offering(E element, Duration delay) {
@@ -345,10 +364,10 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Whether this queue has {@code order = strict}. The answer is at least as recent as the last receive through this handle.
-     * Workers depend on it, so a wrapper must forward this call.
+     * Returns whether this queue has {@code order = strict}. The result is at least as recent as the last receive
+     * through this handle. {@link QueueConsumer} relies on this method, so a wrapper must forward it.
      *
-     * @return true if no element is delivered while another is in flight or waits for a retry
+     * @return {@code true} if no element is delivered while another is in flight or waiting for redelivery
      * @since 1.2
      */
     default boolean isStrictlyOrdered() {
@@ -356,11 +375,13 @@ public interface DistributedQueue<E> extends BlockingQueue<E> {
     }
 
     /**
-     * Registers a consumer, so that it is drained before its node closes, and closed when its bundle stops. {@link QueueConsumer#start}
-     * calls this method; applications do not need to, but a wrapper must forward the call.
+     * Registers a consumer so that it is drained before its node closes, and closed when its bundle stops.
+     * {@link QueueConsumer#start} calls this method. Applications do not need to call it, but a wrapper must forward
+     * it.
      *
      * @param consumer a consumer of this queue
-     * @param listener the class of its listener, which identifies the bundle if this queue was not obtained as a service
+     * @param listener the class of the consumer's listener, which identifies the bundle if this queue was not obtained
+     *     as a service
      * @since 1.2
      */
     default void closeOnBundleStop(QueueConsumer consumer, Class<?> listener) {}

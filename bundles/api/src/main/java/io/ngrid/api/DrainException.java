@@ -6,24 +6,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A collection did not take what {@link DistributedQueue#drainTo} had for it. What it took before is in the collection,
- * {@link #elements} has what was taken from the queue for it and is in neither, and all others are still in the queue.
+ * Thrown when the target collection of {@link DistributedQueue#drainTo} does not accept an element. Elements accepted
+ * earlier are in the collection, {@link #elements} returns those that were removed from the queue but not added, and
+ * all others are still in the queue.
  *
- * <p>An IllegalStateException, as a full collection throws. The cause is what the collection threw. If that is an {@link
- * OutcomeUnknownException}, since the collection is a distributed queue, it may have got the first of the elements.
+ * <p>This class extends {@link IllegalStateException}, which a full collection conventionally throws. The cause is the
+ * exception thrown by the collection. If the collection is a distributed queue and the cause is an
+ * {@link OutcomeUnknownException}, the first of the returned elements may have been added.
  */
 public class DrainException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    @SuppressWarnings("serial") // elements need not be serializable
+    @SuppressWarnings("serial") // elements may not be serializable
     private final transient @Nullable List<?> elements;
 
     /**
-     * Makes the exception.
+     * Creates an exception that carries the elements that were not transferred.
      *
-     * @param message what happened and what to do about it
-     * @param cause what the collection threw, or null if it is full and was not asked
-     * @param elements the elements that are in neither
+     * @param message the detail message
+     * @param cause the exception thrown by the collection, or {@code null} if it was full and no insertion was
+     *     attempted
+     * @param elements the elements that are neither in the queue nor in the collection
      */
     public DrainException(String message, @Nullable Throwable cause, List<?> elements) {
         super(message, cause);
@@ -31,10 +34,10 @@ public class DrainException extends IllegalStateException {
     }
 
     /**
-     * The elements that were taken from the queue and not handed over: no other call gets them. The first is the one that the
-     * collection refused.
+     * Returns the elements that were removed from the queue but not added to the collection. The caller is responsible
+     * for processing them. The first element is the one that the collection rejected.
      *
-     * @return the elements in their order; empty if none was taken in vain, and after serialization
+     * @return the elements in queue order; empty if there are none, and after deserialization
      */
     public List<?> elements() {
         return elements == null ? List.of() : elements;

@@ -1,13 +1,13 @@
 package io.ngrid.api;
 
-/** When an entry counts as being on a node's disk. */
+/** Determines when a node considers a log entry durably stored. */
 public enum Durability {
-    /** After an fsync. */
+    /** An entry is durable after an fsync. */
     FSYNC,
     /**
-     * After it was written to the operating system. A process that is killed loses nothing. A power cut may lose acknowledged
-     * writes, and that of one node is enough: in a cluster of three, it and a node that never had them may elect a leader
-     * while the third, which has them, is away.
+     * An entry is durable once it has been written to the operating system. A process crash loses nothing, but a power
+     * failure on even one node can lose acknowledged writes: in a three-node cluster, that node and a node that never
+     * received the writes can elect a leader while the only node that still has them is unavailable.
      */
     OS
 }

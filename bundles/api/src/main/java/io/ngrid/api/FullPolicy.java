@@ -1,9 +1,12 @@
 package io.ngrid.api;
 
-/** What an offer to a full queue does. */
+/** Determines what happens when an element is offered to a full queue. */
 public enum FullPolicy {
-    /** {@code offer} answers false, {@code add} throws, {@code put} and the timed offer wait for room. */
+    /**
+     * {@code offer} returns {@code false}, {@code add} throws, and {@code put} and the timed {@code offer} wait for
+     * capacity.
+     */
     REJECT,
-    /** The oldest elements make room; an offer always succeeds. */
+    /** The oldest elements are dropped to make room, so an offer always succeeds. */
     DROP_OLDEST
 }

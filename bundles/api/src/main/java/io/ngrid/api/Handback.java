@@ -1,9 +1,12 @@
 package io.ngrid.api;
 
-/** Whether a leader hands the leadership back to a node with a higher ID that has returned. */
+/** Determines whether the leader transfers leadership to a node with a higher ID when that node returns. */
 public enum Handback {
-    /** When that node has been caught up and fit for a while; callers wait meanwhile, none fails. */
+    /**
+     * Leadership is transferred once that node has been caught up and healthy for {@code handback.delay}. Calls wait
+     * during the transfer but do not fail.
+     */
     AUTO,
-    /** The leadership stays where it is until the leader fails. */
+    /** The leader keeps its role until it fails. */
     OFF
 }

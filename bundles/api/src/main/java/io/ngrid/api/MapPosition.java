@@ -4,19 +4,23 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * The position at which a map listener resumes. An index alone is ambiguous after a restore or a forced recovery, because the new cluster
- * reuses indexes of the old one. Store {@link #toString} and read it with {@link #parse}.
+ * The position from which a map listener resumes. An index alone is ambiguous after a restore or a forced recovery,
+ * because the new cluster reuses the indexes of the old one. Persist a position with {@link #toString} and read it back
+ * with {@link #parse}.
  *
  * @param clusterId the ID of the cluster that issued the index
- * @param index the listener has handled all changes up to this index
+ * @param index the index up to which the listener has processed all changes
  * @since 1.2
  */
 public record MapPosition(UUID clusterId, long index) {
-    /** A position in no cluster. A listener that resumes here receives {@link MapListener#onClear}, then all entries. */
+    /**
+     * The initial position, which belongs to no cluster. A listener that starts here receives
+     * {@link MapListener#onClear} and then all entries.
+     */
     public static final MapPosition START = new MapPosition(new UUID(0, 0), 0);
 
     /**
-     * Validates the position.
+     * Creates and validates a position.
      *
      * @throws IllegalArgumentException if the index is negative
      */
@@ -28,11 +32,11 @@ public record MapPosition(UUID clusterId, long index) {
     }
 
     /**
-     * Parses a stored position.
+     * Parses a position.
      *
-     * @param text the result of {@link #toString}
+     * @param text a result of {@link #toString}
      * @return the position
-     * @throws IllegalArgumentException if the text has another format
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static MapPosition parse(String text) {
         if (!text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}:\\d{1,19}")) {

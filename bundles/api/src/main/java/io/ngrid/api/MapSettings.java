@@ -5,15 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cluster agreed on for a map. Settings are part of the replicated state: the first node that names a map
- * proposes them, every other obeys.
+ * The cluster-wide settings of a map. Settings are part of the replicated state: the first node to use a map proposes
+ * them, and they then apply on all nodes.
  *
- * @param name name of the map, see {@link Names}
- * @param keyCodec name of the codec of the keys
- * @param keyClasses classes registered with a {@code kryo} key codec; may only grow at the end
- * @param valueCodec name of the codec of the values
- * @param valueClasses classes registered with a {@code kryo} value codec; may only grow at the end
- * @param ttl how long a value lives that is put without a time of its own; from 1 s to 366 days, unset for ever
+ * @param name the name of the map; see {@link Names}
+ * @param keyCodec the name of the key codec
+ * @param keyClasses the classes registered with a {@code kryo} key codec; new classes may only be appended
+ * @param valueCodec the name of the value codec
+ * @param valueClasses the classes registered with a {@code kryo} value codec; new classes may only be appended
+ * @param ttl the time to live of entries that are put without one, from 1 second to 366 days, or {@code null} if they
+ *     never expire
  */
 public record MapSettings(
         String name,
@@ -22,12 +23,12 @@ public record MapSettings(
         String valueCodec,
         List<String> valueClasses,
         @Nullable Duration ttl) {
-    private static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
+    private static final Duration MIN_TTL = Duration.ofSeconds(1);
 
     /**
-     * Checks the settings.
+     * Creates and validates the settings.
      *
-     * @throws ConfigurationException if a name or the time to live is not allowed
+     * @throws ConfigurationException if a name or the time to live is invalid
      */
     public MapSettings {
         Names.check("map", name);
@@ -35,19 +36,19 @@ public record MapSettings(
         Names.check("codec", valueCodec);
         keyClasses = List.copyOf(keyClasses);
         valueClasses = List.copyOf(valueClasses);
-        if (ttl != null && (ttl.compareTo(SHORTEST_TTL) < 0 || ttl.compareTo(Delivery.MAX_DELAY) > 0)) {
+        if (ttl != null && (ttl.compareTo(MIN_TTL) < 0 || ttl.compareTo(Delivery.MAX_DELAY) > 0)) {
             throw new ConfigurationException("ttl = " + ttl + "; allowed: 1 s to 366 days");
         }
     }
 
     /**
-     * Settings without a time to live.
+     * Creates settings without a default time to live.
      *
-     * @param name name of the map
-     * @param keyCodec name of the codec of the keys
-     * @param keyClasses classes registered with a {@code kryo} key codec
-     * @param valueCodec name of the codec of the values
-     * @param valueClasses classes registered with a {@code kryo} value codec
+     * @param name the name of the map
+     * @param keyCodec the name of the key codec
+     * @param keyClasses the classes registered with a {@code kryo} key codec
+     * @param valueCodec the name of the value codec
+     * @param valueClasses the classes registered with a {@code kryo} value codec
      */
     public MapSettings(
             String name, String keyCodec, List<String> keyClasses, String valueCodec, List<String> valueClasses) {
@@ -55,21 +56,21 @@ public record MapSettings(
     }
 
     /**
-     * The same with another time to live.
+     * Returns a copy of these settings with the given default time to live.
      *
-     * @param value how long a value lives that is put without a time of its own, or null for ever
-     * @return the settings
+     * @param value the time to live of entries that are put without one, or {@code null} if they never expire
+     * @return the new settings
      */
     public MapSettings withTtl(@Nullable Duration value) {
         return new MapSettings(name, keyCodec, keyClasses, valueCodec, valueClasses, value);
     }
 
     /**
-     * The same with other classes.
+     * Returns a copy of these settings with the given registered classes.
      *
-     * @param keys names of the classes of the key codec
-     * @param values names of the classes of the value codec
-     * @return the settings
+     * @param keys the class names of the key codec
+     * @param values the class names of the value codec
+     * @return the new settings
      * @since 1.2
      */
     public MapSettings withClasses(List<String> keys, List<String> values) {
@@ -77,11 +78,11 @@ public record MapSettings(
     }
 
     /**
-     * Settings of a map.
+     * Returns settings with no registered classes and no default time to live.
      *
-     * @param name name of the map
-     * @param keyCodec name of the codec of the keys
-     * @param valueCodec name of the codec of the values
+     * @param name the name of the map
+     * @param keyCodec the name of the key codec
+     * @param valueCodec the name of the value codec
      * @return the settings
      */
     public static MapSettings of(String name, String keyCodec, String valueCodec) {

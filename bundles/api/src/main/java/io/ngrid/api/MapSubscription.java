@@ -4,23 +4,24 @@ import java.time.Duration;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * A listener's place in the changes of a map.
+ * The registration of a {@link MapListener}, which tracks the listener's progress through the changes of the map.
  *
  * @since 1.1
  */
 @ProviderType
 public interface MapSubscription extends AutoCloseable {
     /**
-     * The listener has handled all changes up to this index. To resume later, store {@link #position}, which also detects a restore.
+     * Returns the index up to which the listener has processed all changes. To resume later, persist {@link #position}
+     * instead, which also detects a restore.
      *
-     * @return the index of a change
+     * @return the index
      */
     long index();
 
     /**
-     * The position at which the listener can resume, on any node and after any crash or restore.
+     * Returns the position from which the listener can resume, on any node and after any crash or restore.
      *
-     * @return the cluster ID and {@link #index}
+     * @return the cluster ID and the current {@link #index}
      * @since 1.2
      */
     default MapPosition position() {
@@ -28,10 +29,10 @@ public interface MapSubscription extends AutoCloseable {
     }
 
     /**
-     * Waits until the subscription is closed and the last call of the listener has returned.
+     * Waits until the subscription is closed and the last listener call has returned.
      *
-     * @param timeout how long to wait
-     * @return false if the timeout elapsed first
+     * @param timeout the maximum time to wait
+     * @return {@code true} if the subscription terminated, {@code false} if the timeout elapsed first
      * @throws InterruptedException if the current thread is interrupted
      * @since 1.2
      */
@@ -40,8 +41,8 @@ public interface MapSubscription extends AutoCloseable {
     }
 
     /**
-     * Ends the subscription: the listener is not called again. Interrupts a call in progress and waits up to a second for it, unless the
-     * listener itself calls this method.
+     * Closes the subscription. The listener is not called again. A call in progress is interrupted and awaited for up
+     * to one second, unless the listener itself calls this method.
      */
     @Override
     void close();

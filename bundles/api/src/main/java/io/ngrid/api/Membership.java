@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Which nodes become voters without an operator. The settings of the node that leads count.
+ * Determines which nodes become voters automatically. Only the settings of the current leader apply.
  *
- * @param promote IDs of nodes that become voters when they have joined and have everything
- * @param replace whether a node that has lost its data becomes a voter again by itself
- * @param replaceAfter how long its lost storage must have been away before; 0 to 30 days
+ * @param promote the IDs of the nodes to promote to voters once they have joined and caught up
+ * @param replace whether a node that has lost its data becomes a voter again automatically
+ * @param replaceAfter the time for which the lost storage must have been absent before it is replaced; 0 to 30 days
  */
 public record Membership(List<NodeId> promote, Replace replace, Duration replaceAfter) {
-    /** No node is promoted by itself; a lost disk is replaced when it has been away for five minutes. */
+    /** The defaults: no automatic promotion, and lost storage is replaced after five minutes. */
     public static final Membership DEFAULT = new Membership(List.of(), Replace.AUTO, Duration.ofMinutes(5));
 
     /**
-     * Checks the settings.
+     * Creates and validates the settings.
      *
-     * @throws ConfigurationException if the time is not allowed
+     * @throws ConfigurationException if {@code replaceAfter} is out of range
      */
     public Membership {
         promote = List.copyOf(promote);

@@ -9,36 +9,43 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of a node, immutable and checked. Every setting has a default; see the builder's methods. No time is longer
- * than 30 days.
+ * The immutable, validated configuration of a node. Create one with {@link #builder()}, which provides a default for
+ * every setting. No duration may exceed 30 days.
  *
- * @param cluster name of the cluster; nodes of different names refuse each other
- * @param nodeId the node's ID; cannot change while the data directory is kept
- * @param host address at which the node listens and that it tells its peers
- * @param port TCP port, 1 to 65535, or 0 for any free one
- * @param peers addresses of the cluster's other nodes, this one allowed among them; empty for a cluster of one
- * @param dataDirectory directory of the node's durable state, for this node alone
- * @param replicationQuorum W, the number of disks that an acknowledged write is on; 0 for a majority. Counts when a
- *     cluster forms; afterwards the log's value is obeyed
- * @param durability when an entry counts as being on a disk
- * @param heartbeat time between heartbeats
- * @param electionTimeout how long a silent leader is trusted; at least 5 heartbeats
- * @param electionCatchupMax how much a node that would lead may fetch from another before it stands, in bytes; 0 to 8 MiB
- * @param replicationLagMax how far a connected node may be behind the leader before writes wait for it, in bytes of the log;
+ * <p>This record does not gain new components. Newer settings are passed by key through {@link Builder#option}.
+ *
+ * @param cluster the cluster name; nodes with different cluster names reject each other
+ * @param nodeId the ID of the node; cannot change for the lifetime of the data directory
+ * @param host the address on which the node listens and which it advertises to its peers
+ * @param port the TCP port, 1 to 65535, or 0 for any free port
+ * @param peers the addresses of the other nodes, optionally including this one; empty for a single-node cluster
+ * @param dataDirectory the directory for the node's durable state; must not be shared with another node
+ * @param replicationQuorum the number of nodes (W) that must store a write before it is acknowledged, or 0 for a
+ *     majority. Used only when the cluster forms; afterwards the value in the log applies
+ * @param durability when a log entry is considered durably stored
+ * @param heartbeat the heartbeat interval
+ * @param electionTimeout the time without contact after which the leader is considered failed; at least 5 heartbeats
+ * @param electionCatchupMax the maximum number of log bytes that a prospective leader fetches from a peer before it
+ *     campaigns; 0 to 8 MiB
+ * @param replicationLagMax the number of log bytes by which a connected node may lag before writes wait for it; 64 KiB
+ *     to 1 TiB
+ * @param snapshotRate the total rate at which the leader sends snapshots, in bytes per second; at least 64 KiB, or 0
+ *     for no limit
+ * @param mapsMemoryMax the memory limit for all maps in bytes, counted as described in {@link Builder#mapsMemoryMax};
  *     64 KiB to 1 TiB
- * @param snapshotRate how much a leader sends of snapshots, to all together, in bytes a second; 64 KiB or more, or 0 for no bound
- * @param mapsMemoryMax how much memory maps may take together, in bytes as {@link Builder#mapsMemoryMax} counts them; 64 KiB to 1 TiB
- * @param handback whether a returning node with a higher ID is handed the leadership
- * @param handbackDelay how long it must have been caught up and fit before
- * @param operationTimeout time-out of operations that have none of their own; those that have one may need as long to end
- *     while the cluster does not answer
- * @param sessionTimeout how long a node may stay away before the leader ends its session; at least 10 election time-outs
- * @param upgradeSettle how long all nodes must have run a newer version before the cluster uses what older ones do not know; until
- *     then each of them can go back to the older version
- * @param membership which nodes become voters without an operator
- * @param tls how the traffic between nodes is protected; {@link Tls#NONE} for not at all
- * @param insecure allows connections without TLS: beyond loopback, or beside TLS while a cluster changes to it
- * @param options further settings by their keys, see {@link Builder#option}
+ * @param handback whether leadership is transferred to a returning node with a higher ID
+ * @param handbackDelay the time for which that node must be caught up and healthy before the transfer
+ * @param operationTimeout the timeout of operations without a timeout parameter; other operations can also take this
+ *     long to fail if the cluster does not respond
+ * @param sessionTimeout the time after which the leader expires the session of an unreachable node; at least 10
+ *     election timeouts
+ * @param upgradeSettle the time for which all nodes must run a newer release before the cluster enables its features;
+ *     until then, any node can be downgraded
+ * @param membership which nodes become voters automatically
+ * @param tls the TLS settings for traffic between nodes, or {@link Tls#NONE}
+ * @param insecure whether to allow plaintext connections on non-loopback addresses, or alongside TLS while a cluster
+ *     migrates to TLS
+ * @param options additional settings by key; see {@link Builder#option}
  */
 public record NGridConfig(
         String cluster,
@@ -64,7 +71,7 @@ public record NGridConfig(
         Tls tls,
         boolean insecure,
         Map<String, String> options) {
-    /** The port of a node that names none. */
+    /** The default TCP port. */
     public static final int DEFAULT_PORT = 7400;
 
     private static final int MAX_ELECTION_CATCHUP = 8 << 20;
@@ -78,9 +85,9 @@ public record NGridConfig(
     private static final Duration DEFAULT_UPGRADE_SETTLE = Duration.ofHours(1);
 
     /**
-     * Checks the settings against each other.
+     * Creates a configuration and validates its settings, individually and against each other.
      *
-     * @throws ConfigurationException naming the first setting that is not allowed
+     * @throws ConfigurationException if a setting is invalid; the message names the first one
      */
     public NGridConfig {
         Names.check("cluster", cluster);
@@ -93,9 +100,9 @@ public record NGridConfig(
                 "replication.quorum",
                 replicationQuorum,
                 "majority, or 1 to the number of voters");
-        require(within(heartbeat, Duration.ofMillis(10)), "heartbeat", heartbeat, "10 ms to 30 d");
+        require(isInRange(heartbeat, Duration.ofMillis(10)), "heartbeat", heartbeat, "10 ms to 30 d");
         require(
-                within(electionTimeout, heartbeat.multipliedBy(5)),
+                isInRange(electionTimeout, heartbeat.multipliedBy(5)),
                 "election.timeout",
                 electionTimeout,
                 "at least 5 heartbeats (" + heartbeat.multipliedBy(5) + "), and at most 30 d");
@@ -113,7 +120,7 @@ public record NGridConfig(
                 snapshotRate == 0 || snapshotRate >= MIN_SNAPSHOT_RATE,
                 "snapshot.rate",
                 snapshotRate,
-                "65536 bytes a second or more, or unlimited (0)");
+                "65536 bytes per second or more, or unlimited (0)");
         require(
                 mapsMemoryMax >= MIN_MAPS_MEMORY && mapsMemoryMax <= MAX_MAPS_MEMORY,
                 "maps.memory.max",
@@ -124,40 +131,40 @@ public record NGridConfig(
                 "handback.delay",
                 handbackDelay,
                 "1 ms to 1 h");
-        require(within(operationTimeout, Duration.ofMillis(1)), "operation.timeout", operationTimeout, "1 ms to 30 d");
+        require(isInRange(operationTimeout, Duration.ofMillis(1)), "operation.timeout", operationTimeout, "1 ms to 30 d");
         require(
-                within(sessionTimeout, electionTimeout.multipliedBy(10)),
+                isInRange(sessionTimeout, electionTimeout.multipliedBy(10)),
                 "session.timeout",
                 sessionTimeout,
-                "at least 10 election time-outs (" + electionTimeout.multipliedBy(10) + "), and at most 30 d");
-        require(within(upgradeSettle, Duration.ZERO), "upgrade.settle", upgradeSettle, "0 to 30 d");
+                "at least 10 election timeouts (" + electionTimeout.multipliedBy(10) + "), and at most 30 d");
+        require(isInRange(upgradeSettle, Duration.ZERO), "upgrade.settle", upgradeSettle, "0 to 30 d");
     }
 
     /**
-     * Settings without {@code options}.
+     * Creates a configuration without {@code options}. Prefer {@link #builder()}.
      *
-     * @param cluster see the record
-     * @param nodeId see the record
-     * @param host see the record
-     * @param port see the record
-     * @param peers see the record
-     * @param dataDirectory see the record
-     * @param replicationQuorum see the record
-     * @param durability see the record
-     * @param heartbeat see the record
-     * @param electionTimeout see the record
-     * @param electionCatchupMax see the record
-     * @param replicationLagMax see the record
-     * @param snapshotRate see the record
-     * @param mapsMemoryMax see the record
-     * @param handback see the record
-     * @param handbackDelay see the record
-     * @param operationTimeout see the record
-     * @param sessionTimeout see the record
-     * @param upgradeSettle see the record
-     * @param membership see the record
-     * @param tls see the record
-     * @param insecure see the record
+     * @param cluster see {@link #cluster()}
+     * @param nodeId see {@link #nodeId()}
+     * @param host see {@link #host()}
+     * @param port see {@link #port()}
+     * @param peers see {@link #peers()}
+     * @param dataDirectory see {@link #dataDirectory()}
+     * @param replicationQuorum see {@link #replicationQuorum()}
+     * @param durability see {@link #durability()}
+     * @param heartbeat see {@link #heartbeat()}
+     * @param electionTimeout see {@link #electionTimeout()}
+     * @param electionCatchupMax see {@link #electionCatchupMax()}
+     * @param replicationLagMax see {@link #replicationLagMax()}
+     * @param snapshotRate see {@link #snapshotRate()}
+     * @param mapsMemoryMax see {@link #mapsMemoryMax()}
+     * @param handback see {@link #handback()}
+     * @param handbackDelay see {@link #handbackDelay()}
+     * @param operationTimeout see {@link #operationTimeout()}
+     * @param sessionTimeout see {@link #sessionTimeout()}
+     * @param upgradeSettle see {@link #upgradeSettle()}
+     * @param membership see {@link #membership()}
+     * @param tls see {@link #tls()}
+     * @param insecure see {@link #insecure()}
      */
     public NGridConfig(
             String cluster,
@@ -209,29 +216,29 @@ public record NGridConfig(
     }
 
     /**
-     * Settings without {@code tls}.
+     * Creates a configuration without TLS. Prefer {@link #builder()}.
      *
-     * @param cluster see the record
-     * @param nodeId see the record
-     * @param host see the record
-     * @param port see the record
-     * @param peers see the record
-     * @param dataDirectory see the record
-     * @param replicationQuorum see the record
-     * @param durability see the record
-     * @param heartbeat see the record
-     * @param electionTimeout see the record
-     * @param electionCatchupMax see the record
-     * @param replicationLagMax see the record
-     * @param snapshotRate see the record
-     * @param mapsMemoryMax see the record
-     * @param handback see the record
-     * @param handbackDelay see the record
-     * @param operationTimeout see the record
-     * @param sessionTimeout see the record
-     * @param upgradeSettle see the record
-     * @param membership see the record
-     * @param insecure see the record
+     * @param cluster see {@link #cluster()}
+     * @param nodeId see {@link #nodeId()}
+     * @param host see {@link #host()}
+     * @param port see {@link #port()}
+     * @param peers see {@link #peers()}
+     * @param dataDirectory see {@link #dataDirectory()}
+     * @param replicationQuorum see {@link #replicationQuorum()}
+     * @param durability see {@link #durability()}
+     * @param heartbeat see {@link #heartbeat()}
+     * @param electionTimeout see {@link #electionTimeout()}
+     * @param electionCatchupMax see {@link #electionCatchupMax()}
+     * @param replicationLagMax see {@link #replicationLagMax()}
+     * @param snapshotRate see {@link #snapshotRate()}
+     * @param mapsMemoryMax see {@link #mapsMemoryMax()}
+     * @param handback see {@link #handback()}
+     * @param handbackDelay see {@link #handbackDelay()}
+     * @param operationTimeout see {@link #operationTimeout()}
+     * @param sessionTimeout see {@link #sessionTimeout()}
+     * @param upgradeSettle see {@link #upgradeSettle()}
+     * @param membership see {@link #membership()}
+     * @param insecure see {@link #insecure()}
      */
     public NGridConfig(
             String cluster,
@@ -281,28 +288,28 @@ public record NGridConfig(
     }
 
     /**
-     * Settings with the default of {@code membership}.
+     * Creates a configuration with the default {@code membership}. Prefer {@link #builder()}.
      *
-     * @param cluster see the record
-     * @param nodeId see the record
-     * @param host see the record
-     * @param port see the record
-     * @param peers see the record
-     * @param dataDirectory see the record
-     * @param replicationQuorum see the record
-     * @param durability see the record
-     * @param heartbeat see the record
-     * @param electionTimeout see the record
-     * @param electionCatchupMax see the record
-     * @param replicationLagMax see the record
-     * @param snapshotRate see the record
-     * @param mapsMemoryMax see the record
-     * @param handback see the record
-     * @param handbackDelay see the record
-     * @param operationTimeout see the record
-     * @param sessionTimeout see the record
-     * @param upgradeSettle see the record
-     * @param insecure see the record
+     * @param cluster see {@link #cluster()}
+     * @param nodeId see {@link #nodeId()}
+     * @param host see {@link #host()}
+     * @param port see {@link #port()}
+     * @param peers see {@link #peers()}
+     * @param dataDirectory see {@link #dataDirectory()}
+     * @param replicationQuorum see {@link #replicationQuorum()}
+     * @param durability see {@link #durability()}
+     * @param heartbeat see {@link #heartbeat()}
+     * @param electionTimeout see {@link #electionTimeout()}
+     * @param electionCatchupMax see {@link #electionCatchupMax()}
+     * @param replicationLagMax see {@link #replicationLagMax()}
+     * @param snapshotRate see {@link #snapshotRate()}
+     * @param mapsMemoryMax see {@link #mapsMemoryMax()}
+     * @param handback see {@link #handback()}
+     * @param handbackDelay see {@link #handbackDelay()}
+     * @param operationTimeout see {@link #operationTimeout()}
+     * @param sessionTimeout see {@link #sessionTimeout()}
+     * @param upgradeSettle see {@link #upgradeSettle()}
+     * @param insecure see {@link #insecure()}
      */
     public NGridConfig(
             String cluster,
@@ -350,27 +357,27 @@ public record NGridConfig(
     }
 
     /**
-     * Settings with the default of {@code upgradeSettle}, one hour.
+     * Creates a configuration with the default {@code upgradeSettle} of one hour. Prefer {@link #builder()}.
      *
-     * @param cluster see the record
-     * @param nodeId see the record
-     * @param host see the record
-     * @param port see the record
-     * @param peers see the record
-     * @param dataDirectory see the record
-     * @param replicationQuorum see the record
-     * @param durability see the record
-     * @param heartbeat see the record
-     * @param electionTimeout see the record
-     * @param electionCatchupMax see the record
-     * @param replicationLagMax see the record
-     * @param snapshotRate see the record
-     * @param mapsMemoryMax see the record
-     * @param handback see the record
-     * @param handbackDelay see the record
-     * @param operationTimeout see the record
-     * @param sessionTimeout see the record
-     * @param insecure see the record
+     * @param cluster see {@link #cluster()}
+     * @param nodeId see {@link #nodeId()}
+     * @param host see {@link #host()}
+     * @param port see {@link #port()}
+     * @param peers see {@link #peers()}
+     * @param dataDirectory see {@link #dataDirectory()}
+     * @param replicationQuorum see {@link #replicationQuorum()}
+     * @param durability see {@link #durability()}
+     * @param heartbeat see {@link #heartbeat()}
+     * @param electionTimeout see {@link #electionTimeout()}
+     * @param electionCatchupMax see {@link #electionCatchupMax()}
+     * @param replicationLagMax see {@link #replicationLagMax()}
+     * @param snapshotRate see {@link #snapshotRate()}
+     * @param mapsMemoryMax see {@link #mapsMemoryMax()}
+     * @param handback see {@link #handback()}
+     * @param handbackDelay see {@link #handbackDelay()}
+     * @param operationTimeout see {@link #operationTimeout()}
+     * @param sessionTimeout see {@link #sessionTimeout()}
+     * @param insecure see {@link #insecure()}
      */
     public NGridConfig(
             String cluster,
@@ -416,55 +423,60 @@ public record NGridConfig(
     }
 
     /**
-     * Which nodes become voters by themselves.
+     * Returns the nodes that are promoted to voters automatically.
      *
-     * @return their IDs
+     * @return the node IDs
      */
     public List<NodeId> promote() {
         return membership.promote();
     }
 
     /**
-     * Whether a node that has lost its data becomes a voter again by itself.
+     * Returns whether a node that has lost its data becomes a voter again automatically.
      *
-     * @return automatically, or when an operator says so
+     * @return the replacement policy
      */
     public Replace replace() {
         return membership.replace();
     }
 
     /**
-     * How long its lost storage must have been away before.
+     * Returns the time for which lost storage must have been absent before it is replaced automatically.
      *
-     * @return the time
+     * @return the delay
      */
     public Duration replaceAfter() {
         return membership.replaceAfter();
     }
 
-    private static boolean within(Duration time, Duration least) {
-        return time.compareTo(least) >= 0 && time.compareTo(MAX_TIME) <= 0;
+    private static boolean isInRange(Duration time, Duration min) {
+        return time.compareTo(min) >= 0 && time.compareTo(MAX_TIME) <= 0;
     }
 
-    private static void require(boolean ok, String key, Object value, String allowed) {
-        if (!ok) {
+    private static void require(boolean valid, String key, Object value, String allowed) {
+        if (!valid) {
             throw new ConfigurationException(key + " = " + value + " is not allowed: " + allowed);
         }
     }
 
     /**
-     * Starts from the defaults: cluster {@code ngrid}, node {@code node-1}, 127.0.0.1:7400, no peers, directory
-     * {@code ngrid-data}, majority, fsync, heartbeat 100 ms, election time-out 1 s, 64 MiB behind the leader at most, snapshots at
-     * 32 MiB/s, hand-back after 5 s,
-     * operation time-out 10 s, session time-out 1 h, one hour until an upgrade settles.
+     * Returns a builder initialized with the defaults:
      *
-     * @return a builder
+     * <ul>
+     *   <li>node {@code node-1} of cluster {@code ngrid}, on 127.0.0.1:7400, with no peers
+     *   <li>data directory {@code ngrid-data}, majority quorum, fsync
+     *   <li>heartbeat 100 ms, election timeout 1 s, leadership transfer after 5 s
+     *   <li>maximum replication lag 64 MiB, snapshot rate 32 MiB/s
+     *   <li>operation timeout 10 s, session timeout 1 h, upgrade settle time 1 h
+     * </ul>
+     *
+     * @return a new builder
      */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** Collects settings; {@link #build} checks them. Not safe for several threads. */
+    /** A builder for {@link NGridConfig}. {@link #build} validates the settings. Builders are not thread-safe. */
     public static final class Builder {
         private String cluster = "ngrid";
         private NodeId nodeId = new NodeId("node-1");
@@ -499,10 +511,10 @@ public record NGridConfig(
         private Builder() {}
 
         /**
-         * Sets the cluster's name.
+         * Sets the cluster name.
          *
-         * @param value see {@link Names}
-         * @return this
+         * @param value the name; see {@link Names}
+         * @return this builder
          */
         public Builder cluster(String value) {
             cluster = value;
@@ -510,10 +522,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets the node's ID.
+         * Sets the ID of the node.
          *
-         * @param value the ID
-         * @return this
+         * @param value the ID; see {@link NodeId}
+         * @return this builder
          */
         public Builder nodeId(String value) {
             nodeId = new NodeId(value);
@@ -521,10 +533,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets the address at which the node listens.
+         * Sets the address on which the node listens.
          *
-         * @param value host name or address
-         * @return this
+         * @param value a host name or IP address
+         * @return this builder
          */
         public Builder host(String value) {
             host = value;
@@ -532,10 +544,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets the port.
+         * Sets the TCP port.
          *
-         * @param value 1 to 65535, or 0 for any free one
-         * @return this
+         * @param value 1 to 65535, or 0 for any free port
+         * @return this builder
          */
         public Builder port(int value) {
             port = value;
@@ -545,8 +557,8 @@ public record NGridConfig(
         /**
          * Sets the peers.
          *
-         * @param value their addresses, {@code host:port} or {@code id@host:port}
-         * @return this
+         * @param value the peer addresses, each {@code host:port} or {@code id@host:port}
+         * @return this builder
          */
         public Builder peers(String... value) {
             peers = java.util.Arrays.stream(value).map(PeerAddress::parse).toList();
@@ -556,8 +568,8 @@ public record NGridConfig(
         /**
          * Sets the peers.
          *
-         * @param value their addresses
-         * @return this
+         * @param value the peer addresses
+         * @return this builder
          */
         public Builder peers(List<PeerAddress> value) {
             peers = List.copyOf(value);
@@ -567,8 +579,8 @@ public record NGridConfig(
         /**
          * Sets the data directory.
          *
-         * @param value a directory for this node alone; made if missing
-         * @return this
+         * @param value a directory that no other node uses; created if it does not exist
+         * @return this builder
          */
         public Builder dataDirectory(Path value) {
             dataDirectory = Objects.requireNonNull(value);
@@ -579,7 +591,7 @@ public record NGridConfig(
          * Sets the replication quorum W.
          *
          * @param value 1 to the number of voters, or 0 for a majority
-         * @return this
+         * @return this builder
          */
         public Builder replicationQuorum(int value) {
             replicationQuorum = value;
@@ -587,10 +599,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets when an entry counts as being on a disk.
+         * Sets when a log entry is considered durably stored.
          *
-         * @param value the durability
-         * @return this
+         * @param value the durability mode
+         * @return this builder
          */
         public Builder durability(Durability value) {
             durability = Objects.requireNonNull(value);
@@ -598,10 +610,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets the time between heartbeats.
+         * Sets the heartbeat interval.
          *
-         * @param value 10 ms or more
-         * @return this
+         * @param value at least 10 ms
+         * @return this builder
          */
         public Builder heartbeat(Duration value) {
             heartbeat = Objects.requireNonNull(value);
@@ -609,10 +621,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets how long a silent leader is trusted.
+         * Sets the time without contact after which the leader is considered failed.
          *
          * @param value at least 5 heartbeats
-         * @return this
+         * @return this builder
          */
         public Builder electionTimeout(Duration value) {
             electionTimeout = Objects.requireNonNull(value);
@@ -620,10 +632,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets how much a node that would lead may fetch from another before it stands.
+         * Sets the maximum amount of log that a prospective leader fetches from a peer before it campaigns.
          *
-         * @param value bytes, 0 to 8 MiB
-         * @return this
+         * @param value the limit in bytes, 0 to 8 MiB
+         * @return this builder
          */
         public Builder electionCatchupMax(int value) {
             electionCatchupMax = value;
@@ -631,10 +643,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets how far a connected node may be behind the leader before writes wait for it.
+         * Sets how far a connected node may lag behind the leader before writes wait for it.
          *
-         * @param value bytes of the log, 64 KiB to 1 TiB
-         * @return this
+         * @param value the limit in log bytes, 64 KiB to 1 TiB
+         * @return this builder
          */
         public Builder replicationLagMax(long value) {
             replicationLagMax = value;
@@ -642,10 +654,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets how much a leader sends of snapshots, to all nodes together.
+         * Sets the rate at which the leader sends snapshots, summed over all receivers.
          *
-         * @param value bytes a second, 64 KiB or more, or 0 for no bound
-         * @return this
+         * @param value bytes per second, at least 64 KiB, or 0 for no limit
+         * @return this builder
          */
         public Builder snapshotRate(long value) {
             snapshotRate = value;
@@ -653,12 +665,15 @@ public record NGridConfig(
         }
 
         /**
-         * Sets how much memory all maps of the cluster may take together: their keys and values, and 128 bytes an entry. Every
-         * node holds all of it on its heap. At the bound the leader, whose own setting counts, refuses what would make a map
-         * larger by {@link StorageFullException}; removals, reads and values that are no larger than those they replace go on.
+         * Sets the memory limit for all maps of the cluster, counted as the size of their keys and values plus 128
+         * bytes per entry. Every node holds all of this data on its heap.
          *
-         * @param value bytes, 64 KiB to 1 TiB
-         * @return this
+         * <p>Only the leader's setting applies. At the limit, writes that would grow a map fail with
+         * {@link StorageFullException}. Reads, removals and updates that do not increase the size of a value still
+         * succeed.
+         *
+         * @param value the limit in bytes, 64 KiB to 1 TiB
+         * @return this builder
          */
         public Builder mapsMemoryMax(long value) {
             mapsMemoryMax = value;
@@ -666,10 +681,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets whether a returning node with a higher ID is handed the leadership.
+         * Sets whether leadership is transferred to a returning node with a higher ID.
          *
-         * @param value automatically, or off
-         * @return this
+         * @param value the policy
+         * @return this builder
          */
         public Builder handback(Handback value) {
             handback = Objects.requireNonNull(value);
@@ -677,11 +692,11 @@ public record NGridConfig(
         }
 
         /**
-         * Sets how long a node with a higher ID must have been caught up and fit before it is handed the leadership. The
-         * time doubles with each attempt within ten minutes.
+         * Sets the time for which a node with a higher ID must be caught up and healthy before leadership is
+         * transferred to it. The delay doubles with each attempt within ten minutes.
          *
          * @param value 1 ms to 1 h
-         * @return this
+         * @return this builder
          */
         public Builder handbackDelay(Duration value) {
             handbackDelay = Objects.requireNonNull(value);
@@ -689,10 +704,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets the time-out of operations that have none of their own.
+         * Sets the timeout of operations that have no timeout parameter.
          *
-         * @param value 1 ms or more
-         * @return this
+         * @param value at least 1 ms
+         * @return this builder
          */
         public Builder operationTimeout(Duration value) {
             operationTimeout = Objects.requireNonNull(value);
@@ -700,11 +715,11 @@ public record NGridConfig(
         }
 
         /**
-         * Sets how long a node may stay away before the leader ends its session, and with it what the cluster remembers of
-         * the node's operations; a node that returns later gets a new session.
+         * Sets the time after which the leader expires the session of an unreachable node. The cluster then discards
+         * its record of that node's operations, and the node opens a new session if it returns.
          *
-         * @param value at least 10 election time-outs
-         * @return this
+         * @param value at least 10 election timeouts
+         * @return this builder
          */
         public Builder sessionTimeout(Duration value) {
             sessionTimeout = Objects.requireNonNull(value);
@@ -712,11 +727,11 @@ public record NGridConfig(
         }
 
         /**
-         * Sets how long all nodes must have run a newer version before the cluster uses what older ones do not know. Until then
-         * each of them can go back to the older version.
+         * Sets the time for which all nodes must run a newer release before the cluster enables features that older
+         * releases do not support. Until then, any node can be downgraded.
          *
          * @param value 0 to 30 days
-         * @return this
+         * @return this builder
          */
         public Builder upgradeSettle(Duration value) {
             upgradeSettle = Objects.requireNonNull(value);
@@ -724,21 +739,21 @@ public record NGridConfig(
         }
 
         /**
-         * Sets which nodes become voters by themselves when they have joined the cluster and have everything. The setting of the
-         * node that leads counts.
+         * Sets the nodes that are promoted to voters automatically once they have joined the cluster and caught up.
+         * Only the leader's setting applies.
          *
-         * @param value their IDs; none by default
-         * @return this
+         * @param value the node IDs; none by default
+         * @return this builder
          */
         public Builder promote(String... value) {
             return promote(java.util.Arrays.stream(value).map(NodeId::new).toList());
         }
 
         /**
-         * Sets which nodes become voters by themselves.
+         * Sets the nodes that are promoted to voters automatically; see {@link #promote(String...)}.
          *
-         * @param value their IDs
-         * @return this
+         * @param value the node IDs
+         * @return this builder
          */
         public Builder promote(List<NodeId> value) {
             membership = new Membership(value, membership.replace(), membership.replaceAfter());
@@ -746,11 +761,11 @@ public record NGridConfig(
         }
 
         /**
-         * Sets whether a node that comes back without its data takes the place of the node that it was. The setting of the node
-         * that leads counts.
+         * Sets whether a node that returns without its data automatically replaces its former self as a voter. Only the
+         * leader's setting applies.
          *
-         * @param value automatically, or when an operator says so
-         * @return this
+         * @param value the replacement policy
+         * @return this builder
          */
         public Builder replace(Replace value) {
             membership = new Membership(membership.promote(), value, membership.replaceAfter());
@@ -758,10 +773,10 @@ public record NGridConfig(
         }
 
         /**
-         * Sets how long the lost storage of a node must have been away before another one takes its place by itself.
+         * Sets the time for which a node's lost storage must have been absent before it is replaced automatically.
          *
          * @param value 0 to 30 days
-         * @return this
+         * @return this builder
          */
         public Builder replaceAfter(Duration value) {
             membership = new Membership(membership.promote(), membership.replace(), value);
@@ -769,10 +784,10 @@ public record NGridConfig(
         }
 
         /**
-         * Encrypts the traffic between nodes, and names the file of this node's certificate.
+         * Enables TLS between nodes and sets this node's certificate.
          *
-         * @param value PEM, or PKCS12 with the key in it
-         * @return this
+         * @param value a PEM file, or a PKCS12 file that also contains the private key
+         * @return this builder
          */
         public Builder tlsCertificate(Path value) {
             tlsCertificate = value;
@@ -780,10 +795,10 @@ public record NGridConfig(
         }
 
         /**
-         * Names the file of the certificate's private key.
+         * Sets the private key of this node's certificate.
          *
-         * @param value PEM or PKCS12
-         * @return this
+         * @param value a PEM or PKCS12 file
+         * @return this builder
          */
         public Builder tlsKey(Path value) {
             tlsKey = value;
@@ -791,10 +806,10 @@ public record NGridConfig(
         }
 
         /**
-         * Names the file of the authorities whose nodes are let in.
+         * Sets the certificate authorities that are trusted to issue node certificates.
          *
-         * @param value PEM or PKCS12
-         * @return this
+         * @param value a PEM or PKCS12 file
+         * @return this builder
          */
         public Builder tlsTrusted(Path value) {
             tlsTrusted = value;
@@ -802,10 +817,10 @@ public record NGridConfig(
         }
 
         /**
-         * Names the file with the password of the PKCS12 files.
+         * Sets the file that contains the password of the PKCS12 files.
          *
          * @param value a file whose first line is the password
-         * @return this
+         * @return this builder
          */
         public Builder tlsPasswordFile(Path value) {
             tlsPasswordFile = value;
@@ -813,10 +828,10 @@ public record NGridConfig(
         }
 
         /**
-         * Says what the certificates of the other nodes have to name.
+         * Sets the identity against which peer certificates are verified.
          *
          * @param value the address or the node ID
-         * @return this
+         * @return this builder
          */
         public Builder tlsVerify(TlsVerify value) {
             tlsVerify = value;
@@ -824,10 +839,10 @@ public record NGridConfig(
         }
 
         /**
-         * Allows only some versions of TLS.
+         * Restricts the TLS protocol versions.
          *
-         * @param value their names as the JDK has them; empty for those that it recommends
-         * @return this
+         * @param value the JDK names of the allowed versions, or an empty list for the JDK defaults
+         * @return this builder
          */
         public Builder tlsProtocols(List<String> value) {
             tlsProtocols = List.copyOf(value);
@@ -835,10 +850,10 @@ public record NGridConfig(
         }
 
         /**
-         * Allows only some cipher suites.
+         * Restricts the TLS cipher suites.
          *
-         * @param value their names as the JDK has them; empty for those that it recommends
-         * @return this
+         * @param value the JDK names of the allowed suites, or an empty list for the JDK defaults
+         * @return this builder
          */
         public Builder tlsCiphers(List<String> value) {
             tlsCiphers = List.copyOf(value);
@@ -846,10 +861,11 @@ public record NGridConfig(
         }
 
         /**
-         * Allows connections without TLS: beyond loopback, or beside TLS while a cluster changes to it.
+         * Sets whether plaintext connections are allowed on non-loopback addresses, or alongside TLS while a cluster
+         * migrates to TLS.
          *
-         * @param value true to allow it
-         * @return this
+         * @param value {@code true} to allow them
+         * @return this builder
          */
         public Builder insecure(boolean value) {
             insecure = value;
@@ -857,12 +873,12 @@ public record NGridConfig(
         }
 
         /**
-         * Sets a key of {@code io.ngrid.node.cfg} that has no method here, as in {@code option("downtime.max", "7d")}. A node refuses
-         * to start with an unknown key or an invalid value.
+         * Sets a key of {@code io.ngrid.node.cfg} that has no dedicated builder method, for example
+         * {@code option("downtime.max", "7d")}. An unknown key or an invalid value prevents the node from starting.
          *
-         * @param key the key
-         * @param value the value, written as in that file
-         * @return this
+         * @param key the configuration key
+         * @param value the value, in the syntax of the configuration file
+         * @return this builder
          */
         public Builder option(String key, String value) {
             options.put(Objects.requireNonNull(key), Objects.requireNonNull(value));
@@ -870,10 +886,10 @@ public record NGridConfig(
         }
 
         /**
-         * Checks the settings.
+         * Validates the settings and builds the configuration.
          *
-         * @return the settings
-         * @throws ConfigurationException naming the first setting that is not allowed
+         * @return the configuration
+         * @throws ConfigurationException if a setting is invalid; the message names the first one
          */
         public NGridConfig build() {
             return new NGridConfig(

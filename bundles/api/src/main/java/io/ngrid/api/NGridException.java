@@ -3,33 +3,36 @@ package io.ngrid.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parent of all of NGrid's errors. What a caller may conclude is in the type: {@link NotExecutedException} is definite, {@link
- * OutcomeUnknownException} is not. A message fits on a line and can be printed, whatever text of users it holds ({@link Printable}).
+ * The base class of NGrid exceptions. The subclass tells the caller what it can assume: after a
+ * {@link NotExecutedException} the operation has definitely not taken effect, while after an
+ * {@link OutcomeUnknownException} it may have.
+ *
+ * <p>Messages are sanitized with {@link Printable}, so they are always a single printable line, even if they contain
+ * user input.
  */
 public class NGridException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public NGridException(String message) {
-        super(shown(message));
+        super(sanitize(message));
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public NGridException(String message, @Nullable Throwable cause) {
-        super(shown(message), cause);
+        super(sanitize(message), cause);
     }
 
-    /** Exceptions without a message stay so. */
-    private static @Nullable String shown(@Nullable String message) {
+    private static @Nullable String sanitize(@Nullable String message) {
         return message == null ? null : Printable.message(message);
     }
 }

@@ -3,16 +3,17 @@ package io.ngrid.api;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Receives the changes of one node, one call at a time. Each registration has a dedicated thread, whose context class loader is the
- * listener's class loader. The listener may block and may call NGrid. Anything it throws is logged and has no other effect.
+ * Receives notifications about changes on a node, one at a time. Each registration has a dedicated thread whose context
+ * class loader is the listener's class loader. A listener may block and may call NGrid. Anything it throws is logged
+ * and otherwise ignored.
  */
 @ConsumerType
 public interface NGridListener {
     /**
-     * The node's state, leader or epoch changed, or a queue or map was created or changed its settings. Ask the node
-     * for the news; several changes may be told as one.
+     * Called when the node's state, leader or epoch changes, or when a queue or map is created or reconfigured. Several
+     * changes may be coalesced into one call, so query the node for the current values.
      *
-     * @param node the node
+     * @param node the node that changed
      */
     void changed(NGridNode node);
 }

@@ -5,43 +5,42 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * A node of the cluster, running in this process. In OSGi it is a service with the property {@code ngrid.node}; without
- * OSGi it comes from {@code io.ngrid.node.NGridNodes.start}.
+ * A cluster node that runs in this process. In OSGi the node is a service with the property {@code ngrid.node}. Outside
+ * OSGi, start one with {@code io.ngrid.node.NGridNodes.start}.
  *
- * <p>Getters answer at once from what the node last published; they never block. All methods are safe for any number
- * of threads.
+ * <p>All methods are thread-safe. Getters return the state that the node last published, and never block.
  */
 @ProviderType
 public interface NGridNode extends AutoCloseable {
-    /** Most parts of one step of {@code atomically}. */
+    /** The maximum number of parts in one call of {@code atomically}. */
     int MAX_PARTS = 1_000;
 
     /**
-     * The node's ID.
+     * Returns the ID of this node.
      *
-     * @return the ID
+     * @return the node ID
      */
     NodeId id();
 
     /**
-     * Name of the cluster.
+     * Returns the name of the cluster.
      *
-     * @return the name
+     * @return the cluster name
      */
     String cluster();
 
     /**
-     * What the node is doing.
+     * Returns the current state of this node.
      *
      * @return the state
      */
     NodeState state();
 
     /**
-     * Whether the node knows a leader, and enough voters are reachable to commit a write. A learner can serve too, and so can a cluster
-     * that refuses new data because it is full.
+     * Returns whether this node knows a leader and enough voters are reachable to commit a write. A learner can serve
+     * calls too, and so can a cluster that rejects new data because its storage is full.
      *
-     * @return true if calls can be answered now, as far as this node knows
+     * @return {@code true} if, as far as this node knows, calls can currently be served
      * @since 1.3
      */
     default boolean canServe() {
@@ -50,104 +49,117 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Why the node is in its state, in one sentence, for people.
+     * Returns a one-sentence, human-readable explanation of the current state.
      *
-     * @return the reason, or an empty string when all is well
+     * @return the explanation, or an empty string if the node is healthy
      */
     String reason();
 
     /**
-     * The leader that this node follows, or itself.
+     * Returns the current leader as known to this node, which may be this node itself.
      *
-     * @return the leader, or empty without one
+     * @return the ID of the leader, or an empty optional if none is known
      */
     Optional<NodeId> leader();
 
     /**
-     * The epoch, Raft's term; 0 before the cluster has formed.
+     * Returns the current epoch, which Raft calls the term.
      *
-     * @return the epoch
+     * @return the epoch, or 0 if the cluster has not formed yet
      */
     long epoch();
 
     /**
-     * The voters of the cluster in the order of their IDs; empty before the cluster has formed.
+     * Returns the voters of the cluster.
      *
-     * @return the voters
+     * @return the voters sorted by ID; empty if the cluster has not formed yet
      */
     List<NodeId> members();
 
     /**
-     * The queues that exist, as this node knows them, in the order of their names.
+     * Returns the queues that are known to this node.
      *
-     * @return their settings
+     * @return the settings of each queue, sorted by name
      */
     List<QueueSettings> queues();
 
     /**
-     * The maps that exist, as this node knows them, in the order of their names.
+     * Returns the maps that are known to this node.
      *
-     * @return their settings
+     * @return the settings of each map, sorted by name
      */
     List<MapSettings> maps();
 
     /**
-     * A queue by its name, created with default settings and the codec's name and classes if it does not exist.
+     * Returns a handle for the named queue. If the queue does not exist, it is created with default settings and the
+     * name and classes of the codec.
      *
-     * @param name the queue's name
-     * @param codec the codec
-     * @param <E> type of the elements
-     * @return the queue; the call does not wait for the cluster, the queue's methods do, and throw
-     *     ConfigurationException if the queue exists with another codec, or has one of its classes at another position
-     * @throws ConfigurationException if the name is not allowed
+     * <p>This method does not wait for the cluster. The methods of the handle do, and throw
+     * {@link ConfigurationException} if the queue exists with a different codec or has one of the codec's classes at a
+     * different position.
+     *
+     * @param name the name of the queue
+     * @param codec the codec for the elements
+     * @param <E> the type of the elements
+     * @return the queue
+     * @throws ConfigurationException if the name is invalid
      */
     <E> DistributedQueue<E> queue(String name, Codec<E> codec);
 
     /**
-     * A queue by its settings, created with them if nobody created it before.
+     * Returns a handle for a queue, which is created with the given settings if it does not exist.
      *
-     * @param settings the settings; the codec's name in them counts, not {@code codec.name()}
-     * @param codec the codec
-     * @param <E> type of the elements
-     * @return the queue; the call does not wait for the cluster, the queue's methods do, and throw ConfigurationException
-     *     if the queue exists with another codec or other classes. Another capacity or full policy is a warning in the log:
-     *     the queue keeps its own, which {@link #changeQueue} changes
+     * <p>This method does not wait for the cluster. The methods of the handle do, and throw
+     * {@link ConfigurationException} if the queue exists with a different codec or different classes. A different
+     * capacity or full policy only logs a warning, and the queue keeps its existing values; use {@link #changeQueue} to
+     * change them.
+     *
+     * @param settings the settings; their codec name takes precedence over {@code codec.name()}
+     * @param codec the codec for the elements
+     * @param <E> the type of the elements
+     * @return the queue
      */
     <E> DistributedQueue<E> queue(QueueSettings settings, Codec<E> codec);
 
     /**
-     * A map by its name, created with default settings and the codecs' names and classes if it does not exist.
+     * Returns a handle for the named map. If the map does not exist, it is created with default settings and the names
+     * and classes of the codecs.
      *
-     * @param name the map's name
-     * @param keys codec of the keys
-     * @param values codec of the values
-     * @param <K> type of the keys
-     * @param <V> type of the values
-     * @return the map; the call does not wait for the cluster, the map's methods do, and throw
-     *     ConfigurationException if the map exists with other codecs, or has one of their classes at another position
-     * @throws ConfigurationException if the name is not allowed
+     * <p>This method does not wait for the cluster. The methods of the handle do, and throw
+     * {@link ConfigurationException} if the map exists with different codecs or has one of their classes at a different
+     * position.
+     *
+     * @param name the name of the map
+     * @param keys the codec for the keys
+     * @param values the codec for the values
+     * @param <K> the type of the keys
+     * @param <V> the type of the values
+     * @return the map
+     * @throws ConfigurationException if the name is invalid
      */
     <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values);
 
     /**
-     * A map by its settings, created with them if nobody created it before.
+     * Returns a handle for a map, which is created with the given settings if it does not exist.
+     *
+     * <p>This method does not wait for the cluster. The methods of the handle do, and throw
+     * {@link ConfigurationException} if the map exists with different settings.
      *
      * @param settings the settings
-     * @param keys codec of the keys
-     * @param values codec of the values
-     * @param <K> type of the keys
-     * @param <V> type of the values
-     * @return the map; the call does not wait for the cluster, the map's methods do, and throw ConfigurationException
-     *     if the cluster has agreed on other settings
+     * @param keys the codec for the keys
+     * @param values the codec for the values
+     * @param <K> the type of the keys
+     * @param <V> the type of the values
+     * @return the map
      */
     <K, V> DistributedMap<K, V> map(MapSettings settings, Codec<K> keys, Codec<V> values);
 
     /**
-     * Creates a queue, also if one of its name was deleted. Without this call a queue is created by the first operation on
-     * it, unless it was deleted.
+     * Creates a queue explicitly. A queue is normally created by the first operation on it, so this call is required
+     * only to recreate a deleted queue.
      *
-     * @param settings its settings
-     * @throws ConfigurationException if it exists with other settings
+     * @param settings the settings of the queue
+     * @throws ConfigurationException if the queue exists with different settings
      * @since 1.1
      */
     default void createQueue(QueueSettings settings) {
@@ -155,12 +167,13 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Changes the settings of a queue: capacity and full policy at any time, codec and classes while it is empty.
-     * A class list can be set for the first time, or extended, at any time. An empty list keeps the recorded one.
+     * Changes the settings of a queue. The capacity and the full policy can be changed at any time, the codec and the
+     * classes only while the queue is empty. A class list can always be set for the first time or extended. An empty
+     * class list keeps the recorded one.
      *
-     * @param settings its settings from now on
-     * @throws ConfigurationException if its elements are in the way; nothing has changed
-     * @throws NotExecutedException if there is no such queue
+     * @param settings the new settings
+     * @throws ConfigurationException if the elements in the queue prevent the change; nothing is changed
+     * @throws NotExecutedException if the queue does not exist
      * @since 1.1
      */
     default void changeQueue(QueueSettings settings) {
@@ -168,12 +181,12 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Deletes a queue with its dead letters, on all nodes. Programs and files that still name it get a ConfigurationException,
-     * until somebody calls {@link #createQueue}.
+     * Deletes a queue and its dead letters on all nodes. Applications and configuration files that still refer to the
+     * queue get a {@link ConfigurationException} until it is recreated with {@link #createQueue}.
      *
-     * @param name its name
-     * @param force whether elements are lost with it; without force, a queue that has some stays
-     * @throws NotExecutedException if there is no such queue, or it has elements
+     * @param name the name of the queue
+     * @param force whether to delete the queue even if it contains elements, which are then lost
+     * @throws NotExecutedException if the queue does not exist, or is not empty and {@code force} is {@code false}
      * @since 1.1
      */
     default void deleteQueue(String name, boolean force) {
@@ -181,11 +194,11 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Creates a map, also if one of its name was deleted. Without this call a map is created by the first operation on it,
-     * unless it was deleted.
+     * Creates a map explicitly. A map is normally created by the first operation on it, so this call is required only
+     * to recreate a deleted map.
      *
-     * @param settings its settings
-     * @throws ConfigurationException if it exists with other settings
+     * @param settings the settings of the map
+     * @throws ConfigurationException if the map exists with different settings
      * @since 1.1
      */
     default void createMap(MapSettings settings) {
@@ -193,12 +206,13 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Changes the settings of a map: its time to live at any time, codecs and classes while it is empty.
-     * A class list can be set for the first time, or extended, at any time. An empty list keeps the recorded one.
+     * Changes the settings of a map. The time to live can be changed at any time, the codecs and the classes only while
+     * the map is empty. A class list can always be set for the first time or extended. An empty class list keeps the
+     * recorded one.
      *
-     * @param settings its settings from now on
-     * @throws ConfigurationException if its entries are in the way; nothing has changed
-     * @throws NotExecutedException if there is no such map
+     * @param settings the new settings
+     * @throws ConfigurationException if the entries in the map prevent the change; nothing is changed
+     * @throws NotExecutedException if the map does not exist
      * @since 1.1
      */
     default void changeMap(MapSettings settings) {
@@ -206,12 +220,12 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Deletes a map on all nodes. Programs and files that still name it get a ConfigurationException, until somebody calls
-     * {@link #createMap}.
+     * Deletes a map on all nodes. Applications and configuration files that still refer to the map get a
+     * {@link ConfigurationException} until it is recreated with {@link #createMap}.
      *
-     * @param name its name
-     * @param force whether entries are lost with it; without force, a map that has some stays
-     * @throws NotExecutedException if there is no such map, or it has entries
+     * @param name the name of the map
+     * @param force whether to delete the map even if it contains entries, which are then lost
+     * @throws NotExecutedException if the map does not exist, or is not empty and {@code force} is {@code false}
      * @since 1.1
      */
     default void deleteMap(String name, boolean force) {
@@ -219,22 +233,23 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Does several things as one: acknowledges deliveries, offers to queues, puts to maps. Either all of it happens, in the order given
-     * and in one entry of the log, or nothing. So a worker that takes its input, writes its output and keeps its figures in one step
-     * does each exactly once, whatever dies meanwhile:
+     * Applies acknowledgements, offers and map updates as one atomic operation. Either all parts are applied, in the
+     * given order and in a single log entry, or none is. A worker that acknowledges its input and writes its output
+     * this way processes each element exactly once, even if a process or node fails:
      *
      * <pre>{@code
      * AtomicResult result = node.atomically(order.acking(), invoices.offering(invoice), totals.putting(customer, total));
      * }</pre>
      *
-     * <p>Conditions and room are judged on the state before the step, plus the room that its acknowledgements make. After an unknown
-     * outcome do nothing: all has happened, or the delivery comes again.
+     * <p>Conditions and queue capacity are evaluated against the state before the operation, plus the capacity that its
+     * acknowledgements free. If the operation includes an acknowledgement, an unknown outcome needs no handling: either
+     * all parts were applied or the element will be redelivered.
      *
-     * @param parts the parts, 1 to {@value #MAX_PARTS}, of 8 MiB together at most
-     * @return whether it happened, and if not, which part was in the way
-     * @throws StaleDeliveryException if a delivery is not valid any more; nothing has happened
-     * @throws IllegalArgumentException if there are too many parts, or too large ones; nothing was sent
-     * @throws NotExecutedException while nodes of a version that does not know this may be in the cluster
+     * @param parts 1 to {@value #MAX_PARTS} parts with a total size of at most 8 MiB
+     * @return the result, which identifies the responsible part if the operation was not applied
+     * @throws StaleDeliveryException if a delivery is no longer valid; no part was applied
+     * @throws IllegalArgumentException if the parts are too many or too large; nothing was sent
+     * @throws NotExecutedException if the cluster's feature level does not support this operation yet
      * @since 1.1
      */
     default AtomicResult atomically(AtomicPart... parts) {
@@ -242,10 +257,10 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * The same as {@link #atomically(AtomicPart...)} with a list.
+     * Applies a list of parts as one atomic operation; see {@link #atomically(AtomicPart...)}.
      *
      * @param parts the parts
-     * @return whether it happened
+     * @return the result
      * @since 1.1
      */
     default AtomicResult atomically(List<? extends AtomicPart> parts) {
@@ -253,14 +268,15 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * The same, once however often this is called with the same ID, also after the process has started again. For steps without an
-     * acknowledgement: nothing else would tell after an unknown outcome whether they have happened.
+     * Applies a list of parts atomically and idempotently. Repeated calls with the same ID apply them only once, even
+     * across restarts of the calling process. Use this method for operations without an acknowledgement, which cannot
+     * otherwise be retried safely after an unknown outcome.
      *
-     * @param id tells this operation from the producer's others
+     * @param id the ID that distinguishes this operation from the producer's other operations
      * @param parts the parts
-     * @return whether it happened; for an ID that was executed, what it came to then
-     * @throws OutcomeUnknownException if the producer has gone on to a higher sequence
-     * @throws IllegalArgumentException if the ID was used for another operation
+     * @return the result; for a repeated ID, the result of the original call
+     * @throws OutcomeUnknownException if the producer has already used a higher sequence number
+     * @throws IllegalArgumentException if the ID was used for a different operation
      * @since 1.1
      */
     default AtomicResult atomically(OperationId id, List<? extends AtomicPart> parts) {
@@ -268,29 +284,36 @@ public interface NGridNode extends AutoCloseable {
     }
 
     /**
-     * Adds a listener; it is called once immediately.
+     * Adds a listener. The listener is notified once immediately, and then after changes.
      *
-     * @param listener the listener
+     * @param listener the listener to add
      */
     void addListener(NGridListener listener);
 
     /**
-     * Removes a listener; it is not called again. Interrupts a call in progress and waits up to a second for it, unless the
-     * listener removes itself.
+     * Removes a listener. The listener is not called again. A call in progress is interrupted and awaited for up to one
+     * second, unless the listener removes itself.
      *
-     * @param listener the listener
+     * @param listener the listener to remove
      */
     void removeListener(NGridListener listener);
 
     /**
-     * Stops the node. First closes the {@link QueueConsumer}s of its queues, all at the same time, so that listeners that finish within
-     * ten seconds are acknowledged. Then it accepts no new calls; those
-     * that cannot have taken effect end with {@link NodeClosedException}, the other
-     * writes have two seconds to be answered (none if the calling thread is interrupted) and then end with {@link
-     * OutcomeUnknownException}; everything is flushed and released. Returns when all of the node's threads have ended.
-     * Completions and listeners that are still running after a second are interrupted; those that ignore the interrupt are logged
-     * and abandoned.
-     * Closing again does nothing.
+     * Stops this node. Shutdown proceeds as follows:
+     *
+     * <ol>
+     *   <li>The {@link QueueConsumer}s of its queues are closed concurrently. Elements whose listeners finish within
+     *       ten seconds are still acknowledged.
+     *   <li>The node stops accepting calls. Pending calls that cannot have taken effect fail with
+     *       {@link NodeClosedException}.
+     *   <li>The remaining writes get two seconds to complete, or no time if the calling thread is interrupted, and then
+     *       fail with {@link OutcomeUnknownException}.
+     *   <li>All data is flushed and all resources are released.
+     * </ol>
+     *
+     * <p>This method returns when all threads of the node have terminated. Callbacks and listeners that are still
+     * running after one second are interrupted; those that ignore the interrupt are logged and abandoned. Closing a
+     * closed node has no effect.
      */
     @Override
     void close();

@@ -2,24 +2,27 @@ package io.ngrid.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** Not executed: too few nodes of the cluster are reachable, or none leads. The message says which are missing. */
+/**
+ * Thrown when an operation was not executed because too few nodes are reachable or the cluster has no leader. The
+ * message lists the missing nodes.
+ */
 public class NoQuorumException extends NotExecutedException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public NoQuorumException(String message) {
         super(message);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public NoQuorumException(String message, @Nullable Throwable cause) {
         super(message, cause);

@@ -2,24 +2,24 @@ package io.ngrid.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** Not executed: this node is closed, or has not started. */
+/** Thrown when an operation was not executed because the local node is closed or has not started. */
 public class NodeClosedException extends NotExecutedException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public NodeClosedException(String message) {
         super(message);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public NodeClosedException(String message, @Nullable Throwable cause) {
         super(message, cause);

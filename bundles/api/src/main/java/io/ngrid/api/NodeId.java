@@ -1,24 +1,24 @@
 package io.ngrid.api;
 
 /**
- * Name of a node, unique in its cluster: 1 to 64 characters of {@code A-Z a-z 0-9 . _ -}.
+ * The name of a node, unique within its cluster: 1 to 64 characters from {@code A-Z a-z 0-9 . _ -}.
  *
- * <p>Node IDs are ordered naturally: runs of digits compare as numbers, so {@code node-10} is higher than
- * {@code node-9}. Among the nodes that may lead, the highest leads.
+ * <p>Node IDs are sorted naturally: runs of digits compare as numbers, so {@code node-10} is higher than
+ * {@code node-9}. The eligible node with the highest ID becomes the leader.
  *
  * @param value the name
  */
 public record NodeId(String value) implements Comparable<NodeId> {
     /**
-     * Checks the name.
+     * Creates and validates a node ID.
      *
-     * @throws ConfigurationException if the name is not allowed
+     * @throws ConfigurationException if the name is invalid
      */
     public NodeId {
         Names.check("node", value, Names.MAX_NODE_ID);
     }
 
-    /** The natural order; consistent with {@code equals}. */
+    /** Compares node IDs in natural sort order, which is consistent with {@code equals}. */
     @Override
     public int compareTo(NodeId other) {
         String a = value;

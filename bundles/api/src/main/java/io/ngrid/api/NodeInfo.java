@@ -1,17 +1,17 @@
 package io.ngrid.api;
 
 /**
- * A node and the address at which it listens. The address may change from one start to the next, the ID may not.
+ * A node and the address on which it listens. The address may change between restarts, but the ID may not.
  *
- * @param id the node's ID
- * @param host host name or address, without brackets for IPv6
- * @param port TCP port, 1 to 65535
+ * @param id the ID of the node
+ * @param host a host name or IP address, without brackets for IPv6
+ * @param port the TCP port, 1 to 65535
  */
 public record NodeInfo(NodeId id, String host, int port) {
     /**
-     * Checks the address.
+     * Creates an instance and validates the address.
      *
-     * @throws ConfigurationException if the host is none or the port out of range
+     * @throws ConfigurationException if the host is malformed or the port is out of range
      */
     public NodeInfo {
         if (!Names.isHost(host)) {
@@ -24,11 +24,11 @@ public record NodeInfo(NodeId id, String host, int port) {
     }
 
     /**
-     * Reads the text form, for example {@code node-1@127.0.0.1:7401} or {@code node-1@[::1]:7401}.
+     * Parses {@code id@host:port}, for example {@code node-1@127.0.0.1:7401} or {@code node-1@[::1]:7401}.
      *
-     * @param text the text form
-     * @return the node
-     * @throws ConfigurationException if the text is not of that form
+     * @param text the text to parse
+     * @return the node and its address
+     * @throws ConfigurationException if the text is malformed
      */
     public static NodeInfo parse(String text) {
         int at = text.indexOf('@');
@@ -50,7 +50,7 @@ public record NodeInfo(NodeId id, String host, int port) {
         return new NodeInfo(new NodeId(text.substring(0, at)), host, port);
     }
 
-    /** The text form that {@link #parse} reads. */
+    /** Returns the format that {@link #parse} accepts. */
     @Override
     public String toString() {
         return id + "@" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;

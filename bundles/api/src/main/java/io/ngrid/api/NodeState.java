@@ -1,24 +1,28 @@
 package io.ngrid.api;
 
-/** What a node is doing, as its users see it. */
+/** The state of a node as seen by applications. */
 public enum NodeState {
-    /** Opening its data directory, replaying its log. */
+    /** The node is opening its data directory and replaying its log. */
     STARTING,
-    /** Fresh, and waiting for all nodes of its list to form a cluster, or to join one. */
+    /** The node is new and is waiting either for all configured peers to form a cluster or to join an existing one. */
     FORMING,
-    /** A member without a leader that it hears. */
+    /** The node is a member but is not in contact with a leader. */
     ELECTING,
-    /** A member that follows a leader. */
+    /** The node is a member and follows a leader. */
     FOLLOWER,
-    /** The leader. */
+    /** The node is the leader. */
     LEADER,
-    /** Refused by the cluster, for example for another storage under a known node ID; the status says why. */
+    /**
+     * The cluster has rejected the node, for example because it presents different storage under a known node ID.
+     * {@link NGridNode#reason} has the details.
+     */
     REFUSED,
     /**
-     * Up, but of no use: without vote or acknowledgement after a storage fault, or because its state is not the
-     * majority's; or the voters' states differ and no majority has one. The status says which, and why.
+     * The node is running but out of service. Either it has stopped voting and acknowledging writes after a storage
+     * failure or because its state has diverged from the majority's, or the voters' states differ and no majority
+     * agrees on one. {@link NGridNode#reason} has the details.
      */
     DEGRADED,
-    /** Closed. */
+    /** The node is closed. */
     CLOSED
 }

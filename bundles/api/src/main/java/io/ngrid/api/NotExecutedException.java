@@ -2,24 +2,24 @@ package io.ngrid.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** The operation was not executed and never will be: it may be repeated safely. */
+/** Thrown when an operation was not executed and never will be. It is safe to retry the operation. */
 public class NotExecutedException extends NGridException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public NotExecutedException(String message) {
         super(message);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public NotExecutedException(String message, @Nullable Throwable cause) {
         super(message, cause);

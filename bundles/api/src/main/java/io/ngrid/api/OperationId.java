@@ -1,28 +1,30 @@
 package io.ngrid.api;
 
 /**
- * Makes an operation idempotent, even across a restart of the producer's process.
+ * Makes an operation idempotent, even across restarts of the producer's process.
  *
- * <p>A producer is one sequential sender: it must know the result of one sequence before it uses a higher one. Threads that send
- * concurrently need different producer names. The cluster keeps only the last sequence and result of each producer, for 7 days
- * after its last use, and for at most 100,000 producers.
+ * <p>A producer is a single sequential sender: it must know the result of one sequence number before it uses a higher
+ * one. Threads that send concurrently need different producer names. The cluster keeps only the last sequence number
+ * and result of each producer, for 7 days after its last use and for at most 100,000 producers.
  *
  * <ul>
- *   <li>Repeating the last sequence returns the stored result. The element is not compared: a different element is not added.
- *   <li>{@code false} (the queue was full) is a stored result too. Retry that offer with the {@link #next} ID.
- *   <li>A lower sequence is never executed, and fails with an {@link OutcomeUnknownException}.
+ *   <li>Repeating the last sequence number returns the stored result. Elements are not compared, so a different element
+ *       is not added.
+ *   <li>{@code false} (the queue was full) is stored like any other result. Retry such an offer with the {@link #next}
+ *       ID.
+ *   <li>A lower sequence number is never executed, and fails with {@link OutcomeUnknownException}.
  * </ul>
  *
- * @param producer name of the producer, one for the whole cluster; see {@link Names}
- * @param sequence number of the operation, from 1; gaps are allowed
+ * @param producer the name of the producer, unique within the cluster; see {@link Names}
+ * @param sequence the sequence number of the operation, starting at 1; gaps are allowed
  * @since 1.1
  */
 public record OperationId(String producer, long sequence) {
     /**
-     * Checks the ID.
+     * Creates and validates an operation ID.
      *
-     * @throws IllegalArgumentException if the sequence is below 1
-     * @throws ConfigurationException if the name is not allowed
+     * @throws IllegalArgumentException if the sequence number is less than 1
+     * @throws ConfigurationException if the producer name is invalid
      */
     public OperationId {
         Names.check("producer", producer);
@@ -33,9 +35,9 @@ public record OperationId(String producer, long sequence) {
     }
 
     /**
-     * The ID of the next operation.
+     * Returns the ID for this producer's next operation.
      *
-     * @return the same producer with the next sequence
+     * @return an ID with the same producer and the next sequence number
      */
     public OperationId next() {
         return new OperationId(producer, sequence + 1);

@@ -2,24 +2,24 @@ package io.ngrid.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** The deadline passed while the operation was on its way; its outcome is unknown. */
+/** Thrown when an operation times out while it is in flight. The operation may or may not have been executed. */
 public class OperationTimeoutException extends OutcomeUnknownException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public OperationTimeoutException(String message) {
         super(message);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public OperationTimeoutException(String message, @Nullable Throwable cause) {
         super(message, cause);

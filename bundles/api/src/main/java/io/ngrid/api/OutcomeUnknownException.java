@@ -3,26 +3,27 @@ package io.ngrid.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the operation was executed is not known: it was sent, and no definite answer came by the deadline, or before the
- * node closed, which waits two seconds for answers. A poll of unknown outcome may have consumed an element.
+ * Thrown when an operation may or may not have been executed. The request was sent, but no definite response arrived
+ * before the deadline, or within the two seconds that a closing node waits for responses. A poll with an unknown
+ * outcome may have removed an element.
  */
 public class OutcomeUnknownException extends NGridException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public OutcomeUnknownException(String message) {
         super(message);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public OutcomeUnknownException(String message, @Nullable Throwable cause) {
         super(message, cause);

@@ -2,24 +2,27 @@ package io.ngrid.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** Not executed: the bounds of pending operations stayed exhausted until the call's deadline. */
+/**
+ * Thrown when an operation was not executed because the node stayed at its limit of pending operations until the call
+ * timed out.
+ */
 public class OverloadedException extends NotExecutedException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public OverloadedException(String message) {
         super(message);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public OverloadedException(String message, @Nullable Throwable cause) {
         super(message, cause);

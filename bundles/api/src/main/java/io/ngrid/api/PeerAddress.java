@@ -3,17 +3,17 @@ package io.ngrid.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a peer may be reached. Its ID is learnt by handshake; one given here is only checked against it.
+ * The address of a peer. The peer's ID is learned during the handshake; an ID given here is only verified against it.
  *
- * @param id the expected node ID, or null
- * @param host host name or address, without brackets for IPv6
- * @param port TCP port, 1 to 65535
+ * @param id the expected node ID, or {@code null} to accept any
+ * @param host a host name or IP address, without brackets for IPv6
+ * @param port the TCP port, 1 to 65535
  */
 public record PeerAddress(@Nullable NodeId id, String host, int port) {
     /**
-     * Checks the address.
+     * Creates and validates an address.
      *
-     * @throws ConfigurationException if the host is empty or the port out of range
+     * @throws ConfigurationException if the host is malformed or the port is out of range
      */
     public PeerAddress {
         if (!Names.isHost(host)) {
@@ -26,11 +26,11 @@ public record PeerAddress(@Nullable NodeId id, String host, int port) {
     }
 
     /**
-     * Reads {@code host:port}, {@code [v6]:port}, or one of them after {@code id@}.
+     * Parses {@code host:port} or {@code [ipv6]:port}, optionally prefixed with {@code id@}.
      *
-     * @param text the text
+     * @param text the text to parse
      * @return the address
-     * @throws ConfigurationException if the text is not of that form
+     * @throws ConfigurationException if the text is malformed
      */
     public static PeerAddress parse(String text) {
         int at = text.indexOf('@');
@@ -52,7 +52,7 @@ public record PeerAddress(@Nullable NodeId id, String host, int port) {
         }
     }
 
-    /** The text form that {@link #parse} reads. */
+    /** Returns the format that {@link #parse} accepts. */
     @Override
     public String toString() {
         return (id == null ? "" : id + "@") + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;

@@ -8,18 +8,19 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one place that makes text of users and of other nodes fit to be shown: in an error, a line of the log, a terminal.
+ * Sanitizes untrusted text, from users or other nodes, for exception messages, logs and terminals.
  *
- * <p>Characters that steer a terminal, end a line, or turn the direction of what follows are written as in Java source, for
- * example {@code \n} and <code>&#92;u001b</code>. All others stay, the backslash too, so text that was shown can be shown again.
+ * <p>Terminal control characters, line breaks and bidirectional formatting characters are escaped as in Java source,
+ * for example {@code \n} and <code>&#92;u001b</code>. All other characters are kept, including the backslash, so
+ * escaping is idempotent.
  *
  * @since 1.1
  */
 public final class Printable {
-    /** Longest value within a sentence, in characters. */
+    /** The number of characters after which a value is truncated. */
     public static final int MAX_VALUE = 200;
 
-    /** Longest message of an error, in characters. */
+    /** The number of characters after which a message is truncated. */
     public static final int MAX_MESSAGE = 4_000;
 
     private static final int ZERO_WIDTH_NON_JOINER = 0x200c;
@@ -28,50 +29,51 @@ public final class Printable {
     private Printable() {}
 
     /**
-     * Shows all of a text.
+     * Sanitizes text without truncating it.
      *
-     * @param text the text, or what has one
-     * @return the same, with what must not be printed escaped
+     * @param text the text, or any object to convert with {@link String#valueOf(Object)}
+     * @return the text with unprintable characters escaped
      */
     public static String of(@Nullable Object text) {
-        return escaped(String.valueOf(text));
+        return escapeAll(String.valueOf(text));
     }
 
     /**
-     * Shows a value within a sentence: a long one only as far as {@value #MAX_VALUE} characters.
+     * Sanitizes a value for inclusion in a message, truncating it to {@value #MAX_VALUE} characters.
      *
      * @param value the value
-     * @return its beginning, fit to be printed
+     * @return the truncated and escaped text
      */
     public static String value(@Nullable Object value) {
-        return escaped(beginning(String.valueOf(value), MAX_VALUE));
+        return escapeAll(truncate(String.valueOf(value), MAX_VALUE));
     }
 
     /**
-     * Shows a message, as of an exception: a long one only as far as {@value #MAX_MESSAGE} characters.
+     * Sanitizes a message, such as that of an exception, truncating it to {@value #MAX_MESSAGE} characters.
      *
      * @param message the message
-     * @return its beginning, fit to be printed
+     * @return the truncated and escaped text
      */
     public static String message(@Nullable String message) {
-        return escaped(beginning(String.valueOf(message), MAX_MESSAGE));
+        return escapeAll(truncate(String.valueOf(message), MAX_MESSAGE));
     }
 
     /**
-     * Makes an exception of somebody else fit for a log, which prints the messages of all its causes.
+     * Sanitizes a foreign exception for logging, including the messages of its causes and suppressed exceptions.
      *
      * @param thrown the exception
-     * @return the same one if its messages can be printed; otherwise one that says the same, with the same stacks
+     * @return {@code thrown} if all of its messages are printable, otherwise a copy with sanitized messages and the
+     *     same stack traces
      */
     public static Throwable trace(Throwable thrown) {
-        return isPrintable(thrown, none()) ? thrown : new Shown(thrown, none());
+        return isPrintable(thrown, newIdentitySet()) ? thrown : new SanitizedThrowable(thrown, newIdentitySet());
     }
 
     /**
-     * Whether a character may be printed as it is.
+     * Returns whether a character can be printed without escaping.
      *
      * @param codePoint the character
-     * @return false if it has to be escaped
+     * @return {@code false} if the character must be escaped
      */
     public static boolean isPlain(int codePoint) {
         if (codePoint >= ' ' && codePoint < 0x7f) {
@@ -80,17 +82,17 @@ public final class Printable {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR, Character.SURROGATE ->
                 false;
-            case Character.FORMAT -> // these two belong to words and to emojis, the others are invisible
+            case Character.FORMAT -> // joiners are part of words and emoji; the rest are invisible
                 codePoint == ZERO_WIDTH_JOINER || codePoint == ZERO_WIDTH_NON_JOINER;
             default -> true;
         };
     }
 
     /**
-     * Appends a character, escaped as in Java source and in JSON.
+     * Appends the escape sequence of a character, in a form that is valid in both Java source and JSON.
      *
-     * @param codePoint the character
-     * @param out where it goes
+     * @param codePoint the character to escape
+     * @param out the builder to append to
      */
     public static void escape(int codePoint, StringBuilder out) {
         switch (codePoint) {
@@ -105,32 +107,32 @@ public final class Printable {
         }
     }
 
-    private static String escaped(String text) {
+    private static String escapeAll(String text) {
         IntPredicate plain = Printable::isPlain;
         if (text.codePoints().allMatch(plain)) {
             return text;
         }
-        StringBuilder shown = new StringBuilder(text.length() + 16);
+        StringBuilder result = new StringBuilder(text.length() + 16);
         text.codePoints().forEach(codePoint -> {
             if (isPlain(codePoint)) {
-                shown.appendCodePoint(codePoint);
+                result.appendCodePoint(codePoint);
             } else {
-                escape(codePoint, shown);
+                escape(codePoint, result);
             }
         });
-        return shown.toString();
+        return result.toString();
     }
 
-    private static String beginning(String text, int most) {
-        if (text.length() <= most) {
+    private static String truncate(String text, int maxLength) {
+        if (text.length() <= maxLength) {
             return text;
         }
-        int end = Character.isHighSurrogate(text.charAt(most - 1)) ? most - 1 : most;
+        int end = Character.isHighSurrogate(text.charAt(maxLength - 1)) ? maxLength - 1 : maxLength;
         return text.substring(0, end) + "...";
     }
 
-    /** Causes may go in circles: each exception is looked at once. */
-    private static Set<Throwable> none() {
+    /** Tracks visited exceptions, because cause chains can be cyclic. */
+    private static Set<Throwable> newIdentitySet() {
         return Collections.newSetFromMap(new IdentityHashMap<>());
     }
 
@@ -144,21 +146,21 @@ public final class Printable {
                 && Arrays.stream(thrown.getSuppressed()).allMatch(suppressed -> isPrintable(suppressed, seen));
     }
 
-    /** What an exception says, and where it came from. */
-    private static final class Shown extends Throwable {
+    /** A copy of an exception with a sanitized message and the original stack trace. */
+    private static final class SanitizedThrowable extends Throwable {
         private static final long serialVersionUID = 1L;
 
-        Shown(Throwable thrown, Set<Throwable> seen) {
+        SanitizedThrowable(Throwable thrown, Set<Throwable> seen) {
             super(message(thrown.toString()));
             seen.add(thrown);
             setStackTrace(thrown.getStackTrace());
             Throwable cause = thrown.getCause();
             if (cause != null && !seen.contains(cause)) {
-                initCause(new Shown(cause, seen));
+                initCause(new SanitizedThrowable(cause, seen));
             }
             for (Throwable suppressed : thrown.getSuppressed()) {
                 if (!seen.contains(suppressed)) {
-                    addSuppressed(new Shown(suppressed, seen));
+                    addSuppressed(new SanitizedThrowable(suppressed, seen));
                 }
             }
         }

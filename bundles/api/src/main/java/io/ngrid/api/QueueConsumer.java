@@ -4,20 +4,21 @@ import io.ngrid.api.consumer.Consumption;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Gives the elements of a queue to a listener until it is closed. While the cluster does not answer it tries again, and says so once.
+ * Delivers the elements of a queue to a {@link QueueListener} until it is closed. While the cluster is unavailable, the
+ * consumer retries automatically and logs the outage once.
  *
  * @since 1.1
  */
 @ProviderType
 public interface QueueConsumer extends AutoCloseable {
     /**
-     * Begins to give a listener elements.
+     * Starts a consumer.
      *
-     * @param queue the queue
-     * @param settings how
-     * @param listener who handles them; called by threads named {@code ngrid-consumer-QUEUE-NUMBER}
-     * @param <E> type of the elements
-     * @return to be closed when no more are wanted
+     * @param queue the queue to consume
+     * @param settings the concurrency, prefetch and lease settings
+     * @param listener the listener, which is called on threads named {@code ngrid-consumer-QUEUE-NUMBER}
+     * @param <E> the type of the elements
+     * @return the running consumer; close it to stop consuming
      */
     static <E> QueueConsumer start(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
@@ -25,10 +26,11 @@ public interface QueueConsumer extends AutoCloseable {
     }
 
     /**
-     * Whether this consumer receives no elements because more than {@link ConsumerSettings#MAX_HUNG_THREADS} of its threads hang in the
-     * listener or the codec and have ignored an interrupt. It resumes when enough of them return.
+     * Returns whether this consumer has stopped receiving because more than {@link ConsumerSettings#MAX_HUNG_THREADS}
+     * of its threads are hung in the listener or the codec and have ignored an interrupt. The consumer resumes when
+     * enough of them return.
      *
-     * @return true while it is suspended
+     * @return {@code true} if the consumer is suspended
      * @since 1.2
      */
     default boolean isSuspended() {
@@ -36,12 +38,13 @@ public interface QueueConsumer extends AutoCloseable {
     }
 
     /**
-     * Stops the consumer; the listener is not called again. Elements that it has not started are released immediately. A call in progress
-     * has ten seconds to finish; then it is interrupted, and its element goes back when it returns or the lease ends. Only an ended lease
-     * counts as an attempt.
+     * Stops this consumer. The listener is not called again, and prefetched elements are released immediately. A call
+     * in progress has ten seconds to finish. After that it is interrupted, and its element returns to the queue when
+     * the call returns or the lease expires. Only an expired lease counts as an attempt.
      *
-     * <p>Returns within about twelve seconds, even if the cluster or the listener does not respond. A second call waits for the first.
-     * The listener may close its own consumer; its current element is then settled as usual.
+     * <p>This method returns within about twelve seconds, even if the cluster or the listener does not respond. A
+     * concurrent call waits for the first one. A listener may close its own consumer; its current element is then
+     * settled as usual.
      */
     @Override
     void close();

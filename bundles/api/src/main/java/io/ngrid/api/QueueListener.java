@@ -3,38 +3,46 @@ package io.ngrid.api;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Works on the elements of a queue, one after the other or several at once. When it returns, the element is acknowledged and leaves
- * the queue. When it throws, whatever it throws, the element is given back and comes again: after a second, then after twice as
- * long each time, up to five minutes; after {@code max.deliveries} attempts it becomes a dead letter.
+ * Processes the elements of a queue, sequentially or concurrently.
  *
- * <p>An element comes again too if this process dies, or the lease ends, before the listener has returned. So its work must do no
- * harm when it is done twice, or end in one step with the acknowledgement ({@link Delivery#ackWith}).
+ * <p>If the listener returns normally, the element is acknowledged and removed from the queue. If it throws anything,
+ * the element is redelivered with exponential backoff, starting at one second and doubling up to five minutes. After
+ * {@code max.deliveries} attempts the element becomes a dead letter.
  *
- * <p>In OSGi a service of this type with the property {@code ngrid.queue} gets the elements of that queue from the time it is
- * registered until it is unregistered. Elsewhere {@link QueueConsumer#start} calls it.
+ * <p>Delivery is at least once: an element is also redelivered if the process crashes or the lease expires before the
+ * listener returns. Processing must therefore either be idempotent or commit its results atomically with the
+ * acknowledgement; see {@link Delivery#ackWith}.
  *
- * @param <E> type of the elements
+ * <p>In OSGi, a service of this type with the property {@code ngrid.queue} receives the elements of that queue for as
+ * long as it is registered. Otherwise, use {@link QueueConsumer#start}.
+ *
+ * @param <E> the type of the elements
  * @since 1.1
  */
 @ConsumerType
 @FunctionalInterface
 public interface QueueListener<E> {
     /**
-     * Handles an element. The context class loader is that of the listener's class. The thread is interrupted after {@link
-     * ConsumerSettings#handlingMax}, or ten seconds after the consumer is closed; the element is then delivered again even if this
-     * method returns normally.
+     * Processes an element. The thread context class loader is the listener's class loader.
+     *
+     * <p>The thread is interrupted after {@link ConsumerSettings#handlingMax}, or ten seconds after the consumer is
+     * closed. The element is then redelivered even if this method returns normally.
      *
      * @param element the element
-     * @throws Exception to get the element again later
+     * @throws Exception to have the element redelivered later
      */
     void onElement(E element) throws Exception;
 
     /**
-     * Handles a delivery; {@link DeliveryListener} is for those who want it. What is settled when this method ends stays so. An
-     * element whose step has not happened ({@link Delivery#ackWith}) comes again, and the attempt does not count.
+     * Processes a delivery. The default implementation calls {@link #onElement}; implement {@link DeliveryListener} to
+     * work with deliveries directly.
      *
-     * @param delivery the element with its attempt
-     * @throws Exception to get the element again later
+     * <p>A delivery that this method settles is not settled again. If the method acknowledges through an atomic
+     * operation ({@link Delivery#ackWith}) that is not applied, the element is redelivered and the attempt does not
+     * count.
+     *
+     * @param delivery the delivery
+     * @throws Exception to have the element redelivered later
      */
     default void onDelivery(Delivery<E> delivery) throws Exception {
         onElement(delivery.element());

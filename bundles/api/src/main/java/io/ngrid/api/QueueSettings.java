@@ -3,16 +3,16 @@ package io.ngrid.api;
 import java.util.List;
 
 /**
- * What the cluster agreed on for a queue. Settings are part of the replicated state: the first node that names a queue
- * proposes them, every other obeys.
+ * The cluster-wide settings of a queue. Settings are part of the replicated state: the first node to use a queue
+ * proposes them, and they then apply on all nodes.
  *
- * @param name name of the queue, see {@link Names}
- * @param codec name of the codec: {@code bytes}, {@code string}, {@code kryo} or a consumer's own
- * @param classes names of the classes registered with the {@code kryo} codec; the position gives the number under which
- *     a class is stored, so the list may only grow at its end
- * @param capacity greatest number of elements, from 1; {@link Long#MAX_VALUE} for no bound
- * @param fullPolicy what an offer to a full queue does
- * @param deliveries what holds for its deliveries
+ * @param name the name of the queue; see {@link Names}
+ * @param codec the name of the codec: {@code bytes}, {@code string}, {@code kryo} or that of a custom codec
+ * @param classes the names of the classes registered with the {@code kryo} codec; classes are identified by position,
+ *     so new classes may only be appended
+ * @param capacity the maximum number of elements, at least 1, or {@link Long#MAX_VALUE} for an unbounded queue
+ * @param fullPolicy what happens to an offer when the queue is full
+ * @param deliveries the delivery settings
  */
 public record QueueSettings(
         String name,
@@ -22,9 +22,9 @@ public record QueueSettings(
         FullPolicy fullPolicy,
         DeliverySettings deliveries) {
     /**
-     * Checks the settings.
+     * Creates and validates the settings.
      *
-     * @throws ConfigurationException if the name is not allowed or the capacity below 1
+     * @throws ConfigurationException if a name is invalid or the capacity is less than 1
      */
     public QueueSettings {
         Names.check("queue", name);
@@ -36,23 +36,23 @@ public record QueueSettings(
     }
 
     /**
-     * Settings that say nothing of deliveries.
+     * Creates settings with {@linkplain DeliverySettings#UNSET unset} delivery settings.
      *
-     * @param name name of the queue
-     * @param codec name of the codec
-     * @param classes names of the registered classes
-     * @param capacity greatest number of elements
-     * @param fullPolicy what an offer to a full queue does
+     * @param name the name of the queue
+     * @param codec the name of the codec
+     * @param classes the names of the registered classes
+     * @param capacity the maximum number of elements
+     * @param fullPolicy what happens to an offer when the queue is full
      */
     public QueueSettings(String name, String codec, List<String> classes, long capacity, FullPolicy fullPolicy) {
         this(name, codec, classes, capacity, fullPolicy, DeliverySettings.UNSET);
     }
 
     /**
-     * The same with other classes.
+     * Returns a copy of these settings with the given registered classes.
      *
-     * @param changed names of the registered classes
-     * @return the settings
+     * @param changed the names of the registered classes
+     * @return the new settings
      * @since 1.1
      */
     public QueueSettings withClasses(List<String> changed) {
@@ -60,10 +60,10 @@ public record QueueSettings(
     }
 
     /**
-     * The same with other settings for deliveries.
+     * Returns a copy of these settings with the given delivery settings.
      *
-     * @param changed the settings for deliveries
-     * @return the settings
+     * @param changed the delivery settings
+     * @return the new settings
      * @since 1.1
      */
     public QueueSettings with(DeliverySettings changed) {
@@ -71,10 +71,10 @@ public record QueueSettings(
     }
 
     /**
-     * Settings of an unbounded queue.
+     * Returns the settings of an unbounded queue.
      *
-     * @param name name of the queue
-     * @param codec name of the codec
+     * @param name the name of the queue
+     * @param codec the name of the codec
      * @return the settings
      */
     public static QueueSettings of(String name, String codec) {

@@ -2,7 +2,7 @@ package io.ngrid.api;
 
 import java.util.List;
 
-/** A codec whose classes the cluster knows by other names. */
+/** A codec that reports its classes under the names that the cluster has recorded for them. */
 record RenamedCodec<T>(Codec<T> codec, List<String> names) implements Codec<T> {
     @Override
     public String name() {

@@ -1,9 +1,9 @@
 package io.ngrid.api;
 
-/** Whether a node that comes back without its data takes the place of the node that it was. */
+/** Determines when a node that returns without its data replaces its former self as a voter. */
 public enum Replace {
-    /** When it has everything from the others, and its lost storage has been away for long enough. */
+    /** Automatically, once the node has caught up and its lost storage has been absent for {@code replace.after}. */
     AUTO,
-    /** When an operator says so. */
+    /** Only when an operator requests it. */
     ASK
 }

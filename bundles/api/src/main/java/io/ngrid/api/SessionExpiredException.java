@@ -2,24 +2,24 @@ package io.ngrid.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** The session that made the operation has ended in the cluster; its outcome is unknown. */
+/** Thrown when the session that issued an operation has expired. The operation may or may not have been executed. */
 public class SessionExpiredException extends OutcomeUnknownException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public SessionExpiredException(String message) {
         super(message);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public SessionExpiredException(String message, @Nullable Throwable cause) {
         super(message, cause);

@@ -1,8 +1,9 @@
 package io.ngrid.api;
 
 /**
- * A delivery is no longer its receiver's: its lease is over, it was settled before, or the queue was cleared or deleted. The
- * call has changed nothing. The element has been handed out again, or will be, or has left the queue.
+ * Thrown when a delivery is no longer valid because its lease has expired, it was already settled, or the queue was
+ * cleared or deleted. The call had no effect. The element has been redelivered, will be redelivered, or is no longer in
+ * the queue.
  *
  * @since 1.1
  */
@@ -10,9 +11,9 @@ public class StaleDeliveryException extends NGridException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message which delivery, and what to do
+     * @param message the detail message
      */
     public StaleDeliveryException(String message) {
         super(message);

@@ -2,24 +2,26 @@ package io.ngrid.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** Not executed: the disk, or a configured bound of storage, is full. */
+/**
+ * Thrown when an operation was not executed because the disk is full or a configured storage limit has been reached.
+ */
 public class StorageFullException extends NotExecutedException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message.
      *
-     * @param message what happened and what to do about it
+     * @param message the detail message
      */
     public StorageFullException(String message) {
         super(message);
     }
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given message and cause.
      *
-     * @param message what happened and what to do about it
-     * @param cause the cause, or null
+     * @param message the detail message
+     * @param cause the cause, or {@code null}
      */
     public StorageFullException(String message, @Nullable Throwable cause) {
         super(message, cause);

@@ -6,16 +6,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the traffic between nodes is encrypted, and how nodes prove who they are. The files are read again when they change.
+ * The TLS settings that encrypt traffic between nodes and authenticate them to each other. The files are reloaded when
+ * they change.
  *
- * @param certificate this node's certificate, with those between it and the authority: PEM, or PKCS12 with the key in it; null for
- *     no TLS
- * @param key the certificate's private key: PEM or PKCS12; null if it is in the file of the certificate
- * @param trusted certificates of the authorities whose nodes are let in: PEM or PKCS12
- * @param passwordFile a file whose first line is the password of the PKCS12 files, or null if they have none
- * @param verify what the certificates of the other nodes have to name
- * @param protocols versions of TLS that are allowed; empty for those that the JDK recommends
- * @param ciphers cipher suites that are allowed; empty for those that the JDK recommends
+ * @param certificate this node's certificate and any intermediate certificates, as a PEM file or a PKCS12 file that
+ *     also contains the key; {@code null} disables TLS
+ * @param key the private key as a PEM or PKCS12 file, or {@code null} if it is in the certificate file
+ * @param trusted the certificates of the authorities that are trusted to issue node certificates, as a PEM or PKCS12
+ *     file
+ * @param passwordFile a file whose first line is the password of the PKCS12 files, or {@code null} if they have no
+ *     password
+ * @param verify the identity against which peer certificates are verified
+ * @param protocols the allowed TLS versions, or an empty list for the JDK defaults
+ * @param ciphers the allowed cipher suites, or an empty list for the JDK defaults
  */
 public record Tls(
         @Nullable Path certificate,
@@ -25,13 +28,13 @@ public record Tls(
         TlsVerify verify,
         List<String> protocols,
         List<String> ciphers) {
-    /** No TLS. */
+    /** Settings that disable TLS. */
     public static final Tls NONE = new Tls(null, null, null, null, TlsVerify.ADDRESS, List.of(), List.of());
 
     /**
-     * Checks that nothing is missing.
+     * Creates the settings and checks that they are complete.
      *
-     * @throws ConfigurationException naming the setting that is
+     * @throws ConfigurationException if a required setting is missing; the message names it
      */
     public Tls {
         Objects.requireNonNull(verify);
@@ -39,18 +42,18 @@ public record Tls(
         ciphers = List.copyOf(ciphers);
         if (certificate == null && (key != null || trusted != null)) {
             throw new ConfigurationException((key != null ? "tls.key" : "tls.trusted")
-                    + " has no effect without tls.certificate: name the file of this node's certificate");
+                    + " has no effect without tls.certificate: set it to this node's certificate file");
         }
         if (certificate != null && trusted == null) {
             throw new ConfigurationException(
-                    "tls.certificate has no effect without tls.trusted: name the file of the authorities whose nodes are let in");
+                    "tls.certificate has no effect without tls.trusted: set it to the file of trusted CA certificates");
         }
     }
 
     /**
-     * Whether there is TLS.
+     * Returns whether TLS is enabled.
      *
-     * @return true if a certificate is named
+     * @return {@code true} if a certificate is configured
      */
     public boolean isOn() {
         return certificate != null;

@@ -1,9 +1,9 @@
 package io.ngrid.api;
 
-/** What the certificate of another node has to name, beside being issued by a trusted authority. */
+/** The identity that a peer's certificate must contain, in addition to being issued by a trusted authority. */
 public enum TlsVerify {
-    /** The node's address: the {@code host} that it tells, and the one at which it was called. */
+    /** The peer's address: both the {@code host} that it advertises and the address that was used to connect to it. */
     ADDRESS,
-    /** The node's ID, as the common name (CN). */
+    /** The peer's node ID, as the common name (CN). */
     NODE_ID
 }

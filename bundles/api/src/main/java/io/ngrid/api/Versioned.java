@@ -3,11 +3,11 @@ package io.ngrid.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of a map with its version, which changes with every put, also of an equal value.
+ * A map value and its version. The version changes with every put, even if the new value equals the old one.
  *
- * @param value the value, or null if there is none
- * @param version its version; 0 if there is no value
- * @param <V> type of the value
+ * @param value the value, or {@code null} if the key is absent
+ * @param version the version, or 0 if the key is absent
+ * @param <V> the type of the value
  * @since 1.1
  */
 public record Versioned<V>(@Nullable V value, long version) {}
