@@ -1,7 +1,11 @@
 /**
- * What a consumer of NGrid imports: durable, replicated queues and maps, their codecs, their errors.
+ * The public API of NGrid: durable, replicated queues and maps, with their codecs and exceptions.
  *
- * <p>Everything here is stable: the package version changes only when the API does.
+ * <p>Start with {@link io.ngrid.api.NGridNode}, which provides {@link io.ngrid.api.DistributedQueue}s and
+ * {@link io.ngrid.api.DistributedMap}s. {@link io.ngrid.api.Codecs} has the built-in codecs, and
+ * {@link io.ngrid.api.QueueConsumer} runs a listener on a queue.
+ *
+ * <p>This package is stable: its version changes only when the API does.
  */
 @Export
 @Version("1.3.0")

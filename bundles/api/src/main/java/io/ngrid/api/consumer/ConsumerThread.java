@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A thread that calls application code. An interrupt from {@link #abort} reaches only the call that it was meant for. */
+/** A thread that calls application code. An interrupt from {@link #abort} affects only the call it was aimed at. */
 final class ConsumerThread {
     /** Why a call was interrupted. */
     enum Abort {
@@ -21,7 +21,7 @@ final class ConsumerThread {
     private @Nullable Object call;
     private Abort abort = Abort.NONE;
     private boolean timed;
-    private long sinceNanos;
+    private long startNanos;
     private boolean busy;
     private volatile boolean retired;
 
@@ -36,34 +36,37 @@ final class ConsumerThread {
         return thread;
     }
 
-    /** A thread is busy from before a call until the elements of that call are settled or passed on. */
+    /** A thread is busy from just before a call until the elements of that call are settled or buffered. */
     synchronized void setBusy(boolean value) {
         busy = value;
         notifyAll();
     }
 
-    /** Waits until the thread is not busy; does not wait for the current thread or for one that is known to hang. */
-    synchronized void awaitIdle(long endNanos) throws InterruptedException {
-        while (busy && !retired && thread != Thread.currentThread() && endNanos - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+    /** Waits until the thread is idle. Returns immediately for the current thread and for a thread known to be hung. */
+    synchronized void awaitIdle(long deadlineNanos) throws InterruptedException {
+        while (busy && !retired && thread != Thread.currentThread() && deadlineNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
         }
     }
 
-    /** Begins a call, without any state that the previous one left on the thread; {@code subject} identifies it in the log. */
+    /**
+     * Begins a call and clears any thread state left by the previous one. {@code subject} identifies the call in the
+     * log.
+     */
     synchronized void enter(Object subject) {
         Thread.interrupted();
         thread.setContextClassLoader(loader);
         call = subject;
     }
 
-    /** Begins a call that is application code from its start. */
+    /** Begins a call that is timed from the start, because it consists entirely of application code. */
     synchronized void enter(Object subject, long nowNanos) {
         enter(subject);
         timed = true;
-        sinceNanos = nowNanos;
+        startNanos = nowNanos;
     }
 
-    /** Ends the call, and returns why it was interrupted. */
+    /** Ends the call and returns the reason it was interrupted, if any. */
     synchronized Abort exit() {
         Abort reason = abort;
         abort = Abort.NONE;
@@ -74,28 +77,28 @@ final class ConsumerThread {
     }
 
     /**
-     * Times a receive only while it decodes. The codec runs inside {@link DistributedQueue#receive}, so only the stack distinguishes a
-     * hung codec from an empty queue or an unavailable cluster.
+     * Times a receive only while it is decoding. The codec runs inside {@link DistributedQueue#receive}, so only the
+     * stack distinguishes a hung codec from an empty queue or an unavailable cluster.
      */
     synchronized void sampleDecoding(long nowNanos) {
         boolean decoding = call != null
                 && Arrays.stream(thread.getStackTrace())
                         .anyMatch(frame -> frame.getMethodName().equals("decode"));
         if (decoding && !timed) {
-            sinceNanos = nowNanos;
+            startNanos = nowNanos;
         }
         timed = decoding;
     }
 
-    /** Interrupts the current call if it has exceeded a limit; see {@link #abort}. */
+    /** Interrupts the current call if it has run longer than {@code limit}; see {@link #abort}. */
     synchronized @Nullable Aborted abortIfOverdue(Duration limit, long nowNanos) {
-        return timed && nowNanos - sinceNanos > limit.toNanos() ? abort(Abort.TIMEOUT) : null;
+        return timed && nowNanos - startNanos > limit.toNanos() ? abort(Abort.TIMEOUT) : null;
     }
 
-    /** An interrupted call, and where it was before the interrupt. */
+    /** An interrupted call and its stack trace just before the interrupt. */
     record Aborted(Object subject, Throwable stack) {}
 
-    /** Interrupts the current call; null if there is none or it was interrupted before. */
+    /** Interrupts the current call. Returns null if there is none or it has already been interrupted. */
     synchronized @Nullable Aborted abort(Abort reason) {
         if (call == null || abort != Abort.NONE) {
             return null;
@@ -106,7 +109,7 @@ final class ConsumerThread {
         return aborted;
     }
 
-    /** Retires the thread if its call has timed out and still runs; true if that happened now. */
+    /** Retires the thread if its call has timed out and is still running. Returns true if this call retired it. */
     synchronized boolean retireIfHung() {
         boolean hung = !retired && abort == Abort.TIMEOUT;
         if (hung) {
@@ -115,12 +118,12 @@ final class ConsumerThread {
         return hung;
     }
 
-    /** Whether another thread takes its place, so that it must end after the current call. */
+    /** Whether the thread has been replaced and must exit after its current call. */
     boolean isRetired() {
         return retired;
     }
 
-    /** Its current stack, for the log. */
+    /** Captures the current stack trace for logging. */
     Throwable stack() {
         Throwable stack = new Throwable("stack of " + thread.getName());
         stack.setStackTrace(thread.getStackTrace());

@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads that serve one listener: one that receives, one that extends leases and supervises, and {@code concurrency} that work.
+ * The {@link QueueConsumer} implementation. Each listener is served by one receiver thread, one thread that extends
+ * leases and supervises the others, and {@code concurrency} worker threads.
  *
- * @param <E> type of the elements
+ * @param <E> the type of the elements
  */
 public final class Consumption<E> implements QueueConsumer {
     private static final Logger LOG = LoggerFactory.getLogger(Consumption.class);
@@ -28,70 +29,70 @@ public final class Consumption<E> implements QueueConsumer {
     /**
      * How long {@link #close} and {@link #awaitDrained} wait.
      *
-     * @param work for listeners to end by themselves
-     * @param rest then, for interrupted ones to end and for the cluster to take elements back
+     * @param grace the time for running listeners to finish
+     * @param cleanup the additional time for interrupted listeners to return and for releases to complete
      */
     record Patience(Duration work, Duration rest) {
         static final Patience USUAL = new Patience(Duration.ofSeconds(10), Duration.ofSeconds(2));
     }
 
     private final String queue;
-    private final Patience patience;
-    private final WaitingRoom<Held<E>> room;
+    private final Patience timeouts;
+    private final WaitingRoom<Held<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final CountDownLatch givenUp = new CountDownLatch(1);
+    private final CountDownLatch stopRetrying = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final CompletableFuture<@Nullable Void> terminated = new CompletableFuture<>();
     private final Supervisor<E> supervisor;
 
-    /** The thread of this consumer that closed it, if any; it outlives {@link #close}. */
-    private volatile @Nullable ConsumerThread closer;
+    /** The consumer's own thread that called {@link #close}, if any. It outlives that call. */
+    private volatile @Nullable ConsumerThread closingThread;
 
-    /** When the grace time of running listeners ends. It begins at a pause or at the close, whichever comes first. */
+    /** The end of the grace period for running listeners, which starts at pause or close, whichever comes first. */
     private volatile long graceEndNanos;
 
     private Consumption(
-            DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<E> listener, Patience patience) {
+            DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<E> listener, Patience timeouts) {
         this.queue = queue.name();
-        this.patience = patience;
-        this.room = new WaitingRoom<>(settings.prefetch(), DistributedQueue.MAX_RECEIVE);
+        this.timeouts = timeouts;
+        this.buffer = new WaitingRoom<>(settings.prefetch(), DistributedQueue.MAX_RECEIVE);
         this.leases = new LeaseKeeper<>(this.queue, settings);
-        Trouble trouble = new Trouble(this.queue);
-        Settlement settlement = new Settlement(this.queue, trouble, givenUp);
+        Trouble outageLog = new Trouble(this.queue);
+        Settlement settlement = new Settlement(this.queue, outageLog, stopRetrying);
         FailureLog failures = new FailureLog(this.queue, listener.getClass().getName());
         QueueOrder order = new QueueOrder(queue);
         this.supervisor = new Supervisor<>(
                 this.queue,
                 listener.getClass(),
                 settings,
-                room,
+                buffer,
                 leases,
-                new Worker<>(room, leases, order, settlement, failures, listener),
-                new Receiver<>(queue, settings, room, leases, order, trouble, closing));
+                new Worker<>(buffer, leases, order, settlement, failures, listener),
+                new Receiver<>(queue, settings, buffer, leases, order, outageLog, closing));
     }
 
     /**
-     * See {@link QueueConsumer#start}.
+     * Implements {@link QueueConsumer#start}.
      *
-     * @param queue the queue
-     * @param settings how
-     * @param listener who handles its elements
-     * @param <E> type of the elements
-     * @return the consumer
+     * @param queue the queue to consume
+     * @param settings the consumer settings
+     * @param listener the listener
+     * @param <E> the type of the elements
+     * @return the running consumer
      */
     public static <E> QueueConsumer start(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
         return start(queue, settings, listener, Patience.USUAL);
     }
 
-    @SuppressWarnings("unchecked") // who takes more than E takes E; a delivery only gives
+    @SuppressWarnings("unchecked") // safe: a Delivery only produces elements
     static <E> Consumption<E> start(
             DistributedQueue<E> queue,
             ConsumerSettings settings,
             QueueListener<? super E> listener,
-            Patience patience) {
-        Consumption<E> consumer = new Consumption<>(queue, settings, (QueueListener<E>) listener, patience);
+            Patience timeouts) {
+        Consumption<E> consumer = new Consumption<>(queue, settings, (QueueListener<E>) listener, timeouts);
         Thread timer = new Thread(consumer::supervise, "ngrid-consumer-" + consumer.queue + "-lease");
         timer.setDaemon(true);
         timer.setContextClassLoader(listener.getClass().getClassLoader());
@@ -99,7 +100,7 @@ public final class Consumption<E> implements QueueConsumer {
             queue.closeOnBundleStop(consumer, listener.getClass());
             consumer.supervisor.check(System.nanoTime());
             timer.start();
-        } catch (RuntimeException | Error e) { // the caller gets no handle to stop the threads that did start
+        } catch (RuntimeException | Error e) { // the caller gets no handle, so stop the threads that did start
             consumer.close();
             consumer.terminated.complete(null);
             throw e;
@@ -117,32 +118,33 @@ public final class Consumption<E> implements QueueConsumer {
                 long now = System.nanoTime();
                 leases.tick(now);
                 supervisor.check(now);
-            } catch (InterruptedException | RuntimeException | Error e) { // all leases depend on this thread
+            // keep going: all leases depend on this thread
+            } catch (InterruptedException | RuntimeException | Error e) {
                 LOG.error("queue={}: cannot extend leases or replace threads; retrying", queue, Printable.trace(e));
             }
         }
     }
 
-    /** Waits for one period; false if there is nothing left to supervise. */
+    /** Waits for one period. Returns false if there is nothing left to supervise. */
     private boolean awaitTick() throws InterruptedException {
         if (!closed.await(leases.periodNanos(), TimeUnit.NANOSECONDS)) {
             return true;
         }
-        ConsumerThread last = closer;
+        ConsumerThread last = closingThread;
         if (last == null || last.isRetired()) {
             return false;
         }
-        // Half a period, because part of one may have passed above.
+        // Wait only half a period, because part of one may have elapsed above.
         TimeUnit.NANOSECONDS.timedJoin(last.thread(), leases.periodNanos() / 2);
         return last.thread().isAlive();
     }
 
     @Override
     public boolean isSuspended() {
-        return closing.getCount() > 0 && room.isSuspended();
+        return closing.getCount() > 0 && buffer.isSuspended();
     }
 
-    /** Runs an action when the consumer is closed and manages no element any more. */
+    /** Runs an action once the consumer is closed and no longer holds any element. */
     void onTermination(Runnable action) {
         var unused = terminated.thenRun(action);
     }
@@ -150,21 +152,24 @@ public final class Consumption<E> implements QueueConsumer {
     /** Stops receiving and releases the elements that no listener has started. Running listeners continue. */
     void pause() {
         synchronized (this) {
-            if (room.isStopped()) {
+            if (buffer.isStopped()) {
                 return;
             }
-            graceEndNanos = System.nanoTime() + patience.work().toNanos();
-            room.pause();
+            graceEndNanos = System.nanoTime() + timeouts.work().toNanos();
+            buffer.pause();
         }
         supervisor.interruptReceive();
-        releaseWaiting();
+        releasePrefetched();
     }
 
     synchronized void resume() {
-        room.resume();
+        buffer.resume();
     }
 
-    /** Waits until paused consumers have settled their elements, or their grace times have ended. Interrupts no listener. */
+    /**
+     * Waits until paused consumers have settled their elements or their grace periods have ended. Does not interrupt
+     * listeners.
+     */
     static void awaitDrained(List<Consumption<?>> consumers) throws InterruptedException {
         for (Consumption<?> consumer : consumers) {
             for (ConsumerThread worker : consumer.supervisor.workers()) {
@@ -173,7 +178,7 @@ public final class Consumption<E> implements QueueConsumer {
         }
         long start = System.nanoTime();
         for (Consumption<?> consumer : consumers) {
-            long end = start + consumer.patience.rest().toNanos();
+            long end = start + consumer.timeouts.rest().toNanos();
             for (ConsumerThread receiver : consumer.supervisor.receivers()) {
                 receiver.awaitIdle(end);
             }
@@ -189,7 +194,7 @@ public final class Consumption<E> implements QueueConsumer {
     /** Closes consumers phase by phase, so that their waits overlap. */
     static void closeAll(List<Consumption<?>> consumers) {
         boolean interrupted = Thread.interrupted();
-        boolean byListener = consumers.stream().anyMatch(consumer -> consumer.currentThread() != null);
+        boolean calledByListener = consumers.stream().anyMatch(consumer -> consumer.currentThread() != null);
         List<Consumption<?>> first = new ArrayList<>();
         List<Consumption<?>> repeated = new ArrayList<>();
         for (Consumption<?> consumer : consumers) {
@@ -200,7 +205,7 @@ public final class Consumption<E> implements QueueConsumer {
         } finally {
             first.forEach(consumer -> consumer.closed.countDown());
         }
-        if (!byListener) { // the first call waits for the listeners, so they must not wait for it
+        if (!calledByListener) { // the first call waits for listeners, so a listener must not wait for it
             repeated.forEach(Consumption::awaitFirstClose);
         }
         if (interrupted) {
@@ -215,82 +220,82 @@ public final class Consumption<E> implements QueueConsumer {
                 .orElse(null);
     }
 
-    /** Returns false if it was closed before. */
+    /** Returns false if the consumer is already closing. */
     private synchronized boolean beginClose() {
         if (closing.getCount() == 0) {
             return false;
         }
-        if (!room.isStopped()) {
-            graceEndNanos = System.nanoTime() + patience.work().toNanos();
+        if (!buffer.isStopped()) {
+            graceEndNanos = System.nanoTime() + timeouts.work().toNanos();
         }
-        closer = currentThread();
+        closingThread = currentThread();
         closing.countDown();
-        room.close();
+        buffer.close();
         supervisor.stop();
         return true;
     }
 
     /** Returns false if a wait was interrupted. */
     private static boolean shutDown(List<Consumption<?>> consumers) {
-        consumers.forEach(Consumption::releaseWaiting);
-        boolean waited = true;
+        consumers.forEach(Consumption::releasePrefetched);
+        boolean uninterrupted = true;
         for (Consumption<?> consumer : consumers) {
-            waited = waited && join(consumer.otherThreads(), consumer.graceEndNanos);
+            uninterrupted = uninterrupted && join(consumer.otherThreads(), consumer.graceEndNanos);
         }
         List<Object> aborted = new ArrayList<>();
         consumers.forEach(consumer -> aborted.addAll(consumer.abortCalls()));
         long start = System.nanoTime();
         for (Consumption<?> consumer : consumers) {
-            waited &= consumer.finishClose(
-                    aborted, start + consumer.patience.rest().toNanos());
+            uninterrupted &= consumer.finishClose(
+                    aborted, start + consumer.timeouts.rest().toNanos());
         }
-        return waited;
+        return uninterrupted;
     }
 
-    private void releaseWaiting() {
+    private void releasePrefetched() {
         leases.release(leases.all());
     }
 
     private List<ConsumerThread> otherThreads() {
         List<ConsumerThread> threads = supervisor.threads();
-        threads.remove(closer);
+        threads.remove(closingThread);
         return threads;
     }
 
-    /** Interrupts the calls that still run, and returns their subjects. */
+    /** Interrupts the calls that are still running and returns their subjects. */
     private List<Object> abortCalls() {
-        givenUp.countDown();
+        stopRetrying.countDown();
         List<Object> aborted = new ArrayList<>();
         for (ConsumerThread thread : otherThreads()) {
             ConsumerThread.Aborted call = thread.abort(ConsumerThread.Abort.CLOSE);
             if (call != null) {
                 aborted.add(call.subject());
-                LOG.warn("queue={} {}: its listener is interrupted, since the consumer closes", queue, call.subject());
+                LOG.warn("queue={} {}: interrupting the listener because the consumer is closing", queue, call.subject());
             }
         }
         return aborted;
     }
 
-    private boolean finishClose(List<Object> aborted, long endNanos) {
+    private boolean finishClose(List<Object> aborted, long deadlineNanos) {
         List<ConsumerThread> threads = otherThreads();
-        boolean waited = join(threads, endNanos);
-        awaitReleases(endNanos);
+        boolean uninterrupted = join(threads, deadlineNanos);
+        awaitReleases(deadlineNanos);
         leases.all().stream().filter(aborted::contains).forEach(leases::remove);
         for (ConsumerThread thread : threads) {
             if (thread.thread().isAlive()) {
                 LOG.warn(
-                        "queue={}: {} is still running after close; its element goes back when it returns or the lease ends",
+                        "queue={}: {} is still running after close; its element is redelivered when it returns or the lease expires",
                         queue,
                         thread.thread().getName(),
                         thread.stack());
             }
         }
-        return waited;
+        return uninterrupted;
     }
 
     /**
-     * Waits for the threads instead of the first call where possible: that call may also be closing another consumer, and waiting for the
-     * current thread as that consumer's listener.
+     * Waits for the threads rather than for the first close call where possible. That call may also be closing another
+     * consumer, and be waiting for the current thread as that consumer's listener.
      */
     private void awaitFirstClose() {
         if (!join(supervisor.threads(), graceEndNanos)) {
@@ -298,7 +303,7 @@ public final class Consumption<E> implements QueueConsumer {
         } else if (otherThreads().stream().anyMatch(thread -> thread.thread().isAlive())) {
             awaitClosed();
         } else if (closed.getCount() > 0) {
-            awaitReleases(System.nanoTime() + patience.rest().toNanos());
+            awaitReleases(System.nanoTime() + timeouts.rest().toNanos());
         }
     }
 
@@ -310,12 +315,12 @@ public final class Consumption<E> implements QueueConsumer {
         }
     }
 
-    /** Waits for the threads that are not known to hang; false if the wait was interrupted. */
-    private static boolean join(List<ConsumerThread> threads, long endNanos) {
+    /** Joins the threads that are not known to be hung. Returns false if the wait was interrupted. */
+    private static boolean join(List<ConsumerThread> threads, long deadlineNanos) {
         try {
             for (ConsumerThread thread : threads) {
                 if (!thread.isRetired()) {
-                    TimeUnit.NANOSECONDS.timedJoin(thread.thread(), endNanos - System.nanoTime());
+                    TimeUnit.NANOSECONDS.timedJoin(thread.thread(), deadlineNanos - System.nanoTime());
                 }
             }
             return true;
@@ -324,14 +329,13 @@ public final class Consumption<E> implements QueueConsumer {
         }
     }
 
-    /** What the cluster does not take back in time comes back by the end of its lease. */
-    private void awaitReleases(long endNanos) {
+    /** Elements that are not released in time return to the queue when their leases expire. */
+    private void awaitReleases(long deadlineNanos) {
         try {
-            leases.releases().get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            leases.releases().get(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn(
-                    "queue={}: the cluster has not taken all elements back that the consumer had; their leases end by"
-                            + " themselves",
+                    "queue={}: could not release all elements of the consumer; they are redelivered when their leases expire",
                     queue);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -6,28 +6,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of listeners that throw: one in ten seconds with its stack, and how many there were between. Whether the element comes again
- * after the pause, or is a dead letter now, only the cluster knows; the delivery tells of dead letters.
+ * Rate-limits the logging of listener failures: one warning with a stack trace every ten seconds, with a count of the
+ * suppressed ones. Only the cluster knows whether a failed element is redelivered or becomes a dead letter, so the
+ * delivery logs dead letters.
  */
 final class FailureLog {
     private static final Logger LOG = LoggerFactory.getLogger(FailureLog.class);
-    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final String queue;
     private final String listener;
-    private boolean told;
-    private long toldNanos;
-    private long untold;
+    private boolean logged;
+    private long loggedNanos;
+    private long suppressed;
 
     FailureLog(String queue, String listener) {
         this.queue = queue;
         this.listener = listener;
     }
 
-    synchronized void failed(Held<?> held, Duration pause, Throwable why, long nowNanos) {
-        if (told && nowNanos - toldNanos < PERIOD_NANOS) {
-            untold++;
-            LOG.debug("queue={} {} pause={}: its listener failed", queue, held, pause, why);
+    synchronized void failed(Held<?> held, Duration pause, Throwable error, long nowNanos) {
+        if (logged && nowNanos - loggedNanos < INTERVAL_NANOS) {
+            suppressed++;
+            LOG.debug("queue={} {} pause={}: its listener failed", queue, held, pause, error);
             return;
         }
         LOG.warn(
@@ -35,11 +36,11 @@ final class FailureLog {
                 queue,
                 held,
                 pause,
-                untold,
+                suppressed,
                 listener,
-                why);
-        told = true;
-        toldNanos = nowNanos;
-        untold = 0;
+                error);
+        logged = true;
+        loggedNanos = nowNanos;
+        suppressed = 0;
     }
 }

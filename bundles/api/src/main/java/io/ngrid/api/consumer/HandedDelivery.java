@@ -8,28 +8,24 @@ import io.ngrid.api.StaleDeliveryException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A delivery as a listener gets it: notes what the listener does with it itself.
- *
- * @param <E> type of the element
- */
+/** The delivery passed to a listener. Records whether the listener settles it explicitly. */
 final class HandedDelivery<E> implements Delivery<E> {
     private final Delivery<E> delivery;
     private volatile boolean settled;
-    private volatile boolean inStep;
+    private volatile boolean inAtomicOperation;
 
     HandedDelivery(Delivery<E> delivery) {
         this.delivery = delivery;
     }
 
-    /** Whether the listener has settled it, or tried to when it was not valid any more. */
+    /** Whether the listener settled the delivery, or tried to after it had become stale. */
     boolean isSettled() {
         return settled;
     }
 
-    /** Whether the listener has made it a part of a step, which may have happened or not. */
+    /** Whether the listener included the delivery in an atomic operation, which may or may not have been applied. */
     boolean isInStep() {
-        return inStep;
+        return inAtomicOperation;
     }
 
     private void settle(Runnable call) {
@@ -79,7 +75,7 @@ final class HandedDelivery<E> implements Delivery<E> {
 
     @Override
     public AtomicResult ackWith(AtomicPart... others) {
-        inStep = true;
+        inAtomicOperation = true;
         try {
             AtomicResult result = delivery.ackWith(others);
             settled = result.isDone();
@@ -119,7 +115,7 @@ final class HandedDelivery<E> implements Delivery<E> {
 
     @Override
     public AtomicPart acking() {
-        inStep = true;
+        inAtomicOperation = true;
         return delivery.acking();
     }
 

@@ -4,23 +4,21 @@ import io.ngrid.api.Delivery;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A delivery that this consumer holds. It goes WAITING -> WORKING -> SETTLING, or WAITING -> TAKEN_AWAY. It is never taken away from a
- * running listener: another worker would process the element at the same time.
- *
- * @param <E> type of the element
+ * A delivery that this consumer holds. Its stages are WAITING -> WORKING -> SETTLING, or WAITING -> DROPPED. A delivery
+ * is never dropped while its listener runs, because another worker would then process the element concurrently.
  */
 final class Held<E> {
     private enum Stage {
         WAITING,
         WORKING,
         SETTLING,
-        TAKEN_AWAY
+        DROPPED
     }
 
     private final Delivery<E> delivery;
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
     private volatile long leasedNanos;
-    private volatile long begunNanos;
+    private volatile long startNanos;
 
     Held(Delivery<E> delivery, long nowNanos) {
         this.delivery = delivery;
@@ -31,27 +29,27 @@ final class Held<E> {
         return delivery;
     }
 
-    /** A thread takes it on; false if it was taken away. */
+    /** Claims the delivery for a worker. Returns false if it has been dropped. */
     boolean begin(long nowNanos) {
-        begunNanos = nowNanos;
+        startNanos = nowNanos;
         return stage.compareAndSet(Stage.WAITING, Stage.WORKING);
     }
 
-    /** The listener has returned or thrown. */
+    /** Records that the listener has returned or thrown. */
     void end() {
         stage.set(Stage.SETTLING);
     }
 
-    /** Prevents it from being started; false if it was started or dropped before. */
+    /** Prevents processing from starting. Returns false if the delivery has already been started or dropped. */
     boolean dropWaiting() {
-        return stage.compareAndSet(Stage.WAITING, Stage.TAKEN_AWAY);
+        return stage.compareAndSet(Stage.WAITING, Stage.DROPPED);
     }
 
     boolean isWorkedOn() {
         return stage.get() == Stage.WORKING;
     }
 
-    /** When its lease began, or was last made longer, by {@link System#nanoTime}. */
+    /** The {@link System#nanoTime} at which the lease was granted or last extended. */
     long leasedNanos() {
         return leasedNanos;
     }
@@ -61,7 +59,7 @@ final class Held<E> {
     }
 
     long workedOnNanos(long nowNanos) {
-        return isWorkedOn() ? nowNanos - begunNanos : 0;
+        return isWorkedOn() ? nowNanos - startNanos : 0;
     }
 
     @Override

@@ -14,10 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the leases longer of all that this consumer has, until a listener counts as hung. The calls of one {@link #tick} follow each
- * other, so they go to the cluster together.
- *
- * @param <E> type of the elements
+ * Extends the lease of every delivery that the consumer holds, unless its listener is hung. The extensions of one
+ * {@link #tick} are issued consecutively, so they reach the cluster in one batch.
  */
 final class LeaseKeeper<E> {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
@@ -32,7 +30,7 @@ final class LeaseKeeper<E> {
         this.settings = settings;
     }
 
-    /** Time from one {@link #tick} to the next: a lease survives one that fails. */
+    /** The tick interval, chosen so that a lease survives one failed extension. */
     long periodNanos() {
         return settings.lease().toNanos() / 3;
     }
@@ -49,46 +47,49 @@ final class LeaseKeeper<E> {
         return List.copyOf(held);
     }
 
-    /** Releases those that no listener has started. If a release fails, the element returns when its lease ends. */
+    /**
+     * Releases the deliveries that no listener has started. If a release fails, the element returns when its lease
+     * expires.
+     */
     void release(List<Held<E>> candidates) {
-        // All are dropped first, so that no worker starts a later one after an earlier one has gone back.
+        // Drop all of them first, so that no worker starts a later element after an earlier one has been released.
         List<Held<E>> dropped = candidates.stream().filter(Held::dropWaiting).toList();
         dropped.forEach(held::remove);
-        for (Held<E> one : dropped) {
-            CompletableFuture<Void> release = one.delivery().releaseAsync();
-            releasing.put(one, release);
-            var unused = release.whenComplete((done, error) -> releasing.remove(one));
+        for (Held<E> entry : dropped) {
+            CompletableFuture<Void> release = entry.delivery().releaseAsync();
+            releasing.put(entry, release);
+            var unused = release.whenComplete((done, error) -> releasing.remove(entry));
         }
     }
 
-    /** Completes when the releases that are in flight now have ended. */
+    /** Completes when all releases currently in flight have completed. */
     CompletableFuture<Void> releases() {
         return CompletableFuture.allOf(releasing.values().toArray(CompletableFuture[]::new));
     }
 
     void tick(long nowNanos) {
-        for (Held<E> one : held) {
-            boolean hung = one.workedOnNanos(nowNanos) > settings.handlingMax().toNanos();
-            if (!hung && nowNanos - one.leasedNanos() >= periodNanos() / 2) { // newer leases last until the next tick
-                extend(one, nowNanos);
+        for (Held<E> entry : held) {
+            boolean hung = entry.workedOnNanos(nowNanos) > settings.handlingMax().toNanos();
+            if (!hung && nowNanos - entry.leasedNanos() >= periodNanos() / 2) { // newer leases last until the next tick
+                extend(entry, nowNanos);
             }
         }
     }
 
-    private void extend(Held<E> one, long nowNanos) {
-        one.delivery().extendAsync(settings.lease()).whenComplete((done, error) -> {
+    private void extend(Held<E> entry, long nowNanos) {
+        entry.delivery().extendAsync(settings.lease()).whenComplete((done, error) -> {
             if (error == null) {
-                one.extended(nowNanos);
-            } else if (cause(error) instanceof StaleDeliveryException && held.remove(one)) {
-                if (one.dropWaiting()) {
-                    LOG.info("queue={} {}: its lease ended before a listener was free", queue, one);
-                } else if (one.isWorkedOn()) {
+                entry.extended(nowNanos);
+            } else if (cause(error) instanceof StaleDeliveryException && held.remove(entry)) {
+                if (entry.dropWaiting()) {
+                    LOG.info("queue={} {}: the lease expired before a worker was available", queue, entry);
+                } else if (entry.isWorkedOn()) {
                     LOG.warn(
-                            "queue={} {}: its lease has ended while a listener works on it; it is handed out again",
+                            "queue={} {}: the lease expired during processing; the element will be redelivered",
                             queue,
-                            one);
+                            entry);
                 }
-            } // other trouble: the next tick tries again
+            } // any other failure is retried on the next tick
         });
     }
 

@@ -3,37 +3,43 @@ package io.ngrid.api.consumer;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** How long to wait before something is tried again. */
+/** Retry delays of a consumer. */
 final class Pauses {
-    /** The longest pause of an element whose listener fails; it grows to that from a second. */
+    /** The maximum redelivery delay after a listener failure. */
     static final long LONGEST_NACK_MILLIS = 300_000;
 
-    private static final long FIRST_NACK_MILLIS = 1_000;
-    private static final long FIRST_CALL_MILLIS = 100;
-    private static final long LONGEST_CALL_MILLIS = 5_000;
-    private static final long LONGEST_STEP_MILLIS = 200;
-    private static final double SPREAD = 0.2;
+    private static final long INITIAL_NACK_MILLIS = 1_000;
+    private static final long INITIAL_CALL_MILLIS = 100;
+    private static final long MAX_CALL_MILLIS = 5_000;
+    private static final long MAX_CONFLICT_MILLIS = 200;
+    private static final double JITTER = 0.2;
 
     private Pauses() {}
 
-    /** After a failed attempt at an element: twice as long each time, and spread, so that what failed together does not return so. */
+    /**
+     * The redelivery delay after a failed attempt: exponential, with jitter so that elements that failed together do
+     * not return together.
+     */
     static Duration afterAttempt(int attempt, RandomGenerator random) {
-        long millis = doubled(FIRST_NACK_MILLIS, attempt, LONGEST_NACK_MILLIS);
-        return Duration.ofMillis((long) (millis * (1 - SPREAD + 2 * SPREAD * random.nextDouble())));
+        long millis = exponential(INITIAL_NACK_MILLIS, attempt, LONGEST_NACK_MILLIS);
+        return Duration.ofMillis((long) (millis * (1 - JITTER + 2 * JITTER * random.nextDouble())));
     }
 
-    /** After a step that did not happen, as another worker was faster or a queue is full: not the element's fault. */
+    /**
+     * The redelivery delay after an atomic operation lost a race or hit a full queue. It is short, because the element
+     * is not at fault.
+     */
     static Duration afterStep(RandomGenerator random) {
-        return Duration.ofMillis(random.nextLong(LONGEST_STEP_MILLIS));
+        return Duration.ofMillis(random.nextLong(MAX_CONFLICT_MILLIS));
     }
 
-    /** After the given number of calls in a row that the cluster did not execute. */
+    /** The backoff after the given number of consecutive failed cluster calls. */
     static long millisAfterCalls(int failures) {
-        return doubled(FIRST_CALL_MILLIS, failures, LONGEST_CALL_MILLIS);
+        return exponential(INITIAL_CALL_MILLIS, failures, MAX_CALL_MILLIS);
     }
 
-    private static long doubled(long first, int times, long longest) {
-        int doublings = Math.min(Math.max(0, times - 1), 20);
-        return Math.min(longest, first << doublings);
+    private static long exponential(long initial, int attempt, long max) {
+        int doublings = Math.min(Math.max(0, attempt - 1), 20);
+        return Math.min(max, initial << doublings);
     }
 }

@@ -6,8 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether the queue is strict. A strict queue delivers one batch at a time but does not order the work within a batch, so a
- * consumer must hold only one of its elements. The setting can change at any time, including while a receive waits.
+ * Tracks whether the queue is strictly ordered. A strict queue delivers one batch at a time but does not order
+ * processing within a batch, so a consumer must hold only one of its elements. The setting can change at any time, even
+ * while a receive is waiting.
  */
 final class QueueOrder {
     private static final Logger LOG = LoggerFactory.getLogger(QueueOrder.class);
@@ -21,29 +22,29 @@ final class QueueOrder {
         this.queue = queue;
     }
 
-    /** How many elements to request. */
+    /** Returns how many elements to request. */
     int limit(int wanted) {
         return strict ? 1 : wanted;
     }
 
-    /** How many elements of a batch that has just arrived the consumer may keep. */
+    /** Returns how many elements of a newly received batch the consumer may keep. */
     int usable(int received, int wanted) {
         boolean limited = received > 0 && limit(wanted) < wanted;
-        boolean ask = received > 1 || (limited && System.nanoTime() - refreshNanos >= 0);
-        return ask && isStrictNow() ? 1 : received;
+        boolean refresh = received > 1 || (limited && System.nanoTime() - refreshNanos >= 0);
+        return refresh && isStrictNow() ? 1 : received;
     }
 
-    /** Asks the cluster. Without an answer it assumes strict order, which is safe for every queue. */
+    /** Queries the cluster. On failure, assumes strict order, which is safe for every queue. */
     boolean isStrictNow() {
-        boolean answer = true;
+        boolean result = true;
         try {
-            answer = queue.isStrictlyOrdered();
+            result = queue.isStrictlyOrdered();
             refreshNanos = System.nanoTime() + REFRESH_NANOS;
         } catch (RuntimeException e) {
             LOG.debug("queue={}: cannot read its order", queue.name(), e);
             refreshNanos = System.nanoTime();
         }
-        strict = answer;
-        return answer;
+        strict = result;
+        return result;
     }
 }

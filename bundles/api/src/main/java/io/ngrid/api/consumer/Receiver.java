@@ -8,36 +8,32 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Fetches as many elements as are wanted.
- *
- * @param <E> type of the elements
- */
+/** Receives elements into the prefetch buffer on demand. */
 final class Receiver<E> {
-    private static final Duration WAIT = Duration.ofSeconds(30);
+    private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(30);
 
     private final DistributedQueue<E> queue;
     private final ConsumerSettings settings;
-    private final WaitingRoom<Held<E>> room;
+    private final WaitingRoom<Held<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final QueueOrder order;
-    private final Trouble trouble;
+    private final Trouble outageLog;
     private final CountDownLatch closing;
 
     Receiver(
             DistributedQueue<E> queue,
             ConsumerSettings settings,
-            WaitingRoom<Held<E>> room,
+            WaitingRoom<Held<E>> buffer,
             LeaseKeeper<E> leases,
             QueueOrder order,
-            Trouble trouble,
+            Trouble outageLog,
             CountDownLatch closing) {
         this.queue = queue;
         this.settings = settings;
-        this.room = room;
+        this.buffer = buffer;
         this.leases = leases;
         this.order = order;
-        this.trouble = trouble;
+        this.outageLog = outageLog;
         this.closing = closing;
     }
 
@@ -48,7 +44,7 @@ final class Receiver<E> {
                 if (failures > 0 && closing.await(Pauses.millisAfterCalls(failures), TimeUnit.MILLISECONDS)) {
                     return;
                 }
-                int wanted = room.awaitDemand();
+                int wanted = buffer.awaitDemand();
                 if (wanted == 0) {
                     return;
                 }
@@ -58,12 +54,12 @@ final class Receiver<E> {
                 } finally {
                     thread.setBusy(false);
                 }
-                trouble.isOver();
+                outageLog.isOver();
                 failures = 0;
             } catch (InterruptedException e) {
-                // A codec can cause this too, so only the closed room ends the loop.
-            } catch (RuntimeException | Error e) { // no error is final: even a deleted queue can be created again
-                trouble.with("receive", e);
+                // A codec can also throw this, so only a closed buffer ends the loop.
+            } catch (RuntimeException | Error e) { // no error is fatal: even a deleted queue can be recreated
+                outageLog.with("receive", e);
                 failures++;
             }
         }
@@ -73,8 +69,8 @@ final class Receiver<E> {
         List<Delivery<E>> received;
         boolean aborted;
         thread.enter("call=receive");
-        try { // a pause or close before enter() had no call to interrupt
-            received = room.isStopped() ? List.of() : queue.receive(order.limit(wanted), WAIT, settings.lease());
+        try { // a pause or close before enter() found no call to interrupt
+            received = buffer.isStopped() ? List.of() : queue.receive(order.limit(wanted), RECEIVE_TIMEOUT, settings.lease());
         } finally {
             aborted = thread.exit() != ConsumerThread.Abort.NONE;
         }
@@ -83,7 +79,7 @@ final class Receiver<E> {
                 received.stream().map(delivery -> new Held<>(delivery, now)).toList();
         leases.add(held);
         int usable = aborted ? 0 : order.usable(held.size(), wanted);
-        int kept = room.add(held.subList(0, usable)) ? usable : 0;
+        int kept = buffer.add(held.subList(0, usable)) ? usable : 0;
         if (kept < held.size()) {
             leases.release(held.subList(kept, held.size()));
         }

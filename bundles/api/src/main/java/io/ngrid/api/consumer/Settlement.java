@@ -10,68 +10,64 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the cluster what became of an element, again and again until it answers: work that was done while nobody led the cluster
- * counts. All such calls may be repeated, since the second one finds the delivery settled.
+ * Settles deliveries, retrying until the cluster responds, so that work finished during a leader election is not lost.
+ * Retries are safe because a repeated call finds the delivery already settled.
  */
 final class Settlement {
     private static final Logger LOG = LoggerFactory.getLogger(Settlement.class);
 
     private final String queue;
-    private final Trouble trouble;
-    private final CountDownLatch givenUp;
+    private final Trouble outageLog;
+    private final CountDownLatch stopRetrying;
 
-    /**
-     * Makes it.
-     *
-     * @param givenUp opened when nobody waits for the cluster any more
-     */
-    Settlement(String queue, Trouble trouble, CountDownLatch givenUp) {
+    /** Creates a settler that retries until {@code stopRetrying} opens. */
+    Settlement(String queue, Trouble outageLog, CountDownLatch stopRetrying) {
         this.queue = queue;
-        this.trouble = trouble;
-        this.givenUp = givenUp;
+        this.outageLog = outageLog;
+        this.stopRetrying = stopRetrying;
     }
 
-    /** Makes a call until it has an answer. */
-    void settle(Held<?> held, String what, Runnable call) {
-        boolean maybeDone = false;
+    /** Runs {@code call} until it has a definite result. */
+    void settle(Held<?> held, String action, Runnable call) {
+        boolean maybeExecuted = false;
         for (int failures = 1; ; failures++) {
             try {
                 call.run();
-                trouble.isOver();
+                outageLog.isOver();
                 return;
             } catch (StaleDeliveryException e) {
-                if (!maybeDone) {
-                    LOG.warn("queue={} {}: cannot {} it, its lease is over; it is handed out again", queue, held, what);
+                if (!maybeExecuted) {
+                    LOG.warn("queue={} {}: cannot {} the element because its lease has expired; it will be redelivered", queue, held, action);
                 }
                 return;
             } catch (NotExecutedException | OutcomeUnknownException e) {
-                maybeDone |= e instanceof OutcomeUnknownException;
-                trouble.with(what + " an element", e);
+                maybeExecuted |= e instanceof OutcomeUnknownException;
+                outageLog.with(action + " an element", e);
             } catch (RuntimeException e) {
                 LOG.error(
-                        "queue={} {}: cannot {} it; it comes again when its lease ends",
+                        "queue={} {}: cannot {} the element; it will be redelivered when its lease expires",
                         queue,
                         held,
-                        what,
+                        action,
                         Printable.trace(e));
                 return;
             }
-            if (!isWorthAnother(failures)) {
+            if (!awaitRetry(failures)) {
                 LOG.warn(
-                        "queue={} {}: closed before the cluster could {} it; its lease ends by itself",
+                        "queue={} {}: closed before the cluster could {} the element; its lease will expire",
                         queue,
                         held,
-                        what);
+                        action);
                 return;
             }
         }
     }
 
-    private boolean isWorthAnother(int failures) {
+    private boolean awaitRetry(int failures) {
         try {
-            return !givenUp.await(Pauses.millisAfterCalls(failures), TimeUnit.MILLISECONDS);
+            return !stopRetrying.await(Pauses.millisAfterCalls(failures), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            return givenUp.getCount() > 0; // a late interrupt by the application must not discard finished work
+            return stopRetrying.getCount() > 0; // a late interrupt by the application must not discard finished work
         }
     }
 }

@@ -9,10 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the threads of a consumer: interrupts those that exceed their time, and replaces those that ignore the interrupt. There are never
- * more than {@code concurrency} workers, one receiver and {@link ConsumerSettings#MAX_HUNG_THREADS} additional threads.
- *
- * @param <E> type of the elements
+ * Owns the threads of a consumer. Interrupts calls that time out, and replaces threads that ignore the interrupt. The
+ * thread count is bounded by {@code concurrency} workers, one receiver and {@link ConsumerSettings#MAX_HUNG_THREADS}
+ * additional threads.
  */
 final class Supervisor<E> {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
@@ -20,7 +19,7 @@ final class Supervisor<E> {
     private final String queue;
     private final Class<?> listener;
     private final ConsumerSettings settings;
-    private final WaitingRoom<Held<E>> room;
+    private final WaitingRoom<Held<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final Worker<E> worker;
     private final Receiver<E> receiver;
@@ -33,14 +32,14 @@ final class Supervisor<E> {
             String queue,
             Class<?> listener,
             ConsumerSettings settings,
-            WaitingRoom<Held<E>> room,
+            WaitingRoom<Held<E>> buffer,
             LeaseKeeper<E> leases,
             Worker<E> worker,
             Receiver<E> receiver) {
         this.queue = queue;
         this.listener = listener;
         this.settings = settings;
-        this.room = room;
+        this.buffer = buffer;
         this.leases = leases;
         this.worker = worker;
         this.receiver = receiver;
@@ -49,11 +48,11 @@ final class Supervisor<E> {
     /** Checks all threads and starts missing ones. An interrupted call has until the next check to return. */
     void check(long nowNanos) {
         if (checkThreads(nowNanos)) {
-            leases.release(room.drain());
+            leases.release(buffer.drain());
         }
     }
 
-    /** Returns whether prefetched elements should go to other consumers. */
+    /** Returns whether prefetched elements should be released to other consumers. */
     private synchronized boolean checkThreads(long nowNanos) {
         receivers.forEach(thread -> thread.sampleDecoding(nowNanos));
         checkCalls(receivers, settings.lease(), "its codec has exceeded the lease", nowNanos);
@@ -104,7 +103,7 @@ final class Supervisor<E> {
     private boolean updateSuspension() {
         long hung = threads().stream().filter(ConsumerThread::isRetired).count();
         boolean suspend = hung > ConsumerSettings.MAX_HUNG_THREADS;
-        if (suspend && !room.isSuspended()) {
+        if (suspend && !buffer.isSuspended()) {
             LOG.error(
                     "queue={} listener={} hung_threads={}: the worker is suspended until at most {} threads hang; earlier warnings"
                             + " show their stacks. Unblock them, or restart the process",
@@ -112,10 +111,10 @@ final class Supervisor<E> {
                     listener.getName(),
                     hung,
                     ConsumerSettings.MAX_HUNG_THREADS);
-        } else if (!suspend && room.isSuspended()) {
+        } else if (!suspend && buffer.isSuspended()) {
             LOG.info("queue={} listener={} hung_threads={}: the worker resumes", queue, listener.getName(), hung);
         }
-        room.setSuspended(suspend);
+        buffer.setSuspended(suspend);
         return suspend;
     }
 
@@ -130,7 +129,7 @@ final class Supervisor<E> {
         return started;
     }
 
-    /** Starts no more threads, and interrupts the current receive. */
+    /** Stops starting threads and interrupts the current receive. */
     synchronized void stop() {
         stopped = true;
         interruptReceive();

@@ -5,30 +5,30 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says once what is wrong while the cluster does not do what a consumer asks, and that it is over. Safe for any thread. */
+/** Logs each kind of failed cluster call once per outage, and logs the recovery. Thread-safe. */
 final class Trouble {
     private static final Logger LOG = LoggerFactory.getLogger(Trouble.class);
 
     private final String queue;
-    private @Nullable String told;
+    private @Nullable String loggedKind;
 
     Trouble(String queue) {
         this.queue = queue;
     }
 
-    synchronized void with(String what, Throwable e) {
+    synchronized void with(String action, Throwable e) {
         String message = Printable.message(e.getMessage());
-        String kind = e.getClass().getName(); // messages may hold changing numbers
-        if (!kind.equals(told)) {
-            told = kind;
-            LOG.warn("queue={}: cannot {}, trying again: {}", queue, what, message);
+        String kind = e.getClass().getName(); // messages may contain changing numbers
+        if (!kind.equals(loggedKind)) {
+            loggedKind = kind;
+            LOG.warn("queue={}: cannot {}, retrying: {}", queue, action, message);
         }
     }
 
     synchronized void isOver() {
-        if (told != null) {
-            told = null;
-            LOG.info("queue={}: the cluster answers its consumer again", queue);
+        if (loggedKind != null) {
+            loggedKind = null;
+            LOG.info("queue={}: the consumer has reconnected to the cluster", queue);
         }
     }
 }

@@ -6,76 +6,74 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the receiving thread leaves elements and the workers fetch them. No more are asked for than idle workers and {@code prefetch}
- * can take: nothing waits in one process while another is idle.
- *
- * @param <T> what waits
+ * Passes elements from the receiver thread to the workers. Demand is limited to the idle workers plus {@code prefetch},
+ * so that elements do not pile up in one process while another is idle.
  */
 final class WaitingRoom<T> {
     private final int prefetch;
-    private final int most;
-    private final ArrayDeque<T> waiting = new ArrayDeque<>();
-    private int idle;
+    private final int maxBatch;
+    private final ArrayDeque<T> buffered = new ArrayDeque<>();
+    private int idleWorkers;
     private boolean suspended;
     private boolean paused;
     private boolean closed;
 
     /**
-     * Makes it.
+     * Creates a buffer.
      *
-     * @param prefetch how many may wait beside those that idle workers take at once
-     * @param most how many are wanted at a time at most
+     * @param prefetch the number of elements to buffer in addition to one per idle worker
+     * @param maxBatch the maximum number of elements to request at a time
      */
-    WaitingRoom(int prefetch, int most) {
+    WaitingRoom(int prefetch, int maxBatch) {
         this.prefetch = prefetch;
-        this.most = most;
+        this.maxBatch = maxBatch;
     }
 
-    /** Waits until elements are wanted. How many; 0 if it is closed. */
+    /** Waits for demand and returns the number of elements to request, or 0 if the buffer is closed. */
     synchronized int awaitDemand() throws InterruptedException {
         while (!closed && demand() <= 0) {
             wait();
         }
-        return closed ? 0 : Math.min(demand(), most);
+        return closed ? 0 : Math.min(demand(), maxBatch);
     }
 
     private int demand() {
-        return suspended || paused ? 0 : idle + prefetch - waiting.size();
+        return suspended || paused ? 0 : idleWorkers + prefetch - buffered.size();
     }
 
-    /** Leaves elements; false, and they stay the caller's, if it is closed, suspended or paused. */
-    synchronized boolean add(List<T> arrived) {
+    /** Adds elements. Returns false if the buffer is closed, suspended or paused; the caller then still owns them. */
+    synchronized boolean add(List<T> elements) {
         if (closed || suspended || paused) {
             return false;
         }
-        waiting.addAll(arrived);
+        buffered.addAll(elements);
         notifyAll();
         return true;
     }
 
-    /** Waits for an element; null if it is closed. */
+    /** Waits for an element. Returns null if the buffer is closed. */
     synchronized @Nullable T take() throws InterruptedException {
-        idle++;
+        idleWorkers++;
         notifyAll();
         try {
-            while (!closed && waiting.isEmpty()) {
+            while (!closed && buffered.isEmpty()) {
                 wait();
             }
-            return waiting.poll();
+            return buffered.poll();
         } finally {
-            idle--;
+            idleWorkers--;
         }
     }
 
     synchronized boolean isEmpty() {
-        return waiting.isEmpty();
+        return buffered.isEmpty();
     }
 
     synchronized boolean isSuspended() {
         return suspended;
     }
 
-    /** While it is suspended, it neither requests nor accepts elements. */
+    /** A suspended buffer neither requests nor accepts elements. */
     synchronized void setSuspended(boolean value) {
         if (suspended != value) {
             suspended = value;
@@ -83,12 +81,12 @@ final class WaitingRoom<T> {
         }
     }
 
-    /** Whether it is paused or closed. */
+    /** Whether the buffer is paused or closed. */
     synchronized boolean isStopped() {
         return paused || closed;
     }
 
-    /** Forgets the waiting elements, and neither requests nor accepts others until {@link #resume}. */
+    /** Discards the buffered elements, and neither requests nor accepts more until {@link #resume}. */
     synchronized void pause() {
         paused = true;
         drain();
@@ -99,17 +97,16 @@ final class WaitingRoom<T> {
         notifyAll();
     }
 
-    /** Ends all waits, and forgets the waiting elements. */
+    /** Wakes all waiting threads and discards the buffered elements. */
     synchronized void close() {
         closed = true;
         drain();
     }
 
-    /** Removes and returns the waiting elements. */
     synchronized List<T> drain() {
-        List<T> left = new ArrayList<>(waiting);
-        waiting.clear();
+        List<T> drained = new ArrayList<>(buffered);
+        buffered.clear();
         notifyAll();
-        return left;
+        return drained;
     }
 }

@@ -8,29 +8,27 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives elements to the listener, one after the other, and tells the cluster what became of them.
- *
- * @param <E> type of the elements
+ * The loop of a worker thread: passes one element at a time to the listener and settles it according to the outcome.
  */
 final class Worker<E> {
-    private final WaitingRoom<Held<E>> room;
+    private final WaitingRoom<Held<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final QueueOrder order;
-    private final Settlement settlement;
+    private final Settlement settler;
     private final FailureLog failures;
     private final QueueListener<E> listener;
 
     Worker(
-            WaitingRoom<Held<E>> room,
+            WaitingRoom<Held<E>> buffer,
             LeaseKeeper<E> leases,
             QueueOrder order,
-            Settlement settlement,
+            Settlement settler,
             FailureLog failures,
             QueueListener<E> listener) {
-        this.room = room;
+        this.buffer = buffer;
         this.leases = leases;
         this.order = order;
-        this.settlement = settlement;
+        this.settler = settler;
         this.failures = failures;
         this.listener = listener;
     }
@@ -54,47 +52,47 @@ final class Worker<E> {
     private @Nullable Held<E> next() {
         while (true) {
             try {
-                return room.take();
+                return buffer.take();
             } catch (InterruptedException e) {
-                // left over from the last element; the room says when it is over
+                // left over from the previous element; only a closed buffer ends the loop
             }
         }
     }
 
     private void handle(ConsumerThread thread, Held<E> held) {
         long now = System.nanoTime();
-        thread.enter(held, now); // first, so that close() can interrupt every call that it cannot prevent
+        thread.enter(held, now); // first, so that close() can interrupt any call that it cannot prevent
         if (!held.begin(now)) {
             thread.exit();
             return;
         }
-        HandedDelivery<E> handed = new HandedDelivery<>(held.delivery());
+        HandedDelivery<E> tracking = new HandedDelivery<>(held.delivery());
         Failure failure = null;
         try {
-            listener.onDelivery(handed);
-        } catch (Throwable e) { // an Error too: the element is retried, and this thread serves the others
+            listener.onDelivery(tracking);
+        } catch (Throwable e) { // including Errors: retry the element and keep the thread
             failure = Failure.of(e);
         }
         ConsumerThread.Abort abort = thread.exit();
         held.end();
-        // After an interrupt, a normal return does not mean that the work was done.
+        // After an interrupt, a normal return does not imply that the work was completed.
         switch (abort) {
-            case NONE -> settle(held, handed, failure);
-            case TIMEOUT -> retry(held, handed, pause(held), "its listener exceeded handling.max");
-            case CLOSE -> giveBack(held, handed, held.delivery()::release);
+            case NONE -> settle(held, tracking, failure);
+            case TIMEOUT -> retry(held, tracking, pause(held), "its listener exceeded handling.max");
+            case CLOSE -> returnToQueue(held, tracking, held.delivery()::release);
         }
     }
 
-    private void settle(Held<E> held, HandedDelivery<E> handed, @Nullable Failure failure) {
+    private void settle(Held<E> held, HandedDelivery<E> tracking, @Nullable Failure failure) {
         Delivery<E> delivery = held.delivery();
         if (failure != null) {
             Duration pause = pause(held);
             failures.failed(held, pause, failure.trace(), System.nanoTime());
-            retry(held, handed, pause, failure.reason());
-        } else if (handed.isInStep()) { // if the step was executed after all, this changes nothing
-            giveBack(held, handed, () -> delivery.release(Pauses.afterStep(ThreadLocalRandom.current())));
-        } else if (!handed.isSettled()) {
-            settlement.settle(held, "acknowledge", delivery::ack);
+            retry(held, tracking, pause, failure.reason());
+        } else if (tracking.isInStep()) { // a no-op if the atomic operation was applied
+            returnToQueue(held, tracking, () -> delivery.release(Pauses.afterStep(ThreadLocalRandom.current())));
+        } else if (!tracking.isSettled()) {
+            settler.settle(held, "acknowledge", delivery::ack);
         }
     }
 
@@ -102,21 +100,21 @@ final class Worker<E> {
         return Pauses.afterAttempt(held.delivery().attempt(), ThreadLocalRandom.current());
     }
 
-    private void retry(Held<E> held, HandedDelivery<E> handed, Duration pause, String reason) {
-        giveBack(held, handed, () -> held.delivery().nack(pause, reason));
+    private void retry(Held<E> held, HandedDelivery<E> tracking, Duration pause, String reason) {
+        returnToQueue(held, tracking, () -> held.delivery().nack(pause, reason));
     }
 
-    private void giveBack(Held<E> held, HandedDelivery<E> handed, Runnable call) {
-        if (handed.isSettled()) {
+    private void returnToQueue(Held<E> held, HandedDelivery<E> tracking, Runnable call) {
+        if (tracking.isSettled()) {
             return;
         }
-        if (!room.isEmpty() && order.isStrictNow()) { // prefetched before the queue became strict
-            leases.release(room.drain());
+        if (!buffer.isEmpty() && order.isStrictNow()) { // prefetched before the queue became strict
+            leases.release(buffer.drain());
         }
-        settlement.settle(held, "give back", call);
+        settler.settle(held, "give back", call);
     }
 
-    /** What a listener has thrown. Describing it runs application code, which can fail or hang too. */
+    /** An exception thrown by a listener. Describing it runs application code, which can itself fail or hang. */
     private record Failure(String reason, Throwable trace) {
         static Failure of(Throwable thrown) {
             try {

@@ -9,10 +9,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The open consumers that depend on a node. They are drained or closed together, so their grace times overlap. Thread-safe; no lock is
- * held while a listener is awaited.
+ * The open consumers that depend on a node. They are drained or closed together so that their grace periods overlap.
+ * Thread-safe; no lock is held while waiting for a listener.
  *
- * @param <O> type of the consumers' owners
+ * @param <O> the type of the consumers' owners
  */
 public final class Workers<O> {
     private final Map<QueueConsumer, O> owners = new ConcurrentHashMap<>();
@@ -20,14 +20,15 @@ public final class Workers<O> {
     private boolean drained;
     private boolean closed;
 
-    /** Starts without consumers, and not paused. */
+    /** Creates an empty, unpaused set of consumers. */
     public Workers() {}
 
     /**
-     * Tracks a consumer until it is closed. While the others are paused, it is paused too; after {@link #closeAll}, it is closed.
+     * Tracks a consumer until it is closed. The consumer is paused if the others are paused, and closed if
+     * {@link #closeAll} has been called.
      *
-     * @param consumer a consumer that has not started to receive
-     * @param owner what selects it in {@link #close}
+     * @param consumer a consumer that has not started receiving
+     * @param owner the owner by which {@link #close} selects the consumer
      */
     public void add(QueueConsumer consumer, O owner) {
         if (!track(consumer, owner)) {
@@ -50,22 +51,27 @@ public final class Workers<O> {
     }
 
     /**
-     * Whether an owner has a consumer.
+     * Returns whether an owner has an open consumer.
      *
      * @param owner the owner
-     * @return true if one is open
+     * @return {@code true} if it has at least one
      */
     public boolean hasAny(O owner) {
         return owners.containsValue(owner);
     }
 
-    /** Stops receiving, releases prefetched elements and starts the grace time of running listeners. Does not wait. */
+    /**
+     * Stops receiving, releases prefetched elements and starts the grace period of running listeners. Does not wait.
+     */
     public synchronized void pause() {
         paused = true;
         consumptions(owners.keySet()).forEach(Consumption::pause);
     }
 
-    /** Pauses, and waits until running listeners have settled their elements. A listener that exceeds its grace time keeps running. */
+    /**
+     * Pauses all consumers and waits until running listeners have settled their elements. A listener that exceeds its
+     * grace period keeps running.
+     */
     public void drain() {
         synchronized (this) {
             if (drained) {
@@ -87,7 +93,7 @@ public final class Workers<O> {
         }
     }
 
-    /** Lets the consumers receive again. */
+    /** Resumes receiving. */
     public synchronized void resume() {
         paused = false;
         drained = false;
@@ -103,9 +109,10 @@ public final class Workers<O> {
     }
 
     /**
-     * Closes consumers, as {@link QueueConsumer#close} does. The grace time of a paused consumer has begun at the pause.
+     * Closes consumers as {@link QueueConsumer#close} does. The grace period of a paused consumer started when it was
+     * paused.
      *
-     * @param selected selects them by owner
+     * @param selected selects the consumers by owner
      */
     public void close(Predicate<? super O> selected) {
         List<QueueConsumer> consumers = owners.entrySet().stream()
@@ -114,7 +121,8 @@ public final class Workers<O> {
                 .toList();
         Consumption.closeAll(consumptions(consumers));
         for (QueueConsumer consumer : consumers) {
-            if (!(consumer instanceof Consumption) && owners.remove(consumer) != null) { // an application's own class
+            // implemented by the application
+            if (!(consumer instanceof Consumption) && owners.remove(consumer) != null) {
                 consumer.close();
             }
         }

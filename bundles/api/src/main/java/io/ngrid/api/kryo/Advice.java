@@ -6,52 +6,52 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What to do about an object that the codec cannot store. */
+/** Builds the remedies that are reported for objects the codec cannot store. */
 final class Advice {
     static final String WITHOUT_UNSAFE = "its serializer uses sun.misc.Unsafe, which this JVM denies; for Kryo's own"
             + " serializers, start the JVM with -Dkryo.unsafe=false";
 
-    /** Classes of the JDK, by the beginning of their names, and what to use instead. */
-    private static final Map<String, String> INSTEAD = new LinkedHashMap<>();
+    /** Suggested replacements for JDK classes, by class name prefix. */
+    private static final Map<String, String> REPLACEMENTS = new LinkedHashMap<>();
 
     static {
-        INSTEAD.put("java.util.concurrent.atomic.", "a field of int, long or boolean, or the value that it holds");
-        INSTEAD.put("java.lang.StringBu", "String");
-        INSTEAD.put("java.sql.", "java.time.Instant or java.time.LocalDate");
-        INSTEAD.put("java.util.GregorianCalendar", "java.time.ZonedDateTime");
-        INSTEAD.put("sun.util.calendar.", "java.time.ZoneId");
-        INSTEAD.put("java.util.SimpleTimeZone", "java.time.ZoneId");
-        INSTEAD.put("java.util.regex.", "its text, a String");
-        INSTEAD.put("java.io.File", "its path, a String");
-        INSTEAD.put("sun.nio.fs.", "its path, a String");
-        INSTEAD.put("java.net.URL", "java.net.URI");
-        INSTEAD.put("java.util.WeakHashMap", "java.util.HashMap; a WeakHashMap loses its entries");
-        INSTEAD.put("java.util.IdentityHashMap", "java.util.HashMap; objects that come back are other ones");
-        INSTEAD.put("java.util.stream.", "its toList()");
-        INSTEAD.put("java.nio.", "byte[]");
+        REPLACEMENTS.put("java.util.concurrent.atomic.", "a field of int, long or boolean, or the value that it holds");
+        REPLACEMENTS.put("java.lang.StringBu", "String");
+        REPLACEMENTS.put("java.sql.", "java.time.Instant or java.time.LocalDate");
+        REPLACEMENTS.put("java.util.GregorianCalendar", "java.time.ZonedDateTime");
+        REPLACEMENTS.put("sun.util.calendar.", "java.time.ZoneId");
+        REPLACEMENTS.put("java.util.SimpleTimeZone", "java.time.ZoneId");
+        REPLACEMENTS.put("java.util.regex.", "its text, a String");
+        REPLACEMENTS.put("java.io.File", "its path, a String");
+        REPLACEMENTS.put("sun.nio.fs.", "its path, a String");
+        REPLACEMENTS.put("java.net.URL", "java.net.URI");
+        REPLACEMENTS.put("java.util.WeakHashMap", "java.util.HashMap; a WeakHashMap loses its entries");
+        REPLACEMENTS.put("java.util.IdentityHashMap", "java.util.HashMap; decoding does not preserve object identity");
+        REPLACEMENTS.put("java.util.stream.", "its toList()");
+        REPLACEMENTS.put("java.nio.", "byte[]");
     }
 
     private Advice() {}
 
     static String on(Class<?> found) {
         boolean isConstant = !found.isEnum() && Enum.class.isAssignableFrom(found) && found != Enum.class;
-        Class<?> type = isConstant ? found.getSuperclass() : found; // a constant with a body has a class of its own
+        Class<?> type = isConstant ? found.getSuperclass() : found; // an enum constant with a body has its own class
         String name = type.getTypeName();
         if (type.isHidden() || type.isSynthetic() || Proxy.isProxyClass(type)) {
             return "class " + name
-                    + " has no name of its own, it is a lambda or a proxy; store a record or class instead";
+                    + " is a lambda or a proxy and has no stable name; store a record or class instead";
         }
         if (type.isAnonymousClass()) {
             return "class " + name + " is anonymous; "
                     + (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)
                             ? "copy it into a collection of java.util"
-                            : "declare it as a class of its own");
+                            : "declare it as a named class");
         }
         if (PlainForm.isJdk(type) && !type.isEnum() && !Modifier.isAbstract(type.getModifiers())) {
-            return "class " + name + " of the JDK is not stored; use " + instead(name);
+            return "class " + name + " is an unsupported JDK class; use " + replacement(name);
         }
-        String hidden = InstanceMaker.stateOfTheJdk(type);
-        return hidden != null ? hidden : register(name(type));
+        String problem = InstanceMaker.stateOfTheJdk(type);
+        return problem != null ? problem : register(name(type));
     }
 
     static boolean isUnsafeDenied(Throwable failure) {
@@ -69,7 +69,7 @@ final class Advice {
         return "class " + name + " is not registered; add it at the end of the codec's classes: " + name;
     }
 
-    /** What to do about a refusal of the first format, where the second one takes the object. */
+    /** The remedy for an object that the level 0 format rejects but the level 1 format accepts. */
     static String untilLevel1(String reason) {
         String unknown = "Class is not registered: ";
         int at = reason.indexOf(unknown);
@@ -81,20 +81,20 @@ final class Advice {
                             : name);
         }
         return (at < 0 ? reason : "class " + name + " is not known to all nodes")
-                + "; this cluster or map still has feature level 0, from level 1 on it can be stored: upgrade all nodes, or"
-                + " use what all know, such as java.util.ArrayList, HashMap or TreeMap";
+                + "; this cluster or map is still at feature level 0, and storing it requires level 1: upgrade all nodes, or"
+                + " use a type that all nodes support, such as java.util.ArrayList, HashMap or TreeMap";
     }
 
-    private static String instead(String name) {
-        for (Map.Entry<String, String> entry : INSTEAD.entrySet()) {
+    private static String replacement(String name) {
+        for (Map.Entry<String, String> entry : REPLACEMENTS.entrySet()) {
             if (name.startsWith(entry.getKey())) {
                 return entry.getValue();
             }
         }
-        return "a record or class of your own that holds what matters of it, or declare its field transient";
+        return "your own record or class that holds the relevant state, or declare the field transient";
     }
 
-    /** As it is written in a list of classes. */
+    /** Returns the name as it appears in a class list. */
     private static String name(Class<?> type) {
         return type.isArray() ? name(type.getComponentType()) + "[]" : type.getName();
     }

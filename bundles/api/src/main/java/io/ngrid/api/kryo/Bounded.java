@@ -9,48 +9,48 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.IntFunction;
 
-/** A queue with a capacity. */
+/** Serializes a blocking queue together with its capacity. */
 final class Bounded extends Serializer<BlockingQueue<Object>> {
-    /** An ArrayBlockingQueue takes memory for its whole capacity. */
-    private static final int MAX_ARRAY = 1 << 20;
+    /** An ArrayBlockingQueue allocates its full capacity up front. */
+    private static final int MAX_ARRAY_CAPACITY = 1 << 20;
 
-    private final IntFunction<BlockingQueue<Object>> create;
-    private final int max;
+    private final IntFunction<BlockingQueue<Object>> factory;
+    private final int maxCapacity;
 
-    private Bounded(IntFunction<BlockingQueue<Object>> create, int max) {
-        this.create = create;
-        this.max = max;
+    private Bounded(IntFunction<BlockingQueue<Object>> factory, int maxCapacity) {
+        this.factory = factory;
+        this.maxCapacity = maxCapacity;
     }
 
-    static Bounded linked(IntFunction<BlockingQueue<Object>> create) {
-        return new Bounded(create, Integer.MAX_VALUE);
+    static Bounded linked(IntFunction<BlockingQueue<Object>> factory) {
+        return new Bounded(factory, Integer.MAX_VALUE);
     }
 
-    static Bounded array(IntFunction<BlockingQueue<Object>> create) {
-        return new Bounded(create, MAX_ARRAY);
+    static Bounded array(IntFunction<BlockingQueue<Object>> factory) {
+        return new Bounded(factory, MAX_ARRAY_CAPACITY);
     }
 
     @Override
     public void write(Kryo kryo, Output output, BlockingQueue<Object> queue) {
         List<Object> elements = List.of(queue.toArray());
         int capacity =
-                (int) Math.min(Integer.MAX_VALUE, Math.max(1L, (long) elements.size() + queue.remainingCapacity()));
-        if (capacity > max) {
+                (int) Math.min(Integer.MAX_VALUE, Math.maxCapacity(1L, (long) elements.size() + queue.remainingCapacity()));
+        if (capacity > maxCapacity) {
             throw new Refusal(
-                    "a " + queue.getClass().getName() + " has a capacity of " + capacity + "; allowed: up to " + max);
+                    "a " + queue.getClass().getName() + " has a capacity of " + capacity + "; allowed: up to " + maxCapacity);
         }
         output.writeVarInt(capacity, true);
         Elements.write(kryo, output, elements, false);
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // as declared there
+    @SuppressWarnings("rawtypes") // inherited signature
     public BlockingQueue<Object> read(Kryo kryo, Input input, Class type) {
         int capacity = input.readVarInt(true);
-        if (capacity < 1 || capacity > max) {
-            throw new KryoException("a queue with a capacity of " + capacity);
+        if (capacity < 1 || capacity > maxCapacity) {
+            throw new KryoException("invalid queue capacity " + capacity);
         }
-        BlockingQueue<Object> queue = create.apply(capacity);
+        BlockingQueue<Object> queue = factory.apply(capacity);
         queue.addAll(Elements.read(kryo, input));
         return queue;
     }

@@ -4,28 +4,27 @@ import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.io.Input;
 import java.util.Arrays;
 
-/** An input that checks each length against the bytes that are left, before anything is allocated for it. */
+/** An input that validates every length against the remaining bytes before anything is allocated for it. */
 final class BoundedInput extends Input {
     BoundedInput(byte[] bytes) {
         super(bytes);
     }
 
-    /** Bytes that are left. */
     int left() {
         return limit - position;
     }
 
-    /** The next byte, which stays; -1 at the end. */
+    /** Returns the next byte without consuming it, or -1 at the end. */
     int peek() {
         return position < limit ? buffer[position] : -1;
     }
 
-    /** Reads a number of things that take a byte or more each. */
+    /** Reads a count of items that each occupy at least one byte. */
     int readCount() {
         return check(readVarInt(true));
     }
 
-    /** Passes over the given bytes if they come next. */
+    /** Skips the given bytes if they come next. */
     boolean take(byte[] expected) {
         int end = position + expected.length;
         if (end > limit || !Arrays.equals(buffer, position, end, expected, 0, expected.length)) {
@@ -37,7 +36,7 @@ final class BoundedInput extends Input {
 
     private int check(int count) {
         if (count < 0 || count > left()) {
-            throw new KryoException("a length of " + count + " where " + left() + " bytes are left");
+            throw new KryoException("invalid length " + count + " with " + left() + " bytes remaining");
         }
         return count;
     }
@@ -45,7 +44,7 @@ final class BoundedInput extends Input {
     @Override
     public String readString() {
         int start = position;
-        if (readVarIntFlag()) { // else the text has no length: its last byte is marked
+        if (readVarIntFlag()) { // otherwise the string has no length prefix; its last byte is marked
             int chars = readVarIntFlag(true);
             check(Math.max(0, chars - 1));
             position = start;

@@ -19,40 +19,40 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Kryo's serializers of the first format for collections, maps and arrays, that hold a stored count against the bytes that
- * are left before they allocate for it. They write what Kryo's write.
+ * Variants of Kryo's collection, map and array serializers for the level 0 format that validate a stored count against
+ * the remaining bytes before allocating. They write the same bytes as the originals.
  */
-@SuppressWarnings("rawtypes") // as Kryo declares them
+@SuppressWarnings("rawtypes") // inherited signatures
 final class BoundedSerializers {
-    /** So many may take no byte of their own: null, or objects without fields. */
+    /** Counts up to this limit always pass, because nulls and objects without fields may occupy no bytes. */
     private static final int ALWAYS_ALLOWED = 1 << 20;
 
     private BoundedSerializers() {}
 
-    static Serializer<?> of(Serializer<?> kryos) {
-        Class<?> type = kryos.getClass();
+    static Serializer<?> of(Serializer<?> delegate) {
+        Class<?> type = delegate.getClass();
         if (type == CollectionSerializer.class) {
-            return new Plain();
+            return new CheckedCollections();
         }
         if (type == MapSerializer.class) {
-            return new Maps();
+            return new CheckedMaps();
         }
         if (type == DefaultSerializers.ArraysAsListSerializer.class) {
-            return new Copied(true, Arrays::asList);
+            return new CheckedCopies(true, Arrays::asList);
         }
         if (type == ImmutableCollectionsSerializers.JdkImmutableListSerializer.class) {
-            return new Copied(false, List::of);
+            return new CheckedCopies(false, List::of);
         }
         if (type == ImmutableCollectionsSerializers.JdkImmutableSetSerializer.class) {
-            return new Copied(false, Set::of);
+            return new CheckedCopies(false, Set::of);
         }
         if (type.getEnclosingClass() == DefaultArraySerializers.class) {
-            return new Counted(kryos);
+            return new CheckedArrays(delegate);
         }
-        return kryos;
+        return delegate;
     }
 
-    /** Checks the count that comes next, and leaves it there. Kryo stores one more than an array has, and 0 for null. */
+    /** Validates the next count without consuming it. Kryo stores the array length plus one, or 0 for null. */
     static void checkNext(Input input) {
         int start = input.position();
         int stored = input.readVarInt(true);
@@ -63,11 +63,11 @@ final class BoundedSerializers {
     private static void check(Input input, int count) {
         if (count < 0 || count > Math.max(ALWAYS_ALLOWED, input.limit() - input.position())) {
             throw new KryoException(
-                    "a count of " + count + " where " + (input.limit() - input.position()) + " bytes are left");
+                    "invalid count " + count + " with " + (input.limit() - input.position()) + " bytes remaining");
         }
     }
 
-    private static final class Plain extends CollectionSerializer<Collection> {
+    private static final class CheckedCollections extends CollectionSerializer<Collection> {
         @Override
         protected Collection create(Kryo kryo, Input input, Class<? extends Collection> type, int size) {
             check(input, size);
@@ -75,12 +75,12 @@ final class BoundedSerializers {
         }
     }
 
-    private static final class Copied extends CollectionSerializer<Collection> {
+    private static final class CheckedCopies extends CollectionSerializer<Collection> {
         private final Function<Object[], Collection> copy;
 
-        Copied(boolean nulls, Function<Object[], Collection> copy) {
+        CheckedCopies(boolean nullable, Function<Object[], Collection> copy) {
             this.copy = copy;
-            setElementsCanBeNull(nulls);
+            setElementsCanBeNull(nullable);
         }
 
         @Override
@@ -95,7 +95,7 @@ final class BoundedSerializers {
         }
     }
 
-    private static final class Maps extends MapSerializer<Map> {
+    private static final class CheckedMaps extends MapSerializer<Map> {
         @Override
         protected Map create(Kryo kryo, Input input, Class<? extends Map> type, int size) {
             check(input, size);
@@ -103,25 +103,25 @@ final class BoundedSerializers {
         }
     }
 
-    private static final class Counted extends Serializer<Object> {
-        private final Serializer<Object> kryos;
+    private static final class CheckedArrays extends Serializer<Object> {
+        private final Serializer<Object> delegate;
 
-        @SuppressWarnings("unchecked") // Kryo chose it for the class
-        Counted(Serializer<?> kryos) {
-            this.kryos = (Serializer<Object>) kryos;
+        @SuppressWarnings("unchecked") // Kryo selected it for this class
+        CheckedArrays(Serializer<?> delegate) {
+            this.delegate = (Serializer<Object>) delegate;
             setAcceptsNull(true);
         }
 
         @Override
         public void write(Kryo kryo, Output output, Object array) {
-            kryos.write(kryo, output, array);
+            delegate.write(kryo, output, array);
         }
 
         @Override
-        @SuppressWarnings("unchecked") // as declared there
+        @SuppressWarnings("unchecked") // inherited signature
         public Object read(Kryo kryo, Input input, Class type) {
             checkNext(input);
-            return kryos.read(kryo, input, type);
+            return delegate.read(kryo, input, type);
         }
     }
 }

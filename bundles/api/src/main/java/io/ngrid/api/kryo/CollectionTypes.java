@@ -37,7 +37,10 @@ import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.function.Function;
 
-/** The public collections and maps of java.util and java.util.concurrent. The order is stored: only add at the end. */
+/**
+ * Registers the public collections and maps of java.util and java.util.concurrent. The registration order is part of
+ * the format: only append.
+ */
 final class CollectionTypes {
     private final JdkTypes types;
 
@@ -46,9 +49,9 @@ final class CollectionTypes {
     }
 
     /**
-     * Registers them.
+     * Registers all collection types.
      *
-     * @param keys whether equal collections must have equal bytes
+     * @param keys whether equal collections must encode to identical bytes
      */
     static void register(JdkTypes types, boolean keys) {
         CollectionTypes all = new CollectionTypes(types);
@@ -79,35 +82,35 @@ final class CollectionTypes {
         types.add(TreeSet.class, new Sorted(TreeSet::new));
         types.add(ConcurrentSkipListSet.class, new Sorted(ConcurrentSkipListSet::new));
         types.add(PriorityQueue.class, new Sorted(PriorityQueue::new));
-        types.add(PriorityBlockingQueue.class, new Sorted(order -> new PriorityBlockingQueue<>(11, order)));
+        types.add(PriorityBlockingQueue.class, new Sorted(comparator -> new PriorityBlockingQueue<>(11, comparator)));
         types.add(ArrayBlockingQueue.class, Bounded.array(ArrayBlockingQueue::new));
         types.add(LinkedBlockingQueue.class, Bounded.linked(LinkedBlockingQueue::new));
         types.add(LinkedBlockingDeque.class, Bounded.linked(LinkedBlockingDeque::new));
         types.add(HashMap.class, new Entries(HashMap::new, false));
         types.add(LinkedHashMap.class, new Entries(LinkedHashMap::new, keys));
         types.add(Hashtable.class, new Entries(Hashtable::new, false));
-        types.add(Properties.class, new PropertiesEntries());
+        types.add(Properties.class, new PropertiesSerializer());
         types.add(ConcurrentHashMap.class, new Entries(ConcurrentHashMap::new, false));
         types.add(EnumMap.class, new EnumKeyed.Maps());
-        types.add(TreeMap.class, new Sorted((Comparator<Object> order) -> new TreeMap<>(order)));
+        types.add(TreeMap.class, new Sorted((Comparator<Object> comparator) -> new TreeMap<>(comparator)));
         types.add(
                 ConcurrentSkipListMap.class,
-                new Sorted((Comparator<Object> order) -> new ConcurrentSkipListMap<>(order)));
+                new Sorted((Comparator<Object> comparator) -> new ConcurrentSkipListMap<>(comparator)));
     }
 
-    private void collection(Class<?> type, Function<List<Object>, Collection<Object>> create) {
-        types.add(type, new Elements(create, false));
+    private void collection(Class<?> type, Function<List<Object>, Collection<Object>> factory) {
+        types.add(type, new Elements(factory, false));
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"}) // its elements were those of a DelayQueue
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the elements came from a DelayQueue
     private static Collection<Object> delayed(List<Object> elements) {
         DelayQueue<Delayed> queue = new DelayQueue<>();
         elements.forEach(element -> queue.add((Delayed) element));
         return (Collection) queue;
     }
 
-    /** Properties without defaults: those could not be told from entries afterwards. */
-    private static final class PropertiesEntries extends com.esotericsoftware.kryo.Serializer<Properties> {
+    /** Rejects Properties with defaults, which would be indistinguishable from entries after decoding. */
+    private static final class PropertiesSerializer extends com.esotericsoftware.kryo.Serializer<Properties> {
         @Override
         public void write(Kryo kryo, Output output, Properties properties) {
             for (String name : properties.stringPropertyNames()) {
@@ -120,7 +123,7 @@ final class CollectionTypes {
         }
 
         @Override
-        @SuppressWarnings("rawtypes") // as declared there
+        @SuppressWarnings("rawtypes") // inherited signature
         public Properties read(Kryo kryo, com.esotericsoftware.kryo.io.Input input, Class type) {
             return Entries.read(kryo, input, new Properties());
         }

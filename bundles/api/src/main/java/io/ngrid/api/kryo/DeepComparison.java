@@ -17,9 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Compares objects by {@code equals}, and by their content where that fails, as it does for classes that do not override it. */
+/**
+ * Compares objects with {@code equals}, and falls back to comparing their contents, which classes that do not override
+ * it require.
+ */
 final class DeepComparison {
-    /** Pairs that match or are being compared; this ends cycles. */
+    /** Pairs that match or are currently being compared. Breaks cycles. */
     private final IdentityHashMap<Object, Object> assumed = new IdentityHashMap<>();
 
     private final Map<Class<?>, List<StoredField>> fields = new HashMap<>();
@@ -29,7 +32,7 @@ final class DeepComparison {
     static boolean same(@Nullable Object a, @Nullable Object b) {
         try {
             return equal(a, b) || new DeepComparison().matches(a, b);
-        } catch (RuntimeException e) { // a collection that has lost its state cannot be iterated
+        } catch (RuntimeException e) { // a collection that has lost its state may fail to iterate
             return false;
         }
     }
@@ -43,11 +46,11 @@ final class DeepComparison {
         }
     }
 
-    /** The instance fields outside the JDK, including transient ones. */
+    /** Returns the instance fields declared outside the JDK, including transient ones. */
     static List<StoredField> fieldsOf(Class<?> type) {
         List<StoredField> all = new ArrayList<>();
-        for (Class<?> at = type; at != null && !PlainForm.isJdk(at); at = at.getSuperclass()) {
-            for (Field field : at.getDeclaredFields()) {
+        for (Class<?> current = type; current != null && !PlainForm.isJdk(current); current = current.getSuperclass()) {
+            for (Field field : current.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && field.trySetAccessible()) {
                     all.add(StoredField.named(field.getName(), field));
                 }
@@ -126,16 +129,16 @@ final class DeepComparison {
     }
 
     private boolean removeMatch(@Nullable Object element, Collection<Optional<Object>> candidates) {
-        for (Iterator<Optional<Object>> each = candidates.iterator(); each.hasNext(); ) {
-            if (matches(element, each.next().orElse(null))) {
-                each.remove();
+        for (Iterator<Optional<Object>> iterator = candidates.iterator(); iterator.hasNext(); ) {
+            if (matches(element, iterator.next().orElse(null))) {
+                iterator.remove();
                 return true;
             }
         }
         return false;
     }
 
-    /** A hash that a copy shares with its original, so that matching large sets is not quadratic. */
+    /** A hash that is equal for a copy and its original, so that matching large sets is not quadratic. */
     private int hash(@Nullable Object element) {
         Object key = element instanceof Map.Entry<?, ?> entry ? entry.getKey() : element;
         if (key == null || PlainForm.isJdk(key.getClass())) {

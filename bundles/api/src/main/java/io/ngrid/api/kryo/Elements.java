@@ -10,19 +10,19 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/** A collection by its elements. */
+/** Serializes a collection as a sequence of elements. */
 final class Elements extends Serializer<Collection<?>> {
-    private final Function<List<Object>, Collection<Object>> create;
+    private final Function<List<Object>, Collection<Object>> factory;
     private final boolean sorted;
 
     /**
-     * Makes the serializer of one class.
+     * Creates the serializer for one collection class.
      *
-     * @param create makes the collection; may keep the list
-     * @param sorted whether the order of the elements says nothing, so that they are put into one
+     * @param factory creates the collection; may retain the list
+     * @param sorted whether element order is irrelevant, so that elements are written in canonical order
      */
-    Elements(Function<List<Object>, Collection<Object>> create, boolean sorted) {
-        this.create = create;
+    Elements(Function<List<Object>, Collection<Object>> factory, boolean sorted) {
+        this.factory = factory;
         this.sorted = sorted;
     }
 
@@ -31,7 +31,7 @@ final class Elements extends Serializer<Collection<?>> {
         write(kryo, output, collection, sorted);
     }
 
-    /** Writes a copy: another thread may change the collection meanwhile. */
+    /** Writes a snapshot, because another thread may modify the collection concurrently. */
     static void write(Kryo kryo, Output output, Collection<?> collection, boolean sorted) {
         Object[] elements = collection.toArray();
         output.writeVarInt(elements.length, true);
@@ -43,24 +43,24 @@ final class Elements extends Serializer<Collection<?>> {
         }
         byte[][] encoded = new byte[elements.length][];
         for (int i = 0; i < encoded.length; i++) {
-            Output one = new Output(64, -1);
-            kryo.writeClassAndObject(one, elements[i]);
-            encoded[i] = one.toBytes();
+            Output item = new Output(64, -1);
+            kryo.writeClassAndObject(item, elements[i]);
+            encoded[i] = item.toBytes();
         }
         writeSorted(output, encoded);
     }
 
     static void writeSorted(Output output, byte[][] encoded) {
         Arrays.sort(encoded, Arrays::compareUnsigned);
-        for (byte[] one : encoded) {
-            output.writeBytes(one);
+        for (byte[] item : encoded) {
+            output.writeBytes(item);
         }
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // as declared there
+    @SuppressWarnings("rawtypes") // inherited signature
     public Collection<?> read(Kryo kryo, Input input, Class type) {
-        return create.apply(read(kryo, input));
+        return factory.apply(read(kryo, input));
     }
 
     static List<Object> read(Kryo kryo, Input input) {

@@ -7,19 +7,19 @@ import com.esotericsoftware.kryo.io.Output;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A map by its keys and values. */
+/** Serializes a map as a sequence of keys and values. */
 final class Entries extends Serializer<Map<?, ?>> {
-    private final Supplier<Map<Object, Object>> create;
+    private final Supplier<Map<Object, Object>> factory;
     private final boolean sorted;
 
     /**
-     * Makes the serializer of one class.
+     * Creates the serializer for one map class.
      *
-     * @param create makes an empty map
-     * @param sorted whether the order of the entries says nothing, so that they are put into one
+     * @param factory creates an empty map
+     * @param sorted whether entry order is irrelevant, so that entries are written in canonical order
      */
-    Entries(Supplier<Map<Object, Object>> create, boolean sorted) {
-        this.create = create;
+    Entries(Supplier<Map<Object, Object>> factory, boolean sorted) {
+        this.factory = factory;
         this.sorted = sorted;
     }
 
@@ -28,31 +28,31 @@ final class Entries extends Serializer<Map<?, ?>> {
         write(kryo, output, map, sorted);
     }
 
-    /** Writes a copy: another thread may change the map meanwhile. */
+    /** Writes a snapshot, because another thread may modify the map concurrently. */
     static void write(Kryo kryo, Output output, Map<?, ?> map, boolean sorted) {
         Object[] entries = map.entrySet().toArray();
         output.writeVarInt(entries.length, true);
         byte[][] encoded = new byte[sorted ? entries.length : 0][];
         for (int i = 0; i < entries.length; i++) {
             Map.Entry<?, ?> entry = (Map.Entry<?, ?>) entries[i];
-            Output one = sorted ? new Output(64, -1) : output;
-            kryo.writeClassAndObject(one, entry.getKey());
-            kryo.writeClassAndObject(one, entry.getValue());
+            Output entryOutput = sorted ? new Output(64, -1) : output;
+            kryo.writeClassAndObject(entryOutput, entry.getKey());
+            kryo.writeClassAndObject(entryOutput, entry.getValue());
             if (sorted) {
-                encoded[i] = one.toBytes();
+                encoded[i] = entryOutput.toBytes();
             }
         }
         Elements.writeSorted(output, encoded);
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // as declared there
+    @SuppressWarnings("rawtypes") // inherited signature
     public Map<?, ?> read(Kryo kryo, Input input, Class type) {
-        return read(kryo, input, create.get());
+        return read(kryo, input, factory.get());
     }
 
     static <M extends Map<Object, Object>> M read(Kryo kryo, Input input, M map) {
-        for (int left = ((BoundedInput) input).readCount(); left > 0; left--) {
+        for (int remaining = ((BoundedInput) input).readCount(); remaining > 0; remaining--) {
             Object key = kryo.readClassAndObject(input);
             map.put(key, kryo.readClassAndObject(input));
         }

@@ -13,28 +13,30 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
-/** EnumSet and EnumMap: the enum, also of an empty one, and the constants by name. */
-@SuppressWarnings({"unchecked", "rawtypes"}) // the enum is known when it runs only
+/**
+ * Serializers for EnumSet and EnumMap. They store the enum class, even for an empty collection, and the constants by
+ * name.
+ */
+@SuppressWarnings({"unchecked", "rawtypes"}) // the enum class is known only at run time
 final class EnumKeyed {
     private EnumKeyed() {}
 
     private static Class readEnum(Kryo kryo, Input input) {
         Registration registration = kryo.readClass(input);
         if (registration == null || !registration.getType().isEnum()) {
-            throw new KryoException("an enum set or enum map without its enum");
+            throw new KryoException("an EnumSet or EnumMap lacks its enum class");
         }
         return registration.getType();
     }
 
-    /** EnumSet. */
     static final class Sets extends Serializer<EnumSet> {
         @Override
         public void write(Kryo kryo, Output output, EnumSet set) {
-            EnumSet some = set.isEmpty() ? EnumSet.complementOf(set) : set;
-            if (some.isEmpty()) {
+            EnumSet nonEmpty = set.isEmpty() ? EnumSet.complementOf(set) : set;
+            if (nonEmpty.isEmpty()) {
                 throw new Refusal("an EnumSet of an enum without constants");
             }
-            kryo.writeClass(output, ((Enum) some.iterator().next()).getDeclaringClass());
+            kryo.writeClass(output, ((Enum) nonEmpty.iterator().next()).getDeclaringClass());
             Elements.write(kryo, output, set, false);
         }
 
@@ -46,14 +48,13 @@ final class EnumKeyed {
         }
     }
 
-    /** EnumMap. */
     static final class Maps extends Serializer<EnumMap> {
         @Override
         public void write(Kryo kryo, Output output, EnumMap map) {
             kryo.writeClass(
                     output,
                     map.isEmpty()
-                            ? KeyType.of(map)
+                            ? KeyTypeProbe.of(map)
                             : ((Enum) map.keySet().iterator().next()).getDeclaringClass());
             Entries.write(kryo, output, map, false);
         }
@@ -64,24 +65,24 @@ final class EnumKeyed {
         }
     }
 
-    /** An empty EnumMap tells its enum to nobody but Java's own serialization. */
-    private static final class KeyType extends ObjectOutputStream {
+    /** Finds the key type of an empty EnumMap, which only Java serialization exposes. */
+    private static final class KeyTypeProbe extends ObjectOutputStream {
         private @Nullable Class<?> type;
 
-        private KeyType() throws IOException {
+        private KeyTypeProbe() throws IOException {
             super(OutputStream.nullOutputStream());
         }
 
         static Class<?> of(EnumMap<?, ?> map) {
-            try (KeyType stream = new KeyType()) {
+            try (KeyTypeProbe stream = new KeyTypeProbe()) {
                 stream.writeObject(map);
                 if (stream.type != null) {
                     return stream.type;
                 }
             } catch (IOException e) {
-                throw new Refusal("an empty EnumMap that does not tell its enum: " + e.getMessage());
+                throw new Refusal("cannot determine the key type of an empty EnumMap: " + e.getMessage());
             }
-            throw new Refusal("an empty EnumMap that does not tell its enum");
+            throw new Refusal("cannot determine the key type of an empty EnumMap");
         }
 
         @Override

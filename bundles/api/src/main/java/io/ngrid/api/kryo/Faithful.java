@@ -20,8 +20,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Classes whose objects the first format always gives back as they were, so that nobody needs to look: values, and records
- * and final classes that hold nothing else.
+ * Identifies classes that the level 0 format always preserves, so that their round trip need not be verified: value
+ * types, and records and final classes that contain only such types.
  */
 final class Faithful {
     private static final Set<Class<?>> VALUES = Set.of(
@@ -46,23 +46,24 @@ final class Faithful {
             OffsetDateTime.class,
             ZoneOffset.class);
 
-    private final Map<Class<?>, Boolean> known = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Boolean> cache = new ConcurrentHashMap<>();
 
     boolean is(Class<?> type) {
-        Boolean faithful = known.get(type);
-        if (faithful == null) {
-            faithful = check(type, type, new HashSet<>());
-            known.put(type, faithful);
+        Boolean lossless = cache.get(type);
+        if (lossless == null) {
+            lossless = check(type, type, new HashSet<>());
+            cache.put(type, lossless);
         }
-        return faithful;
+        return lossless;
     }
 
-    private static boolean check(Class<?> type, Class<?> whole, Set<Class<?>> open) {
+    private static boolean check(Class<?> type, Class<?> root, Set<Class<?>> visited) {
         if (type.isPrimitive() || type.isEnum() || VALUES.contains(type)) {
             return true;
         }
-        boolean exact = type == whole || Modifier.isFinal(type.getModifiers()); // else it may be a subclass
-        if (PlainForm.isJdk(type) || type.isArray() || !exact || !open.add(type)) {
+        // otherwise the value may be of a subclass
+        boolean exact = type == root || Modifier.isFinal(type.getModifiers());
+        if (PlainForm.isJdk(type) || type.isArray() || !exact || !visited.add(type)) {
             return false;
         }
         Class<?> parent = type.getSuperclass();
@@ -70,9 +71,9 @@ final class Faithful {
         return (parent == Object.class || parent == Record.class)
                 && SerializationHooks.of(type) == null
                 && !KryoSerializable.class.isAssignableFrom(type)
-                && type.getAnnotations().length == 0 // some of them change how Kryo writes a class
+                && type.getAnnotations().length == 0 // some annotations change how Kryo writes a class
                 && !Collection.class.isAssignableFrom(type)
                 && !Map.class.isAssignableFrom(type)
-                && fields.stream().allMatch(field -> check(field.type(), whole, open));
+                && fields.stream().allMatch(field -> check(field.type(), root, visited));
     }
 }

@@ -15,8 +15,8 @@ import com.esotericsoftware.kryo.util.Util;
 import java.lang.reflect.Field;
 import org.jspecify.annotations.Nullable;
 
-/** Kryo's annotations on fields, as far as they affect the bytes of the first format. */
-@SuppressWarnings({"rawtypes", "unchecked"}) // as Kryo declares them
+/** Interprets the Kryo field annotations that affect the level 0 format. */
+@SuppressWarnings({"rawtypes", "unchecked"}) // inherited signatures
 final class FieldAnnotations {
     private FieldAnnotations() {}
 
@@ -25,14 +25,14 @@ final class FieldAnnotations {
         return optional != null && !kryo.getContext().containsKey(optional.value());
     }
 
-    /** The serializer of an int or long field that asks for a fixed length; otherwise null. */
+    /** Returns the serializer for an int or long field that requests fixed-length encoding, otherwise null. */
     static @Nullable Serializer<?> fixedLength(Field field) {
         Bind bind = field.getAnnotation(Bind.class);
         boolean applies = field.getType() == int.class || field.getType() == long.class;
         return applies && bind != null && !bind.variableLengthEncoding() ? new FixedLength() : null;
     }
 
-    /** The serializer that the annotations of a field choose, or null. */
+    /** Returns the serializer that the field's annotations select, or null. */
     static @Nullable Serializer<?> serializer(Kryo kryo, Field field) {
         BindCollection collection = field.getAnnotation(BindCollection.class);
         if (collection != null) {
@@ -50,7 +50,7 @@ final class FieldAnnotations {
         CollectionSerializer serializer = new CollectionSerializer();
         serializer.setElementsCanBeNull(bind.elementsCanBeNull());
         serializer.setElementClass(
-                given(bind.elementClass(), Object.class),
+                nullIfDefault(bind.elementClass(), Object.class),
                 create(kryo, bind.elementClass(), bind.elementSerializer(), bind.elementSerializerFactory()));
         return serializer;
     }
@@ -59,11 +59,11 @@ final class FieldAnnotations {
         MapSerializer serializer = new MapSerializer();
         serializer.setKeysCanBeNull(bind.keysCanBeNull());
         serializer.setKeyClass(
-                given(bind.keyClass(), Object.class),
+                nullIfDefault(bind.keyClass(), Object.class),
                 create(kryo, bind.keyClass(), bind.keySerializer(), bind.keySerializerFactory()));
         serializer.setValuesCanBeNull(bind.valuesCanBeNull());
         serializer.setValueClass(
-                given(bind.valueClass(), Object.class),
+                nullIfDefault(bind.valueClass(), Object.class),
                 create(kryo, bind.valueClass(), bind.valueSerializer(), bind.valueSerializerFactory()));
         return serializer;
     }
@@ -74,13 +74,13 @@ final class FieldAnnotations {
             return null;
         }
         Class chosen = noFactory ? SerializerFactory.ReflectionSerializerFactory.class : factory;
-        return Util.newFactory(chosen, given(serializer, Serializer.class))
-                .newSerializer(kryo, given(type, Object.class));
+        return Util.newFactory(chosen, nullIfDefault(serializer, Serializer.class))
+                .newSerializer(kryo, nullIfDefault(type, Object.class));
     }
 
-    /** An annotation cannot hold null, so a default value stands for it. */
-    private static @Nullable Class given(Class value, Class absent) {
-        return value == absent ? null : value;
+    /** Annotations cannot hold null, so a default value represents it. */
+    private static @Nullable Class nullIfDefault(Class value, Class defaultValue) {
+        return value == defaultValue ? null : value;
     }
 
     private static final class FixedLength extends Serializer<Number> {

@@ -12,42 +12,42 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object of a consumer's class by its fields, each with its name and length, so that another version of the class finds
- * those that it has and passes over the rest.
+ * Serializes an application object field by field. Each field has a name and a length, so another version of the class
+ * can read the fields it declares and skip the rest.
  *
- * <p>First comes a number: 0 for "the fields that were told for this class before", or else one more than twice the count
- * of the names that follow. It is one more again where fields at null or 0 are left out, as in keys. A field is the length
- * of its value in bytes and the value; null is the length 0.
+ * <p>An object starts with a header: 0 to reuse the field names already written for this class, or {@code 2 * n + 1}
+ * followed by {@code n} names. The header is {@code 2 * n + 2} for the sparse layout used in keys, which omits fields
+ * that are null or 0. Each field is the length of its value in bytes followed by the value; null has length 0.
  */
 final class Fields extends Serializer<Object> {
-    private static final int AS_TOLD = 0;
+    private static final int REUSE_LAYOUT = 0;
 
-    /** Kryo's numbers of these classes, as they are written. */
+    /** Kryo's class IDs for these types, as written to the stream. */
     private static final int INT = 2;
 
     private static final int STRING = 3;
     private static final int LONG = 9;
 
-    private final ObjectMaker maker;
+    private final ObjectMaker instantiator;
     private final StoredField[] fields;
-    private final Layout own;
+    private final Layout fullLayout;
     private final @Nullable SerializationHooks hooks;
 
-    /** What was told for this class, in the value that is being written or read. */
-    private @Nullable Layout told;
+    /** The layout already declared for this class within the value being written or read. */
+    private @Nullable Layout declaredLayout;
 
     /**
-     * The fields as the bytes have them.
+     * The fields present in the encoded bytes.
      *
-     * @param targets for each the index of the field here, or -1
-     * @param sparse whether those that are missing are null or 0
-     * @param bytes the layout as it is written
+     * @param targets for each stored field, the index of the matching field of this class, or -1
+     * @param sparse whether absent fields are null or 0
+     * @param bytes the encoded layout
      */
     private record Layout(int[] targets, boolean sparse, byte[] bytes) {}
 
     Fields(Class<?> type) {
         fields = StoredField.of(type).toArray(StoredField[]::new);
-        maker = ObjectMaker.of(type, List.of(fields));
+        instantiator = ObjectMaker.of(type, List.of(fields));
         hooks = SerializationHooks.of(type);
         int[] all = new int[fields.length];
         Output names = new Output(64, -1);
@@ -56,37 +56,37 @@ final class Fields extends Serializer<Object> {
             all[i] = i;
             names.writeString(fields[i].name());
         }
-        own = new Layout(all, false, names.toBytes());
+        fullLayout = new Layout(all, false, names.toBytes());
     }
 
     void forget() {
-        told = null;
+        declaredLayout = null;
     }
 
     @Override
     public void write(Kryo kryo, Output output, Object object) {
         Level1Kryo level1 = (Level1Kryo) kryo;
         if (hooks != null) {
-            level1.wroteWithHooks(object); // before a refusal: the first format may accept the object
+            level1.wroteWithHooks(object); // before any rejection: the level 0 format may accept the object
         }
-        maker.write(level1, output, object);
+        instantiator.write(level1, output, object);
         if (level1.forKeys()) {
             writeSparse(level1, output, object);
             return;
         }
-        if (told == null) {
-            told = own;
-            level1.told(this);
-            output.writeBytes(own.bytes());
+        if (declaredLayout == null) {
+            declaredLayout = fullLayout;
+            level1.layoutDeclared(this);
+            output.writeBytes(fullLayout.bytes());
         } else {
-            output.writeByte(AS_TOLD);
+            output.writeByte(REUSE_LAYOUT);
         }
         for (StoredField field : fields) {
             writeField(level1, output, field, field.get(object));
         }
     }
 
-    /** A class that gains a field writes the same bytes as before while the field is null or 0. */
+    /** Keeps the bytes unchanged when a class gains a field, as long as that field is null or 0. */
     private void writeSparse(Level1Kryo kryo, Output output, Object object) {
         Object[] values = new Object[fields.length];
         int count = 0;
@@ -113,11 +113,11 @@ final class Fields extends Serializer<Object> {
         if (value == null) {
             return;
         }
-        if (writeSmall(output, value)) {
+        if (writeCommonType(output, value)) {
             insertLength(output, start);
             return;
         }
-        int told = kryo.told();
+        int mark = kryo.layoutMark();
         try {
             Class<?> type = kryo.forKeys() ? PlainForm.inKey(value, field.type()) : value.getClass();
             Registration registration = kryo.writeClass(output, type);
@@ -126,19 +126,19 @@ final class Fields extends Serializer<Object> {
                     && !stored.isPrimitive()
                     && stored != Object[].class
                     && !field.type().isAssignableFrom(stored)) {
-                throw new Refusal("a " + type.getName() + " comes back as " + stored.getName()
+                throw new Refusal("a " + type.getName() + " is decoded as " + stored.getName()
                         + ", which the field cannot hold; declare the field as a java.util interface");
             }
             kryo.writeObject(output, value, registration.getSerializer());
         } catch (Refusal e) {
             throw e.in(field.name());
         }
-        kryo.forgetFrom(told);
+        kryo.forgetFrom(mark);
         insertLength(output, start);
     }
 
-    /** The most frequent values, as Kryo would write them, without its search for the class. */
-    private static boolean writeSmall(Output output, Object value) {
+    /** Fast path for the most common types: writes the same bytes as Kryo without its class lookup. */
+    private static boolean writeCommonType(Output output, Object value) {
         if (value instanceof String text) {
             output.writeByte(STRING);
             output.writeString(text);
@@ -166,41 +166,41 @@ final class Fields extends Serializer<Object> {
                 input.skip(1);
                 return input.readLong(false);
             default:
-                int told = kryo.told();
+                int mark = kryo.layoutMark();
                 Object value = kryo.readClassAndObject(input);
-                kryo.forgetFrom(told);
+                kryo.forgetFrom(mark);
                 return value;
         }
     }
 
-    /** The length was given one byte; a longer one moves the value. */
+    /** One byte was reserved for the length. A longer length shifts the value. */
     private static void insertLength(Output output, int start) {
         int length = output.position() - start - 1;
         if (length < 0x80) {
             output.getBuffer()[start] = (byte) length;
             return;
         }
-        int more = Output.varIntLength(length, true) - 1;
-        for (int i = 0; i < more; i++) {
-            output.writeByte(0); // makes room
+        int extraBytes = Output.varIntLength(length, true) - 1;
+        for (int i = 0; i < extraBytes; i++) {
+            output.writeByte(0); // reserve space
         }
         int end = output.position();
-        System.arraycopy(output.getBuffer(), start + 1, output.getBuffer(), start + 1 + more, length);
+        System.arraycopy(output.getBuffer(), start + 1, output.getBuffer(), start + 1 + extraBytes, length);
         output.setPosition(start);
         output.writeVarInt(length, true);
         output.setPosition(end);
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // as declared there
+    @SuppressWarnings("rawtypes") // inherited signature
     public Object read(Kryo kryo, Input input, Class type) {
         Level1Kryo level1 = (Level1Kryo) kryo;
         BoundedInput bytes = (BoundedInput) input;
-        Object begun = maker.begin(level1, bytes);
+        Object partial = instantiator.begin(level1, bytes);
         Layout layout = readLayout(level1, bytes);
         if (layout.sparse()) {
             for (int i = 0; i < fields.length; i++) {
-                maker.set(begun, i, fields[i].zero());
+                instantiator.set(partial, i, fields[i].zero());
             }
         }
         for (int target : layout.targets()) {
@@ -213,38 +213,38 @@ final class Fields extends Serializer<Object> {
             Object value = length == 0 ? null : readValue(level1, bytes);
             if (bytes.position() != end) {
                 throw new KryoException(
-                        "the value of field " + fields[target].name() + " has another length than told");
+                        "the value of field " + fields[target].name() + " does not match its stored length");
             }
-            maker.set(begun, target, value);
+            instantiator.set(partial, target, value);
         }
-        Object object = maker.finish(begun);
+        Object object = instantiator.finish(partial);
         return hooks == null ? object : hooks.resolve(object);
     }
 
     private Layout readLayout(Level1Kryo kryo, BoundedInput input) {
         Layout layout;
-        if (input.take(own.bytes())) {
-            layout = own;
+        if (input.take(fullLayout.bytes())) {
+            layout = fullLayout;
         } else {
             int code = input.readVarInt(true);
-            if (code == AS_TOLD) {
-                if (told == null) {
-                    throw new KryoException("an object whose fields were not told");
+            if (code == REUSE_LAYOUT) {
+                if (declaredLayout == null) {
+                    throw new KryoException("an object refers to a field layout that was not declared");
                 }
-                return told;
+                return declaredLayout;
             }
             layout = readNames(input, code - 1);
         }
-        if (!layout.sparse() && told == null) {
-            told = layout;
-            kryo.told(this);
+        if (!layout.sparse() && declaredLayout == null) {
+            declaredLayout = layout;
+            kryo.layoutDeclared(this);
         }
         return layout;
     }
 
     private Layout readNames(BoundedInput input, int code) {
         List<String> names = new ArrayList<>();
-        for (int left = code >>> 1; left > 0; left--) {
+        for (int remaining = code >>> 1; remaining > 0; remaining--) {
             names.add(String.valueOf(input.readString()));
         }
         return new Layout(
@@ -257,31 +257,31 @@ final class Fields extends Serializer<Object> {
                 return i;
             }
         }
-        return moved(name, stored);
+        return indexOfMoved(name, stored);
     }
 
     /**
-     * A superclass may be called otherwise now, or a field may have moved between it and the class itself: then the name alone has
-     * to be clear.
+     * Matches a field by simple name, if that is unambiguous. A superclass may have been renamed, or a field may have
+     * moved between the class and a superclass.
      */
-    private int moved(String name, List<String> stored) {
+    private int indexOfMoved(String name, List<String> stored) {
         String simple = StoredField.simple(name);
         boolean inherited = !simple.equals(name);
-        int found = only(field -> field.simpleName().equals(simple)
+        int found = indexOfOnly(field -> field.simpleName().equals(simple)
                 && field.isInherited() == inherited
                 && !stored.contains(field.name()));
-        boolean alone = stored.stream()
+        boolean unique = stored.stream()
                         .filter(other -> StoredField.simple(other).equals(simple))
                         .count()
                 == 1;
-        return found >= 0 || !alone ? found : only(field -> field.simpleName().equals(simple));
+        return found >= 0 || !unique ? found : indexOfOnly(field -> field.simpleName().equals(simple));
     }
 
-    /** The one field that fits, or -1 for none or several. */
-    private int only(Predicate<StoredField> fits) {
+    /** Returns the index of the only matching field, or -1 if there are none or several. */
+    private int indexOfOnly(Predicate<StoredField> matches) {
         int found = -1;
         for (int i = 0; i < fields.length; i++) {
-            if (fits.test(fields[i])) {
+            if (matches.test(fields[i])) {
                 if (found >= 0) {
                     return -1;
                 }

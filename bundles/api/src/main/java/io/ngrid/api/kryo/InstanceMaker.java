@@ -12,20 +12,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes objects of ordinary classes: by the constructor without arguments where there is one, else without any. A class that
- * extends a collection or map of the JDK has its elements stored before its own fields.
+ * Instantiates ordinary classes, through the no-argument constructor if there is one and otherwise without any
+ * constructor. A subclass of a JDK collection or map has its elements stored before its own fields.
  */
 final class InstanceMaker extends ObjectMaker {
     private final Class<?> type;
     private final List<StoredField> fields;
 
-    /** Whether it is a collection or map whose elements are not in its own fields. */
+    /** Whether the class is a collection or map whose elements are not held in its own stored fields. */
     private final boolean hasContents;
 
-    /** Why objects of the class cannot be stored. */
+    /** Why instances cannot be stored, or null if they can. */
     private final @Nullable String problem;
 
-    private boolean tried;
+    private boolean constructorChecked;
 
     InstanceMaker(Class<?> type, List<StoredField> fields) {
         this.type = type;
@@ -35,12 +35,14 @@ final class InstanceMaker extends ObjectMaker {
             jdk = jdk.getSuperclass();
         }
         boolean collection = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
-        boolean extendsOne = jdk != null && jdk != Object.class && !Modifier.isAbstract(jdk.getModifiers());
-        hasContents = collection && (extendsOne || hasTransient(jdk));
+        boolean extendsConcreteClass = jdk != null && jdk != Object.class && !Modifier.isAbstract(jdk.getModifiers());
+        hasContents = collection && (extendsConcreteClass || hasTransient(jdk));
         problem = hasContents ? contentsProblem() : problem(jdk);
     }
 
-    /** Why objects of a class cannot be stored that extends one of the JDK with fields, as an exception does; else null. */
+    /**
+     * Returns why a class cannot be stored if it inherits fields from a JDK class, as exceptions do; otherwise null.
+     */
     static @Nullable String stateOfTheJdk(Class<?> type) {
         if (type.isEnum()
                 || type.isArray()
@@ -48,47 +50,46 @@ final class InstanceMaker extends ObjectMaker {
                 || Map.class.isAssignableFrom(type)) {
             return null;
         }
-        for (Class<?> at = type; at != null; at = at.getSuperclass()) {
-            for (Field field : PlainForm.isJdk(at) ? at.getDeclaredFields() : new Field[0]) {
+        for (Class<?> current = type; current != null; current = current.getSuperclass()) {
+            for (Field field : PlainForm.isJdk(current) ? current.getDeclaredFields() : new Field[0]) {
                 if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
-                    return "class " + type.getName() + " extends " + at.getName()
-                            + ", whose fields cannot be read; store a record or class that extends nothing of the JDK";
+                    return "class " + type.getName() + " extends " + current.getName()
+                            + ", whose fields cannot be read; store a record or class that does not extend a JDK class";
                 }
             }
         }
         return null;
     }
 
-    /** Such a collection keeps its elements where its fields do not tell them. */
+    /** A collection with transient fields keeps its elements outside its stored fields. */
     private boolean hasTransient(@Nullable Class<?> jdk) {
         return ownFields(jdk).anyMatch(field -> Modifier.isTransient(field.getModifiers()));
     }
 
     private Stream<Field> ownFields(@Nullable Class<?> jdk) {
-        return Stream.<Class<?>>iterate(type, at -> at != null && at != jdk, Class::getSuperclass)
-                .flatMap(at -> Arrays.stream(at.getDeclaredFields()))
+        return Stream.<Class<?>>iterate(type, current -> current != null && current != jdk, Class::getSuperclass)
+                .flatMap(current -> Arrays.stream(current.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()));
     }
 
     private @Nullable String contentsProblem() {
         boolean map = Map.class.isAssignableFrom(type);
-        boolean grows = Arrays.stream(type.getMethods())
+        boolean modifiable = Arrays.stream(type.getMethods())
                 .anyMatch(method -> method.getName().equals(map ? "put" : "add")
                         && method.getParameterCount() == (map ? 2 : 1)
                         && !Modifier.isAbstract(method.getDeclaringClass().getModifiers()));
-        boolean made = Arrays.stream(type.getDeclaredConstructors()).anyMatch(with -> with.getParameterCount() == 0);
-        return grows && made
+        boolean hasNoArgConstructor = Arrays.stream(type.getDeclaredConstructors()).anyMatch(constructor -> constructor.getParameterCount() == 0);
+        return modifiable && hasNoArgConstructor
                 ? null
                 : "class " + type.getName()
-                        + " is a collection that cannot be made empty and filled; give it a constructor"
-                        + " without arguments, or copy it into a collection of java.util";
+                        + " is a collection that cannot be created empty and then filled; give it a" + " no-argument constructor, or copy it into a collection of java.util";
     }
 
-    /** Looks for state that the fields of the class do not show. */
+    /** Looks for state that is not visible in the fields of the class. */
     private @Nullable String problem(@Nullable Class<?> jdk) {
-        String hidden = stateOfTheJdk(type);
-        if (hidden != null) {
-            return hidden;
+        String inherited = stateOfTheJdk(type);
+        if (inherited != null) {
+            return inherited;
         }
         if (Date.class.isAssignableFrom(type)) {
             return "class " + type.getName() + " extends java.util.Date, whose time only Java serialization can store;"
@@ -98,7 +99,7 @@ final class InstanceMaker extends ObjectMaker {
                         .anyMatch(
                                 field -> field.isSynthetic() && field.getName().startsWith("val$"))
                 ? "class " + type.getName()
-                        + " is declared in a method and uses its variables; declare it as a class of its own"
+                        + " is a local class that captures variables; declare it as a top-level or nested class"
                 : null;
     }
 
@@ -107,7 +108,7 @@ final class InstanceMaker extends ObjectMaker {
         if (problem != null) {
             throw new Refusal(problem);
         }
-        if (!tried) {
+        if (!constructorChecked) {
             try {
                 kryo.newInstance(type);
             } catch (RuntimeException | LinkageError e) {
@@ -116,9 +117,9 @@ final class InstanceMaker extends ObjectMaker {
                     root = root.getCause();
                 }
                 throw new Refusal(
-                        "class " + type.getName() + " could not be read back, its constructor fails: " + root);
+                        "class " + type.getName() + " could not be decoded because its constructor fails: " + root);
             }
-            tried = true;
+            constructorChecked = true;
         }
         if (hasContents) {
             writeContents(kryo, output, object);
@@ -126,21 +127,21 @@ final class InstanceMaker extends ObjectMaker {
     }
 
     private void writeContents(Level1Kryo kryo, Output output, Object object) {
-        Object order = Sorted.orderOf(object);
-        Object fresh = Sorted.orderOf(kryo.newInstance(type));
-        if (order != fresh && (order == null || fresh == null || order.getClass() != fresh.getClass())) {
+        Object comparator = Sorted.orderOf(object);
+        Object defaultComparator = Sorted.orderOf(kryo.newInstance(type));
+        if (comparator != defaultComparator && (comparator == null || defaultComparator == null || comparator.getClass() != defaultComparator.getClass())) {
             throw new Refusal("the comparator of a " + type.getName()
-                    + " is not the one that its constructor without arguments gives it");
+                    + " differs from the one that its no-argument constructor sets");
         }
         if (object instanceof Map<?, ?> map) {
-            Entries.write(kryo, output, map, kryo.forKeys() && order == null);
+            Entries.write(kryo, output, map, kryo.forKeys() && comparator == null);
         } else {
             Elements.write(kryo, output, (Collection<?>) object, kryo.forKeys() && object instanceof java.util.Set);
         }
     }
 
     @Override
-    @SuppressWarnings("unchecked") // its elements were in such an object
+    @SuppressWarnings("unchecked") // the elements came from an object of this class
     Object begin(Level1Kryo kryo, BoundedInput input) {
         Object object = kryo.newInstance(type);
         if (hasContents && object instanceof Map) {
@@ -156,16 +157,16 @@ final class InstanceMaker extends ObjectMaker {
     }
 
     @Override
-    void set(Object begun, int field, @Nullable Object value) {
+    void set(Object partial, int field, @Nullable Object value) {
         try {
-            fields.get(field).set(begun, value);
+            fields.get(field).set(partial, value);
         } catch (IllegalArgumentException | NullPointerException e) {
             throw misfit(fields.get(field), value, e);
         }
     }
 
     @Override
-    Object finish(Object begun) {
-        return begun;
+    Object finish(Object partial) {
+        return partial;
     }
 }

@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows what Java serialization would keep of a caller's object. It reads only bytes that it has just written, never stored or
- * received ones, and loads no class by name.
+ * Determines what Java serialization would preserve of an application object. It deserializes only bytes that it has
+ * just written, never stored or received ones, and does not load classes by name.
  */
 final class JavaSerialization {
     private record Placeholder(int index) implements Serializable {}
@@ -27,7 +27,7 @@ final class JavaSerialization {
     private JavaSerialization() {}
 
     /**
-     * A copy, or null if serialization fails.
+     * Returns a copy, or null if serialization fails.
      *
      * @param copyPart copies the parts that are not serializable
      */
@@ -40,7 +40,7 @@ final class JavaSerialization {
         }
     }
 
-    /** The serialized form, or null if serialization fails. */
+    /** Returns the serialized form, or null if serialization fails. */
     static byte @Nullable [] bytes(Object object) {
         try {
             return new JavaSerialization().write(object);

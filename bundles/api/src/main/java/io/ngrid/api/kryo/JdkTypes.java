@@ -38,14 +38,11 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Types of the JDK that the kryo codec knows without being told, in the format of feature level 1. The numbers are stored:
- * only add at the end.
- */
+/** The JDK types that need no registration in the level 1 format. Their IDs are part of the format: only append. */
 final class JdkTypes {
-    private static final int FIRST = 10;
+    private static final int FIRST_ID = 10;
 
-    /** Those for which Kryo's own serializer does. */
+    /** Types for which Kryo's default serializer is sufficient. */
     private static final List<Class<?>> VALUES = List.of(
             byte[].class,
             boolean[].class,
@@ -84,14 +81,14 @@ final class JdkTypes {
             OptionalDouble.class);
 
     private final Kryo kryo;
-    private int next = FIRST;
+    private int nextId = FIRST_ID;
 
     private JdkTypes(Kryo kryo) {
         this.kryo = kryo;
     }
 
     static void register(Level1Kryo kryo) {
-        kryo.addDefaultSerializer(UUID.class, new DefaultSerializers.UUIDSerializer()); // not a default of Kryo
+        kryo.addDefaultSerializer(UUID.class, new DefaultSerializers.UUIDSerializer()); // not a Kryo default
         kryo.addDefaultSerializer(URI.class, new DefaultSerializers.URISerializer());
         kryo.addDefaultSerializer(Enum.class, EnumNameSerializer.class);
         JdkTypes types = new JdkTypes(kryo);
@@ -104,12 +101,12 @@ final class JdkTypes {
         types.add(Locale.class, new SmallValues.Locales());
         types.add(AbstractMap.SimpleEntry.class, new SmallValues.MapEntries());
         CollectionTypes.register(types, kryo.forKeys());
-        if (types.next > KryoCodec.FIRST_CLASS) {
-            throw new IllegalStateException(types.next + " reaches into the consumers' numbers");
+        if (types.nextId > KryoCodec.FIRST_CLASS) {
+            throw new IllegalStateException(types.nextId + " overlaps the IDs of application classes");
         }
     }
 
     void add(Class<?> type, Serializer<?> serializer) {
-        kryo.register(new Registration(type, serializer, next++));
+        kryo.register(new Registration(type, serializer, nextId++));
     }
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which class is stored under which number. What has no number of its own is stored as its plain form: a view of a list
- * as an ArrayList, a constant with a body as a constant of its enum.
+ * Maps classes to IDs. A class without an ID is stored as its {@link PlainForm}: a list view as an ArrayList, and an
+ * enum constant with a body as a constant of its enum.
  */
 final class KnownClasses extends DefaultClassResolver {
     private final Map<Class<?>, Registration> own = new HashMap<>();
@@ -22,19 +22,19 @@ final class KnownClasses extends DefaultClassResolver {
         return super.register(registration);
     }
 
-    /** From now on an unknown class is refused. */
+    /** Ends registration. Unknown classes are rejected from now on. */
     void complete() {
         complete = true;
     }
 
-    /** The number that belongs to this very class, not to its plain form; or null. */
+    /** Returns the registration of exactly this class, ignoring its plain form, or null. */
     @Nullable
     Registration own(Class<?> type) {
         return own.get(type);
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // as declared there
+    @SuppressWarnings("rawtypes") // inherited signature
     public @Nullable Registration getRegistration(Class type) {
         Registration known = super.getRegistration(type);
         if (known != null || !complete) {
@@ -49,14 +49,14 @@ final class KnownClasses extends DefaultClassResolver {
         return registration;
     }
 
-    /** Has objects of a class stored as if they were of another. */
+    /** Stores instances of one class as if they were of another. */
     void store(Class<?> type, Class<?> as) {
         classToRegistration.put(type, own.get(as));
     }
 
-    /** Bytes never name a class. */
+    /** Stored bytes never load a class by name. */
     @Override
     protected Registration readName(Input input) {
-        throw new KryoException("a class by its name, which is never stored");
+        throw new KryoException("the bytes refer to a class by name, which this codec never writes");
     }
 }

@@ -18,51 +18,54 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Objects by Kryo, in two formats. The second, from feature level 1 on, begins with a byte 1, which is never the first of
- * the other. Both are read, always.
+ * The Kryo codec, which has two formats and always reads both. The format used from feature level 1 starts with the
+ * byte 1, which never starts the level 0 format.
  */
 public final class KryoCodec<T> implements Codec<T> {
-    /** Number of the first class of the consumer. */
+    /** The ID of the first application class. */
     static final int FIRST_CLASS = 100;
 
     private static final byte LEVEL_1 = 1;
-    private static final int SHOWN_CHARS = 100;
+    private static final int MAX_QUOTED_CHARS = 100;
     private static final int POOL_SIZE = 16;
     private static final int BUFFER_BYTES = 512;
 
-    /** An operation takes 8 MiB. A cycle is noticed by its depth, and may write a large field each time. */
+    /**
+     * Above the 8 MiB limit of an operation. A cycle is detected by its depth, and may write a large field on every
+     * pass.
+     */
     private static final int MAX_BYTES = 64 << 20;
 
     private final List<Class<?>> classes;
     private final boolean keys;
-    private final Faithful faithful;
+    private final Faithful losslessTypes;
     private final Map<Class<?>, RoundTripCheck> checks;
     private final Pool<Kryo> level0;
     private final Pool<Kryo> level1;
     private final Pool<Kryo> level1Keys;
 
     /**
-     * A codec for elements and values.
+     * Creates a codec for elements and values.
      *
-     * @param loader the only class loader that is asked for a class
-     * @param classes the classes, in order
+     * @param loader the only class loader that the codec uses
+     * @param classes the classes, in registration order
      */
     public KryoCodec(ClassLoader loader, Class<?>... classes) {
         this.classes = List.of(classes);
         UnsafeProbe.skipFor(this.classes);
         this.keys = false;
-        this.faithful = new Faithful();
+        this.losslessTypes = new Faithful();
         Set<Class<?>> seen = new HashSet<>();
         for (Class<?> type : this.classes) {
             if (!seen.add(type)) {
-                throw new ConfigurationException("classes names " + type.getName() + " twice: allowed is once");
+                throw new ConfigurationException("class " + type.getName() + " is listed twice in classes; remove one occurrence");
             }
             KryoLinkage.warnIfWiredToAnotherKryo(type);
         }
         level0 = pool(() -> Level0Kryo.create(loader, this.classes));
         level1 = pool(() -> new Level1Kryo(loader, this.classes, false));
         level1Keys = pool(() -> new Level1Kryo(loader, this.classes, true));
-        level0.free(level0.obtain()); // a class that Kryo cannot handle is told here, not at the first element
+        level0.free(level0.obtain()); // fail now for a class that Kryo cannot handle, not at the first element
         checks = new HashMap<>();
         for (Class<?> type : this.classes) {
             SerializationHooks hooks = SerializationHooks.of(type);
@@ -75,7 +78,7 @@ public final class KryoCodec<T> implements Codec<T> {
     private KryoCodec(KryoCodec<T> elements) {
         classes = elements.classes;
         keys = true;
-        faithful = elements.faithful;
+        losslessTypes = elements.losslessTypes;
         checks = elements.checks;
         level0 = elements.level0;
         level1 = elements.level1;
@@ -116,7 +119,7 @@ public final class KryoCodec<T> implements Codec<T> {
         try {
             Pool<Kryo> format = level <= 0 ? level0 : keys ? level1Keys : level1;
             List<Object> withHooks = checks.isEmpty() ? null : new ArrayList<>();
-            byte[] bytes = level > 0 ? write(format, object, withHooks) : encodeForAll(object, withHooks);
+            byte[] bytes = level > 0 ? write(format, object, withHooks) : encodeLevel0(object, withHooks);
             if (withHooks != null && !withHooks.isEmpty()) {
                 check(withHooks, format);
             }
@@ -127,7 +130,7 @@ public final class KryoCodec<T> implements Codec<T> {
         }
     }
 
-    /** Checks the innermost objects first, so that a refusal names the class that causes it. */
+    /** Checks the innermost objects first, so that a rejection names the responsible class. */
     private void check(List<Object> withHooks, Pool<Kryo> format) {
         for (int i = withHooks.size() - 1; i >= 0; i--) {
             Object object = withHooks.get(i);
@@ -137,48 +140,49 @@ public final class KryoCodec<T> implements Codec<T> {
     }
 
     /**
-     * Writes the first format. Kryo loses or changes some values there without a word, so the object is read back and
-     * compared: by the bytes that both have as keys in the second format, where equal objects have equal ones.
+     * Writes the level 0 format. Kryo silently loses or changes some values in that format, so the object is decoded
+     * again and compared with the original. The comparison uses the level 1 key encoding, in which equal objects have
+     * identical bytes.
      */
-    private byte[] encodeForAll(T object, @Nullable List<Object> withHooks) {
+    private byte[] encodeLevel0(T object, @Nullable List<Object> withHooks) {
         byte[] bytes;
         try {
             bytes = write(level0, object);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            throw refused(object, explain(e));
+            throw rejection(object, explain(e));
         }
-        if (!faithful.is(object.getClass())) {
-            prove(object, bytes, withHooks);
+        if (!losslessTypes.is(object.getClass())) {
+            verifyRoundTrip(object, bytes, withHooks);
         }
         return bytes;
     }
 
-    private void prove(T object, byte[] bytes, @Nullable List<Object> withHooks) {
-        Object back;
+    private void verifyRoundTrip(T object, byte[] bytes, @Nullable List<Object> withHooks) {
+        Object decoded;
         try {
-            back = read(new BoundedInput(bytes));
+            decoded = read(new BoundedInput(bytes));
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            throw refused(object, "it could not be read back: " + explain(e));
+            throw rejection(object, "it could not be decoded again: " + explain(e));
         }
         byte[] expected;
         try {
             expected = write(level1Keys, object, withHooks);
         } catch (RuntimeException e) {
-            if (e instanceof Refusal refusal && refusal.isLoss()) {
+            if (e instanceof Refusal unsupported && unsupported.isLoss()) {
                 throw e;
             }
-            return; // it could be read, and there is nothing to compare it by
+            return; // it decodes, and there is no canonical form to compare
         }
-        if (!Arrays.equals(expected, write(level1Keys, back))) {
-            String changed = String.valueOf(back);
-            throw refused(
+        if (!Arrays.equals(expected, write(level1Keys, decoded))) {
+            String changed = String.valueOf(decoded);
+            throw rejection(
                     object,
-                    "it would come back changed, as " + changed.substring(0, Math.min(changed.length(), SHOWN_CHARS)));
+                    "it would be decoded with a different value: " + changed.substring(0, Math.min(changed.length(), MAX_QUOTED_CHARS)));
         }
     }
 
-    /** If the second format refuses the object as well, it says better why. */
-    private Refusal refused(T object, String reason) {
+    /** Prefers the error of the level 1 format, which is more specific, if that format also rejects the object. */
+    private Refusal rejection(T object, String reason) {
         write(level1, object);
         return new Refusal(Advice.untilLevel1(reason));
     }
@@ -199,12 +203,12 @@ public final class KryoCodec<T> implements Codec<T> {
         } else {
             kryo.writeClassAndObject(output, object);
         }
-        pool.free(kryo); // one that has thrown is not used again
+        pool.free(kryo); // not in a finally block: an instance that has thrown is discarded
         return output.toBytes();
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the caller says what it stored
+    @SuppressWarnings("unchecked") // the caller knows what it stored
     public T decode(byte[] bytes) {
         BoundedInput input = new BoundedInput(bytes);
         Object object;
@@ -215,16 +219,16 @@ public final class KryoCodec<T> implements Codec<T> {
         }
         if (object == null || input.left() != 0) {
             throw new CodecException(bytes.length + " bytes cannot be decoded: the object ends at byte "
-                    + input.position() + ", or is none");
+                    + input.position() + ", or is null");
         }
         return (T) object;
     }
 
     private Object read(BoundedInput input) {
-        boolean first = input.left() == 0 || input.getBuffer()[0] != LEVEL_1;
-        Pool<Kryo> pool = first ? level0 : level1;
+        boolean isLevel0 = input.left() == 0 || input.getBuffer()[0] != LEVEL_1;
+        Pool<Kryo> pool = isLevel0 ? level0 : level1;
         Kryo kryo = pool.obtain();
-        if (!first) {
+        if (!isLevel0) {
             input.setPosition(1);
         }
         Object object = kryo.readClassAndObject(input);
@@ -237,23 +241,23 @@ public final class KryoCodec<T> implements Codec<T> {
 
     private String explain(Throwable e) {
         if (e instanceof StackOverflowError || e.getCause() instanceof StackOverflowError) {
-            return "it holds a cycle, or is nested too deeply";
+            return "it contains a cycle, or is nested too deeply";
         }
         if (Advice.isUnsafeDenied(e)) {
             return Advice.WITHOUT_UNSAFE;
         }
         String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         if (message.startsWith("Buffer overflow")) {
-            return "it takes more than " + MAX_BYTES + " bytes, or holds a cycle";
+            return "it takes more than " + MAX_BYTES + " bytes, or contains a cycle";
         }
         if (message.startsWith("Max depth exceeded")) {
-            return "it holds a cycle, or is nested more than " + Level1Kryo.MAX_DEPTH + " deep";
+            return "it contains a cycle, or is nested more than " + Level1Kryo.MAX_DEPTH + " deep";
         }
         if (message.startsWith("Encountered unregistered class ID: ")) {
             int number = Integer.parseInt(message.substring("Encountered unregistered class ID: ".length())
                     .trim());
             return "class number " + number + " is not registered: it is number " + (number - FIRST_CLASS + 1)
-                    + " of the classes where it was encoded, and here are " + classes.size();
+                    + " in the encoder's class list, but this codec has only " + classes.size();
         }
         return message;
     }

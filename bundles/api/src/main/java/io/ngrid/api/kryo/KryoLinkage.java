@@ -9,13 +9,14 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** Handles the class loaders of an OSGi container, which may hold several copies of Kryo and of Objenesis. */
+/** Copes with OSGi containers that contain several copies of Kryo or Objenesis. */
 final class KryoLinkage {
     private KryoLinkage() {}
 
     /**
-     * Lets Kryo instantiate classes that have no constructor without arguments. This needs the Objenesis that Kryo itself uses. Reflection
-     * avoids importing it, which would refresh this bundle and every consumer whenever a feature brings another Objenesis.
+     * Lets Kryo instantiate classes that have no no-argument constructor. This requires the Objenesis that Kryo itself
+     * is wired to. Reflection avoids a package import, which would refresh this bundle and every consumer whenever a
+     * feature installs another Objenesis.
      */
     static void allowAnyConstructor(Kryo kryo) {
         ClassLoader loader = Kryo.class.getClassLoader();
@@ -32,12 +33,12 @@ final class KryoLinkage {
         }
     }
 
-    /** A warning, not an error: such a class may already have stored data, which must stay readable. */
+    /** Only a warning, because such a class may already have stored data that must stay readable. */
     static void warnIfWiredToAnotherKryo(Class<?> type) {
         if (usesAnotherKryo(type)) {
             LoggerFactory.getLogger(KryoCodec.class)
                     .warn(
-                            "{} uses another copy of Kryo than NGrid, so its KryoSerializable or @DefaultSerializer is ignored and it is"
+                            "{} uses a different copy of Kryo than NGrid, so its KryoSerializable or @DefaultSerializer is ignored and it is"
                                     + " stored by its fields. Import com.esotericsoftware.kryo with the version range [5.6,6)",
                             type.getName());
         }

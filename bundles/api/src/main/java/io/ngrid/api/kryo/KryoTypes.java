@@ -40,11 +40,11 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Types of the JDK that the first format knows without being told. The list is closed: nodes of the first version read by
- * it. {@link JdkTypes} is that of the present format.
+ * The JDK types that need no registration in the level 0 format. The list is frozen, because nodes of the first release
+ * decode with it. {@link JdkTypes} is the equivalent for the current format.
  */
 final class KryoTypes {
-    private static final int FIRST = 10;
+    private static final int FIRST_ID = 10;
 
     private static final List<Class<?>> TYPES = List.of(
             byte[].class,
@@ -104,14 +104,14 @@ final class KryoTypes {
     private KryoTypes() {}
 
     static void register(Kryo kryo) {
-        kryo.addDefaultSerializer(UUID.class, new DefaultSerializers.UUIDSerializer()); // not a default of Kryo
+        kryo.addDefaultSerializer(UUID.class, new DefaultSerializers.UUIDSerializer()); // not a Kryo default
         kryo.addDefaultSerializer(URI.class, new DefaultSerializers.URISerializer());
         for (int i = 0; i < TYPES.size(); i++) {
             Class<?> type = TYPES.get(i);
-            kryo.register(new Registration(type, BoundedSerializers.of(kryo.getDefaultSerializer(type)), FIRST + i));
+            kryo.register(new Registration(type, BoundedSerializers.of(kryo.getDefaultSerializer(type)), FIRST_ID + i));
         }
-        if (FIRST + TYPES.size() > KryoCodec.FIRST_CLASS) {
-            throw new IllegalStateException(TYPES.size() + " types reach into the consumers' numbers");
+        if (FIRST_ID + TYPES.size() > KryoCodec.FIRST_CLASS) {
+            throw new IllegalStateException(TYPES.size() + " types overlap the IDs of application classes");
         }
     }
 }

@@ -15,12 +15,12 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A field in the first format: the class of its value, then the value. Null is the class 0 alone. */
+/** A field in the level 0 format: the class ID of the value, then the value. Null is class ID 0 with no value. */
 final class Level0Field {
     private final StoredField field;
     private final GenericType genericType;
 
-    /** Whether it is a primitive or a String, which Kryo writes without regard to type arguments and bound serializers. */
+    /** Whether the field is a primitive or a String, for which Kryo ignores type arguments and bound serializers. */
     private final boolean scalar;
 
     private final @Nullable Serializer<?> bound;
@@ -33,15 +33,15 @@ final class Level0Field {
         bound = scalar ? FieldAnnotations.fixedLength(declared) : FieldAnnotations.serializer(kryo, declared);
     }
 
-    /** The stored fields of a class, by name. A field precedes the one that it hides. */
+    /** Returns the stored fields of a class, sorted by name. A field precedes any field that it hides. */
     static List<Level0Field> of(Kryo kryo, Class<?> type) {
         List<Level0Field> fields = new ArrayList<>();
-        for (Class<?> at = type; at != null; at = at.getSuperclass()) {
-            for (Field field : at.getDeclaredFields()) {
+        for (Class<?> current = type; current != null; current = current.getSuperclass()) {
+            for (Field field : current.getDeclaredFields()) {
                 if (Modifier.isStatic(field.getModifiers()) || field.isSynthetic()) {
                     continue;
                 }
-                field.setAccessible(true); // also if transient: this refuses a JDK superclass whose state would be lost
+                field.setAccessible(true); // even if transient: rejects a JDK superclass whose state would be lost
                 if (!Modifier.isTransient(field.getModifiers()) && !FieldAnnotations.isOmitted(kryo, field)) {
                     fields.add(new Level0Field(kryo, type, field));
                 }
@@ -113,7 +113,7 @@ final class Level0Field {
     }
 
     private KryoException failure(Throwable cause) {
-        KryoException failure = cause instanceof KryoException own ? own : new KryoException(cause);
+        KryoException failure = cause instanceof KryoException kryoException ? kryoException : new KryoException(cause);
         failure.addTrace(name() + " (" + field.field().getDeclaringClass().getName() + ")");
         return failure;
     }

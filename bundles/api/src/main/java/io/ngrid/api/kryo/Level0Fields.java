@@ -12,16 +12,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores an object by its fields in the first format. The bytes are those of Kryo's {@code CompatibleFieldSerializer}, which
- * cannot be created in a JVM that denies {@code sun.misc.Unsafe}.
+ * Serializes an object field by field in the level 0 format. The bytes are identical to those of Kryo's
+ * {@code CompatibleFieldSerializer}, which cannot be instantiated in a JVM that denies {@code sun.misc.Unsafe}.
  *
- * <p>The first object of a class within a value begins with the number of fields and their sorted names. Every object then has
- * one {@link Level0Field} for each name.
+ * <p>The first object of each class within a value starts with the number of fields and their sorted names. Every
+ * object then has one {@link Level0Field} per name.
  */
 @SuppressWarnings("unchecked") // Kryo's context is a raw map
 final class Level0Fields extends Serializer<Object> {
-    /** From this many names on, Kryo finds a field by binary search, which decides between fields of the same name. */
-    private static final int BINARY_SEARCH_FROM = 32;
+    /**
+     * With this many names or more, Kryo uses binary search, which affects the choice between fields of the same name.
+     */
+    private static final int BINARY_SEARCH_THRESHOLD = 32;
 
     private final GenericsHierarchy hierarchy;
     private final List<Level0Field> fields;
@@ -29,10 +31,10 @@ final class Level0Fields extends Serializer<Object> {
     private final @Nullable SerializationHooks hooks;
 
     /**
-     * The fields that the bytes contain.
+     * The fields present in the encoded bytes.
      *
      * @param targets for each stored field, its index in this version of the class; negative if it was removed
-     * @param cleared the fields that start at null, so that a stored null replaces the value from the constructor
+     * @param cleared the fields to reset first, so that a stored null overrides the value set by the constructor
      */
     private record Layout(List<Integer> targets, List<Level0Field> cleared) {}
 
@@ -84,7 +86,7 @@ final class Level0Fields extends Serializer<Object> {
         for (int i = 0; i < count; i++) {
             String name = String.valueOf(input.readString());
             int first = names.indexOf(name);
-            targets.add(count < BINARY_SEARCH_FROM ? first : Collections.binarySearch(names, name));
+            targets.add(count < BINARY_SEARCH_THRESHOLD ? first : Collections.binarySearch(names, name));
             if (first >= 0) {
                 cleared.add(fields.get(first));
             }
@@ -94,7 +96,7 @@ final class Level0Fields extends Serializer<Object> {
         return layout;
     }
 
-    /** Type arguments affect the bytes: a collection omits the class of its elements if they determine it. */
+    /** Type arguments affect the bytes: a collection omits its element class if they determine it. */
     private int bindTypeVariables(Generics generics) {
         Generics.GenericType[] arguments = generics.nextGenericTypes();
         return arguments == null ? 0 : generics.pushTypeVariables(hierarchy, arguments);

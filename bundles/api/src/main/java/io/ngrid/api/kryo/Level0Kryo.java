@@ -11,21 +11,21 @@ import io.ngrid.api.ConfigurationException;
 import java.util.List;
 
 /**
- * Kryo for the first format, which every version of NGrid understands. Its settings are the format: none may change.
- * {@link KryoTypes} has the numbers 10 to 99, the consumer's classes begin at 100.
+ * Configures Kryo for the level 0 format, which every NGrid release can read. These settings define the format and must
+ * not change. {@link KryoTypes} uses the IDs 10 to 99, and application classes start at 100.
  */
 final class Level0Kryo {
     private Level0Kryo() {}
 
     static Kryo create(ClassLoader loader, List<Class<?>> classes) {
         Kryo kryo = new Kryo(
-                new NoNames(), null); // no references: bytes depend on the value, not on which parts are the same
+                new IdOnlyClassResolver(), null); // no reference tracking: the bytes depend on values, not on identity
         kryo.setClassLoader(loader);
         kryo.setRegistrationRequired(true);
         KryoLinkage.allowAnyConstructor(kryo);
         kryo.setDefaultSerializer(new SerializerFactory.BaseSerializerFactory<Level0Fields>() {
             @Override
-            @SuppressWarnings("rawtypes") // as declared there
+            @SuppressWarnings("rawtypes") // inherited signature
             public Level0Fields newSerializer(Kryo owner, Class type) {
                 return new Level0Fields(owner, type);
             }
@@ -38,21 +38,21 @@ final class Level0Kryo {
         return kryo;
     }
 
-    private static void register(Kryo kryo, Class<?> type, int number) {
+    private static void register(Kryo kryo, Class<?> type, int id) {
         try {
-            kryo.register(new Registration(type, BoundedSerializers.of(kryo.getDefaultSerializer(type)), number));
+            kryo.register(new Registration(type, BoundedSerializers.of(kryo.getDefaultSerializer(type)), id));
         } catch (RuntimeException | LinkageError e) {
             String reason = Advice.isUnsafeDenied(e) ? Advice.WITHOUT_UNSAFE : e.getMessage();
             throw new ConfigurationException(
-                    "classes names " + type.getName() + ", which the kryo codec cannot handle: " + reason, e);
+                    "classes lists " + type.getName() + ", which the kryo codec cannot handle: " + reason, e);
         }
     }
 
-    /** Bytes never name a class. */
-    private static final class NoNames extends DefaultClassResolver {
+    /** Stored bytes never load a class by name. */
+    private static final class IdOnlyClassResolver extends DefaultClassResolver {
         @Override
         protected Registration readName(Input input) {
-            throw new KryoException("a class by its name, which is never stored");
+            throw new KryoException("the bytes refer to a class by name, which this codec never writes");
         }
     }
 }

@@ -17,23 +17,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kryo for the format that feature level 1 understands. Each value says its class, by number; objects of the consumer's
- * classes are written by {@link Fields}. A number once given to a class is part of the format: 0 to 9 are Kryo's own,
- * {@link JdkTypes} has 10 to 99, the consumer's classes begin at 100.
+ * Kryo configured for the level 1 format. Each value starts with its class ID, and application objects are written by
+ * {@link Fields}. Class IDs are part of the format: 0 to 9 belong to Kryo, 10 to 99 to {@link JdkTypes}, and
+ * application classes start at 100.
  */
 final class Level1Kryo extends Kryo {
-    /** Objects within objects. Reading must not need more stack than the smallest thread has. */
+    /** The maximum nesting depth. Decoding must fit in the smallest thread stack. */
     static final int MAX_DEPTH = 500;
 
     private final boolean keys;
-    private final List<Fields> told = new ArrayList<>();
+    private final List<Fields> declaredLayouts = new ArrayList<>();
     private @Nullable List<Object> withHooks;
     private boolean noFieldSerializer;
 
     /**
-     * Makes one; it serves one thread at a time.
+     * Creates an instance for use by one thread at a time.
      *
-     * @param keys whether it writes keys: equal ones have equal bytes
+     * @param keys whether it writes keys, so that equal objects must encode to identical bytes
      */
     Level1Kryo(ClassLoader loader, List<Class<?>> classes, boolean keys) {
         super(new KnownClasses(), null);
@@ -44,26 +44,26 @@ final class Level1Kryo extends Kryo {
         setMaxDepth(MAX_DEPTH);
         KryoLinkage.allowAnyConstructor(this);
         JdkTypes.register(this);
-        KnownClasses known = (KnownClasses) getClassResolver();
+        KnownClasses resolver = (KnownClasses) getClassResolver();
         for (int i = 0; i < classes.size(); i++) {
             Class<?> type = classes.get(i);
-            Serializer<?> serializer = known.own(type) == null ? serializer(known, type) : null;
+            Serializer<?> serializer = resolver.own(type) == null ? serializer(resolver, type) : null;
             if (serializer != null) {
                 register(new Registration(type, serializer, KryoCodec.FIRST_CLASS + i));
             }
         }
-        known.store(AbstractMap.SimpleImmutableEntry.class, AbstractMap.SimpleEntry.class);
+        resolver.store(AbstractMap.SimpleImmutableEntry.class, AbstractMap.SimpleEntry.class);
         if (keys) {
-            known.store(HashSet.class, LinkedHashSet.class);
-            known.store(HashMap.class, LinkedHashMap.class);
+            resolver.store(HashSet.class, LinkedHashSet.class);
+            resolver.store(HashMap.class, LinkedHashMap.class);
         }
-        known.complete();
+        resolver.complete();
     }
 
-    /** The serializer of a consumer's class; null if the class is stored as another. */
-    private @Nullable Serializer<?> serializer(KnownClasses known, Class<?> type) {
+    /** Returns the serializer for an application class, or null if the class is stored as another one. */
+    private @Nullable Serializer<?> serializer(KnownClasses resolver, Class<?> type) {
         if (type.isArray()) {
-            return ObjectArrays.knows(known, type.getComponentType()) ? null : new ObjectArrays.Registered();
+            return ObjectArrays.knows(resolver, type.getComponentType()) ? null : new ObjectArrays.Registered();
         }
         if (KryoSerializable.class.isAssignableFrom(type)
                 || type.isAnnotationPresent(DefaultSerializer.class)
@@ -82,14 +82,19 @@ final class Level1Kryo extends Kryo {
         return serializer == null ? null : new Proved(serializer);
     }
 
-    /** Kryo falls back to its FieldSerializer, which needs sun.misc.Unsafe. Only a consumer's serializer may ask for one. */
+    /**
+     * Kryo falls back to its FieldSerializer, which requires sun.misc.Unsafe. Only an application's serializer may
+     * request one.
+     */
     @Override
-    @SuppressWarnings("rawtypes") // as declared there
+    @SuppressWarnings("rawtypes") // inherited signature
     protected @Nullable Serializer newDefaultSerializer(Class type) {
         return noFieldSerializer ? null : super.newDefaultSerializer(type);
     }
 
-    /** Sets the list that receives the written objects that have {@link SerializationHooks}; null for none. */
+    /**
+     * Sets the list that collects the written objects that have {@link SerializationHooks}, or null to stop collecting.
+     */
     void collectInto(@Nullable List<Object> objects) {
         withHooks = objects;
     }
@@ -104,19 +109,22 @@ final class Level1Kryo extends Kryo {
         return keys;
     }
 
-    /** How many classes have told their fields. */
-    int told() {
-        return told.size();
+    /** Returns the number of layouts declared so far, for {@link #forgetFrom}. */
+    int layoutMark() {
+        return declaredLayouts.size();
     }
 
-    void told(Fields type) {
-        told.add(type);
+    void layoutDeclared(Fields type) {
+        declaredLayouts.add(type);
     }
 
-    /** What was told within the value of a field counts there only: another version may pass over the value. */
-    void forgetFrom(int count) {
-        while (told.size() > count) {
-            told.remove(told.size() - 1).forget();
+    /**
+     * Discards the layouts declared since a mark. A layout declared inside a field's value is valid only there, because
+     * another version of the class may skip that value.
+     */
+    void forgetFrom(int mark) {
+        while (declaredLayouts.size() > mark) {
+            declaredLayouts.remove(declaredLayouts.size() - 1).forget();
         }
     }
 }

@@ -16,9 +16,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** Arrays of objects, with as many dimensions as there are. An array of a known class needs no number of its own. */
+/** Serializes object arrays of any dimension. An array of a known class does not need its own ID. */
 final class ObjectArrays extends Serializer<Object[]> {
-    /** Component classes that have no number, or one that is another's. The positions are stored: only add at the end. */
+    /**
+     * Component classes that have no ID, or share one with another class. The positions are part of the format: only
+     * append.
+     */
     private static final List<Class<?>> COMPONENTS = List.of(
             Object.class,
             Boolean.class,
@@ -44,7 +47,7 @@ final class ObjectArrays extends Serializer<Object[]> {
             Map.Entry.class);
 
     private static final int ARRAY = 31;
-    private static final int FIRST_NUMBER = 32;
+    private static final int FIRST_ID = 32;
 
     @Override
     public void write(Kryo kryo, Output output, Object[] array) {
@@ -58,9 +61,9 @@ final class ObjectArrays extends Serializer<Object[]> {
             output.writeVarInt(position, true);
             return;
         }
-        Registration own = ((KnownClasses) kryo.getClassResolver()).own(component);
-        if (own != null) {
-            output.writeVarInt(FIRST_NUMBER + own.getId(), true);
+        Registration registration = ((KnownClasses) kryo.getClassResolver()).own(component);
+        if (registration != null) {
+            output.writeVarInt(FIRST_ID + registration.getId(), true);
         } else if (component.isArray()) {
             output.writeVarInt(ARRAY, true);
             writeComponent(kryo, output, component.getComponentType());
@@ -69,7 +72,7 @@ final class ObjectArrays extends Serializer<Object[]> {
         }
     }
 
-    /** Whether arrays of a class can be written without a number of their own. */
+    /** Whether arrays of this component class can be written without their own ID. */
     static boolean knows(KnownClasses classes, Class<?> component) {
         return COMPONENTS.contains(component)
                 || classes.own(component) != null
@@ -84,7 +87,7 @@ final class ObjectArrays extends Serializer<Object[]> {
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // as declared there
+    @SuppressWarnings("rawtypes") // inherited signature
     public Object[] read(Kryo kryo, Input input, Class type) {
         return readElements(kryo, input, readComponent(kryo, input));
     }
@@ -95,11 +98,11 @@ final class ObjectArrays extends Serializer<Object[]> {
         for (; code == ARRAY; code = input.readVarInt(true)) {
             dimensions++;
         }
-        Registration own = code < FIRST_NUMBER ? null : kryo.getRegistration(code - FIRST_NUMBER);
-        if (own == null && (code < 0 || code >= COMPONENTS.size()) || dimensions > 250) {
-            throw new KryoException("an array of an unknown class, number " + (code - FIRST_NUMBER));
+        Registration registration = code < FIRST_ID ? null : kryo.getRegistration(code - FIRST_ID);
+        if (registration == null && (code < 0 || code >= COMPONENTS.size()) || dimensions > 250) {
+            throw new KryoException("an array of an unknown class, number " + (code - FIRST_ID));
         }
-        Class<?> component = own != null ? own.getType() : COMPONENTS.get(code);
+        Class<?> component = registration != null ? registration.getType() : COMPONENTS.get(code);
         for (; dimensions > 0; dimensions--) {
             component = component.arrayType();
         }
@@ -114,7 +117,7 @@ final class ObjectArrays extends Serializer<Object[]> {
         return array;
     }
 
-    /** An array that stands in the list of classes itself: its component class may be one that has no objects of its own. */
+    /** Serializes an array class that is registered explicitly. Its component class may be abstract or unregistered. */
     static final class Registered extends Serializer<Object[]> {
         @Override
         public void write(Kryo kryo, Output output, Object[] array) {
@@ -122,7 +125,7 @@ final class ObjectArrays extends Serializer<Object[]> {
         }
 
         @Override
-        @SuppressWarnings("rawtypes") // as declared there
+        @SuppressWarnings("rawtypes") // inherited signature
         public Object[] read(Kryo kryo, Input input, Class type) {
             return readElements(kryo, input, type.getComponentType());
         }

@@ -5,20 +5,20 @@ import com.esotericsoftware.kryo.io.Output;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes an object again, in three steps: begin, set fields, finish. */
+/** Reconstructs a decoded object in three steps: begin, set each field, finish. */
 abstract class ObjectMaker {
     static ObjectMaker of(Class<?> type, List<StoredField> fields) {
         return type.isRecord() ? new RecordMaker(type, fields) : new InstanceMaker(type, fields);
     }
 
-    /** Refuses what could not be made again; writes what the object holds besides its fields. */
+    /** Rejects an object that could not be reconstructed, and writes any state that it holds outside its fields. */
     abstract void write(Level1Kryo kryo, Output output, Object object);
 
     abstract Object begin(Level1Kryo kryo, BoundedInput input);
 
-    abstract void set(Object begun, int field, @Nullable Object value);
+    abstract void set(Object partial, int field, @Nullable Object value);
 
-    abstract Object finish(Object begun);
+    abstract Object finish(Object partial);
 
     static KryoException misfit(StoredField field, @Nullable Object value, Throwable cause) {
         return wrongClass(field, value == null ? "null" : value.getClass().getName(), cause);
@@ -28,7 +28,7 @@ abstract class ObjectMaker {
         return new KryoException(
                 "field " + field.name() + " of "
                         + field.field().getDeclaringClass().getName() + " is a "
-                        + field.type().getName() + " and cannot take the stored " + stored,
+                        + field.type().getName() + " and cannot hold the stored " + stored,
                 cause);
     }
 }

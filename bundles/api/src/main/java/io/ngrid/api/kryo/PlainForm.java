@@ -20,11 +20,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an object of a class that nobody can name comes back as: views, unmodifiable, synchronized and checked collections,
- * those of {@code List.of}. No field can be declared with such a class, so each has room for the plain form.
+ * Maps non-public JDK classes to the public class as which they are decoded: views, unmodifiable, synchronized and
+ * checked collections, and the results of {@code List.of}. No field can be declared with such a class, so every field
+ * that holds one can also hold its plain form.
  */
 final class PlainForm {
-    /** Contract and plain form; the first that fits counts. */
+    /** Plain forms by interface. The first match wins. */
     private static final Map<Class<?>, Class<?>> FORMS = new LinkedHashMap<>();
 
     static {
@@ -47,7 +48,7 @@ final class PlainForm {
             return Object[].class;
         }
         if (!type.isEnum() && Enum.class.isAssignableFrom(type)) {
-            return type.getSuperclass(); // of a constant with a body
+            return type.getSuperclass(); // the enum of a constant with a body
         }
         if (!isJdk(type) || Modifier.isPublic(type.getModifiers())) {
             return null;
@@ -60,7 +61,10 @@ final class PlainForm {
         return null;
     }
 
-    /** What a key stores for a collection or map: equal ones have one form, as far as their field can take it back. */
+    /**
+     * Returns the class under which a key stores a collection or map. Equal collections share one class if the field
+     * can hold it.
+     */
     static Class<?> inKey(Object value, Class<?> field) {
         Class<?> form = value instanceof List
                 ? ArrayList.class

@@ -7,13 +7,13 @@ import com.esotericsoftware.kryo.io.Output;
 import java.util.Arrays;
 
 /**
- * A serializer of Kryo's for a class of the JDK that the consumer registered. Some lose a part, such as the nanoseconds of a
- * java.sql.Timestamp: each value is read back before it counts as written.
+ * Wraps Kryo's serializer for a JDK class that the application registered, and verifies that each value survives a
+ * round trip. Some of these serializers lose data, such as the nanoseconds of a java.sql.Timestamp.
  */
 final class Proved extends Serializer<Object> {
     private final Serializer<Object> serializer;
 
-    @SuppressWarnings("unchecked") // Kryo chose it for the class
+    @SuppressWarnings("unchecked") // Kryo selected it for this class
     Proved(Serializer<?> serializer) {
         this.serializer = (Serializer<Object>) serializer;
     }
@@ -22,21 +22,21 @@ final class Proved extends Serializer<Object> {
     public void write(Kryo kryo, Output output, Object value) {
         int start = output.position();
         serializer.write(kryo, output, value);
-        Object back;
+        Object decoded;
         try {
             byte[] written = Arrays.copyOfRange(output.getBuffer(), start, output.position());
-            back = serializer.read(kryo, new BoundedInput(written), value.getClass());
+            decoded = serializer.read(kryo, new BoundedInput(written), value.getClass());
         } catch (RuntimeException e) {
             throw Refusal.ofLoss(Advice.on(value.getClass()));
         }
-        if (!back.equals(value) && !back.toString().equals(value.toString())) {
-            throw Refusal.ofLoss("the " + value.getClass().getName() + " " + value + " would come back as " + back
+        if (!decoded.equals(value) && !decoded.toString().equals(value.toString())) {
+            throw Refusal.ofLoss("the " + value.getClass().getName() + " " + value + " would be decoded as " + decoded
                     + "; " + Advice.on(value.getClass()));
         }
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "rawtypes"}) // as declared there
+    @SuppressWarnings({"unchecked", "rawtypes"}) // inherited signature
     public Object read(Kryo kryo, Input input, Class type) {
         return serializer.read(kryo, input, type);
     }

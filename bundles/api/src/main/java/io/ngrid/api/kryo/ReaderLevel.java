@@ -3,41 +3,41 @@ package io.ngrid.api.kryo;
 import java.util.function.Supplier;
 
 /**
- * The feature level of those who will read what the calling thread encodes. A codec that wraps the kryo codec knows nothing of
- * levels and calls {@code encode(object)}: so the level reaches the codec within by way of the thread.
+ * A thread-local holder of the feature level for which the current thread is encoding. A codec that wraps the Kryo
+ * codec is unaware of levels and calls {@code encode(object)}, so the level cannot be passed as an argument.
  */
 public final class ReaderLevel {
-    /** Readers that know this version. */
+    /** The level of the newest format. */
     static final int LATEST = 1;
 
-    private static final ThreadLocal<Integer> PRESENT = new ThreadLocal<>();
+    private static final ThreadLocal<Integer> CURRENT = new ThreadLocal<>();
 
     private ReaderLevel() {}
 
     /**
-     * Encodes something for readers of a level.
+     * Runs an encoding for the given feature level.
      *
-     * @param level the level
-     * @param encoding the encoding
-     * @return its bytes
+     * @param level the feature level of the readers
+     * @param encoding the encoding to run
+     * @return the encoded bytes
      */
     public static byte[] at(int level, Supplier<byte[]> encoding) {
-        Integer before = PRESENT.get();
-        PRESENT.set(level);
+        Integer previous = CURRENT.get();
+        CURRENT.set(level);
         try {
             return encoding.get();
         } finally {
-            if (before == null) {
-                PRESENT.remove();
+            if (previous == null) {
+                CURRENT.remove();
             } else {
-                PRESENT.set(before);
+                CURRENT.set(previous);
             }
         }
     }
 
-    /** The level that was given, or else the latest. */
+    /** Returns the level set for this thread, or the latest level if none is set. */
     static int present() {
-        Integer level = PRESENT.get();
+        Integer level = CURRENT.get();
         return level == null ? LATEST : level;
     }
 }

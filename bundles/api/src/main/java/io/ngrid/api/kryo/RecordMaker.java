@@ -9,13 +9,13 @@ import java.lang.reflect.RecordComponent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes records by their canonical constructor; a component that is missing is null or 0. */
+/** Instantiates records through their canonical constructor. A missing component is null or 0. */
 final class RecordMaker extends ObjectMaker {
     private final List<StoredField> fields;
     private final Constructor<?> constructor;
     private final Object[] zeros;
 
-    /** Position in the constructor of each field. */
+    /** The constructor parameter index of each field. */
     private final int[] positions;
 
     RecordMaker(Class<?> type, List<StoredField> fields) {
@@ -50,35 +50,38 @@ final class RecordMaker extends ObjectMaker {
     }
 
     @Override
-    void set(Object begun, int field, @Nullable Object value) {
-        ((Object[]) begun)[positions[field]] = value;
+    void set(Object partial, int field, @Nullable Object value) {
+        ((Object[]) partial)[positions[field]] = value;
     }
 
     @Override
-    Object finish(Object begun) {
-        Object[] values = (Object[]) begun;
+    Object finish(Object partial) {
+        Object[] values = (Object[]) partial;
         try {
             return constructor.newInstance(values);
         } catch (IllegalArgumentException e) {
             for (int i = 0; i < positions.length; i++) {
                 Object value = values[positions[i]];
-                if (!fits(fields.get(i).type(), value)) {
+                if (!accepts(fields.get(i).type(), value)) {
                     throw misfit(fields.get(i), value, e);
                 }
             }
             throw e;
         } catch (InvocationTargetException e) {
             throw new KryoException(
-                    "the constructor of " + constructor.getDeclaringClass().getName() + " refuses the stored values: "
+                    "the constructor of " + constructor.getDeclaringClass().getName() + " rejects the stored values: "
                             + e.getCause(),
                     e);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(constructor + " was accessible", e);
+            throw new IllegalStateException(constructor + " is no longer accessible", e);
         }
     }
 
-    /** Whether a parameter takes a value; one of a primitive type takes what an array of that type takes. */
-    private static boolean fits(Class<?> type, @Nullable Object value) {
+    /**
+     * Whether a parameter of this type accepts the value. For primitives, an array store applies the same widening
+     * rules.
+     */
+    private static boolean accepts(Class<?> type, @Nullable Object value) {
         if (value == null || !type.isPrimitive()) {
             return value == null ? !type.isPrimitive() : type.isInstance(value);
         }

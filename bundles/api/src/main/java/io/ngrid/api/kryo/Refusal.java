@@ -4,7 +4,10 @@ import io.ngrid.api.CodecException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** A value that the kryo codec does not store, with its place in the object; users see it as a {@link CodecException}. */
+/**
+ * Reports a value that the Kryo codec cannot store, with its field path. Applications see it as a
+ * {@link CodecException}.
+ */
 final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -22,7 +25,7 @@ final class Refusal extends RuntimeException {
         this.loss = loss;
     }
 
-    /** A refusal of what any format would give back changed. */
+    /** Creates an exception for a value that no format would preserve. */
     static Refusal ofLoss(String reason) {
         return new Refusal(reason, true);
     }
@@ -31,7 +34,7 @@ final class Refusal extends RuntimeException {
         return loss;
     }
 
-    /** Told by each object on the way out, the innermost first. */
+    /** Prepends a field to the path. Called by each enclosing object as the stack unwinds. */
     Refusal in(String field) {
         path.addFirst(field);
         return this;

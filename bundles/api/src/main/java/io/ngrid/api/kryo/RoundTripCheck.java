@@ -10,9 +10,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses objects of one class that would lose state because the codec does not run their {@link SerializationHooks}. Every
- * object is checked, as the answer depends on its value. A transient field may hold state or merely a cache, and {@code equals}
- * may be missing or partial, so Java serialization is the reference: what it keeps, the codec must keep.
+ * Rejects objects of one class that would lose state because the codec does not run their {@link SerializationHooks}.
+ * Every object is checked, because the result depends on its value. A transient field may hold real state or just a
+ * cache, and {@code equals} may be missing or partial, so Java serialization serves as the reference: the codec must
+ * preserve whatever it preserves.
  */
 final class RoundTripCheck {
     private final Class<?> type;
@@ -22,7 +23,7 @@ final class RoundTripCheck {
     RoundTripCheck(Class<?> type, SerializationHooks hooks) {
         this.type = type;
         this.hooks = hooks;
-        // The codec stores the elements of a set or map; the layout of its table may differ from copy to copy.
+        // The codec stores the elements of a set or map; the layout of its hash table may differ between copies.
         boolean table = Set.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
         this.fields = DeepComparison.fieldsOf(type).stream()
                 .filter(field -> !(table && field.type().isArray()))
@@ -30,22 +31,22 @@ final class RoundTripCheck {
     }
 
     /**
-     * Throws a {@link Refusal} if the object would come back changed.
+     * Throws {@link Refusal} if the object would not survive a round trip.
      *
-     * @param codec encodes and decodes an object
+     * @param codec encodes and then decodes an object
      */
     void check(Object original, UnaryOperator<Object> codec) {
         Object decoded;
         try {
             decoded = codec.apply(original);
         } catch (RuntimeException e) {
-            throw refusal("it could not be read back (" + e + ")");
+            throw rejection("it could not be decoded again (" + e + ")");
         }
         boolean equal = equal(original, decoded);
         if (equal && !hooks.writes()) {
             return;
         }
-        if (decoded.getClass() != type) { // the first format replaces some collections, and verifies them separately
+        if (decoded.getClass() != type) { // the level 0 format replaces some collections and verifies them separately
             return;
         }
         List<StoredField> changed = fields.stream()
@@ -57,7 +58,7 @@ final class RoundTripCheck {
         Object reference = javaCopy(original, codec);
         if (reference == null) {
             if (!equal && !changed.isEmpty()) {
-                throw lost(changed.get(0));
+                throw fieldLost(changed.get(0));
             }
             return;
         }
@@ -74,49 +75,49 @@ final class RoundTripCheck {
         for (StoredField field : changed) {
             Object restored = field.get(reference);
             if (!field.isZero(restored) && (field.get(decoded) == null || same(field.get(original), restored))) {
-                throw lost(field);
+                throw fieldLost(field);
             }
         }
         if (equal(original, reference)) {
-            throw refusal("it would not come back equal");
+            throw rejection("the decoded object would not equal the original");
         }
     }
 
-    /** Finds state that the hooks write for the original, and would not write for the decoded object. */
+    /** Finds state that the hooks write for the original but would not write for the decoded object. */
     private void checkWrittenState(
             Object original, Object decoded, Object reference, List<StoredField> changed, UnaryOperator<Object> codec) {
         Object actual = javaCopy(decoded, codec);
         if (actual == null) {
-            throw lost(changed.get(0));
+            throw fieldLost(changed.get(0));
         }
         for (StoredField field : changed) {
             if (!same(field.get(reference), field.get(actual))) {
-                // A field that differs in every copy, such as a load time, is not written state.
+                // A field that differs in every copy, such as a load time, is not serialized state.
                 Object second = javaCopy(original, codec);
                 if (second == null || same(field.get(reference), field.get(second))) {
-                    throw lost(field);
+                    throw fieldLost(field);
                 }
             }
         }
     }
 
-    /** A copy of the same class, or null if Java serialization gives none. */
+    /** Returns a copy of the same class, or null if Java serialization does not produce one. */
     private @Nullable Object javaCopy(Object object, UnaryOperator<Object> codec) {
         Object copy = JavaSerialization.copy(object, part -> {
             try {
                 return codec.apply(part);
-            } catch (RuntimeException e) { // the class of a transient field need not be registered
+            } catch (RuntimeException e) { // the class of a transient field does not have to be registered
                 return part;
             }
         });
         return type.isInstance(copy) ? copy : null;
     }
 
-    private Refusal lost(StoredField field) {
-        return refusal("its field " + field.name() + " would come back changed");
+    private Refusal fieldLost(StoredField field) {
+        return rejection("its field " + field.name() + " would not be preserved");
     }
 
-    private Refusal refusal(String consequence) {
+    private Refusal rejection(String consequence) {
         return Refusal.ofLoss("class " + type.getName()
                 + " relies on Java serialization, which the codec does not use, so " + consequence
                 + "; copy its content into a record or a collection of java.util, or implement KryoSerializable");

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods with which a class customizes Java serialization. The codec stores fields only, so it applies {@code readResolve}
- * and has {@link RoundTripCheck} verify that the others are not needed.
+ * The methods with which a class customizes Java serialization. The codec stores only fields, so it applies
+ * {@code readResolve} and relies on {@link RoundTripCheck} to verify that the other hooks are unnecessary.
  */
 final class SerializationHooks {
     private final boolean writes;
@@ -35,7 +35,7 @@ final class SerializationHooks {
         fields = applies ? StoredField.of(type) : List.of();
     }
 
-    /** The hooks of a class, or null if it has none outside the JDK. */
+    /** Returns the hooks of a class, or null if it declares none outside the JDK. */
     static @Nullable SerializationHooks of(Class<?> type) {
         if (!Serializable.class.isAssignableFrom(type) || type.isEnum() || PlainForm.isJdk(type)) {
             return null;
@@ -47,8 +47,8 @@ final class SerializationHooks {
     }
 
     private static @Nullable Method find(Class<?> type, String name, Class<?>... parameters) {
-        for (Class<?> at = type; at != null && !PlainForm.isJdk(at); at = at.getSuperclass()) {
-            Method method = declared(at, name, parameters);
+        for (Class<?> current = type; current != null && !PlainForm.isJdk(current); current = current.getSuperclass()) {
+            Method method = declared(current, name, parameters);
             if (method != null) {
                 return method;
             }
@@ -60,7 +60,8 @@ final class SerializationHooks {
         try {
             Method method = type.getDeclaredMethod(name, parameters);
             return Modifier.isStatic(method.getModifiers()) ? null : method;
-        } catch (NoSuchMethodException | LinkageError e) { // a signature may name a class of an optional import
+        // a method signature may refer to a class from an optional import
+        } catch (NoSuchMethodException | LinkageError e) {
             return null;
         }
     }
@@ -76,8 +77,8 @@ final class SerializationHooks {
     }
 
     /**
-     * Applies {@code readResolve} to a decoded object. Stored data must stay readable and keep its values, so a failure, a change
-     * to a stored field and a result with other stored fields are all discarded.
+     * Applies {@code readResolve} to a decoded object. Stored data must stay readable and keep its values, so this
+     * ignores a failure, reverts changes to stored fields, and discards a result whose stored fields differ.
      */
     Object resolve(Object decoded) {
         if (readResolve == null) {

@@ -12,12 +12,12 @@ import java.util.AbstractMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Values of the JDK that Kryo has no serializer for, or one that loses something. */
-@SuppressWarnings("rawtypes") // as Kryo declares them
+/** Serializers for JDK value types for which Kryo has no serializer, or only a lossy one. */
+@SuppressWarnings("rawtypes") // inherited signatures
 final class SmallValues {
     private SmallValues() {}
 
-    /** A region; an offset has a number of its own. */
+    /** Region IDs only; ZoneOffset has its own class ID. */
     static final class Zones extends Serializer<ZoneId> {
         @Override
         public void write(Kryo kryo, Output output, ZoneId zone) {
@@ -30,7 +30,7 @@ final class SmallValues {
         }
     }
 
-    /** With the offset: an hour that the clocks repeat occurs twice. */
+    /** Stores the offset too, because a local time is ambiguous when clocks are set back. */
     static final class ZonedTimes extends Serializer<ZonedDateTime> {
         @Override
         public void write(Kryo kryo, Output output, ZonedDateTime time) {
@@ -47,7 +47,7 @@ final class SmallValues {
         }
     }
 
-    /** By its parts, and where script or extensions make that too little, by its language tag. */
+    /** Stores language, country and variant, or the language tag if the locale also has a script or extensions. */
     static final class Locales extends Serializer<Locale> {
         @Override
         public void write(Kryo kryo, Output output, Locale locale) {
@@ -61,7 +61,7 @@ final class SmallValues {
             } else if (Locale.forLanguageTag(locale.toLanguageTag()).equals(locale)) {
                 output.writeString(locale.toLanguageTag());
             } else {
-                throw new Refusal("the locale " + locale + " has no language tag that says all of it");
+                throw new Refusal("the locale " + locale + " cannot be represented by a language tag");
             }
         }
 
@@ -72,13 +72,13 @@ final class SmallValues {
                     : Locale.forLanguageTag(input.readString());
         }
 
-        @SuppressWarnings("deprecation") // the only way that takes any text
+        @SuppressWarnings("deprecation") // the only factory that accepts arbitrary strings
         private static Locale byParts(String language, String country, String variant) {
             return new Locale(language, country, variant);
         }
     }
 
-    /** A key and a value by themselves, as {@code Map.entry} makes them. */
+    /** A standalone entry, as created by {@code Map.entry}. */
     static final class MapEntries extends Serializer<Map.Entry> {
         @Override
         public void write(Kryo kryo, Output output, Map.Entry entry) {

@@ -16,29 +16,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A collection or map with a comparator: the natural order, its reverse, {@link String#CASE_INSENSITIVE_ORDER}, or an
- * object of a registered class.
+ * Serializes a collection or map together with its comparator, which must be the natural order, its reverse,
+ * {@link String#CASE_INSENSITIVE_ORDER} or an instance of a registered class.
  */
 final class Sorted extends Serializer<Object> {
     private static final int NATURAL = 0;
     private static final int REVERSE = 1;
     private static final int CASE_INSENSITIVE = 2;
-    private static final int OWN = 3;
+    private static final int CUSTOM = 3;
 
-    private final Function<@Nullable Comparator<Object>, Object> create;
+    private final Function<@Nullable Comparator<Object>, Object> factory;
 
     /**
-     * Makes the serializer of one class.
+     * Creates the serializer for one class.
      *
-     * @param create makes an empty collection or map
+     * @param factory creates an empty collection or map
      */
-    Sorted(Function<@Nullable Comparator<Object>, Object> create) {
-        this.create = create;
+    Sorted(Function<@Nullable Comparator<Object>, Object> factory) {
+        this.factory = factory;
     }
 
     @Override
     public void write(Kryo kryo, Output output, Object sorted) {
-        writeOrder(kryo, output, orderOf(sorted));
+        writeComparator(kryo, output, orderOf(sorted));
         if (sorted instanceof Map<?, ?> map) {
             Entries.write(kryo, output, map, false);
         } else {
@@ -59,27 +59,27 @@ final class Sorted extends Serializer<Object> {
         return sorted instanceof PriorityBlockingQueue<?> queue ? queue.comparator() : null;
     }
 
-    private static void writeOrder(Kryo kryo, Output output, @Nullable Comparator<?> order) {
-        if (order == null || order == Comparator.naturalOrder()) {
+    private static void writeComparator(Kryo kryo, Output output, @Nullable Comparator<?> comparator) {
+        if (comparator == null || comparator == Comparator.naturalOrder()) {
             output.writeByte(NATURAL);
-        } else if (order == Collections.reverseOrder()) {
+        } else if (comparator == Collections.reverseOrder()) {
             output.writeByte(REVERSE);
-        } else if (order == String.CASE_INSENSITIVE_ORDER) {
+        } else if (comparator == String.CASE_INSENSITIVE_ORDER) {
             output.writeByte(CASE_INSENSITIVE);
         } else {
-            output.writeByte(OWN);
+            output.writeByte(CUSTOM);
             try {
-                kryo.writeClassAndObject(output, order);
+                kryo.writeClassAndObject(output, comparator);
             } catch (Refusal e) {
-                throw new Refusal("a sorted collection has a comparator that cannot be stored, of "
-                        + order.getClass().getName()
+                throw new Refusal("a sorted collection has a comparator that cannot be stored, of class "
+                        + comparator.getClass().getName()
                         + "; use the natural order, its reverse, or a comparator of a registered class");
             }
         }
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"}) // a comparator of elements that came back with it
-    private static @Nullable Comparator<Object> readOrder(Kryo kryo, Input input) {
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the comparator was stored with these elements
+    private static @Nullable Comparator<Object> readComparator(Kryo kryo, Input input) {
         return switch (input.readByte()) {
             case NATURAL -> null;
             case REVERSE -> (Comparator) Collections.reverseOrder();
@@ -89,9 +89,9 @@ final class Sorted extends Serializer<Object> {
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "rawtypes"}) // as declared there
+    @SuppressWarnings({"unchecked", "rawtypes"}) // inherited signature
     public Object read(Kryo kryo, Input input, Class type) {
-        Object sorted = create.apply(readOrder(kryo, input));
+        Object sorted = factory.apply(readComparator(kryo, input));
         if (sorted instanceof Map) {
             return Entries.read(kryo, input, (Map<Object, Object>) sorted);
         }

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A field whose value is stored.
  *
- * @param name its name as it is stored; that of a superclass is followed by {@code @} and the superclass's simple name, so that
- *     either class may gain a field that the other has
- * @param field the field, accessible
- * @param type its declared class
- * @param zero what it holds before anything is set, null for a reference
+ * @param name the stored name; an inherited field has the suffix {@code @} plus the simple name of its declaring class,
+ *     so that a class and its superclass can declare fields of the same name
+ * @param field the field, made accessible
+ * @param type the declared type
+ * @param zero the default value of the type; null for a reference
  */
 record StoredField(
         String name, Field field, Class<?> type, @Nullable Object zero) {
@@ -41,17 +41,20 @@ record StoredField(
             double.class,
             0d);
 
-    /** The fields of a class and of its superclasses up to the JDK's, by name: their order must not depend on the compiler. */
+    /**
+     * Returns the fields of a class and its non-JDK superclasses, sorted by name so that the order does not depend on
+     * the compiler.
+     */
     static List<StoredField> of(Class<?> type) {
         List<StoredField> fields = new ArrayList<>();
         Set<String> names = new HashSet<>();
-        for (Class<?> at = type; at != null && !PlainForm.isJdk(at); at = at.getSuperclass()) {
-            for (Field field : at.getDeclaredFields()) {
+        for (Class<?> current = type; current != null && !PlainForm.isJdk(current); current = current.getSuperclass()) {
+            for (Field field : current.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())
                         && !Modifier.isTransient(field.getModifiers())
                         && !field.isSynthetic()) {
                     field.setAccessible(true);
-                    String name = field.getName() + (at == type ? "" : INHERITED + at.getSimpleName());
+                    String name = field.getName() + (current == type ? "" : INHERITED + current.getSimpleName());
                     while (!names.add(name)) {
                         name += "^";
                     }
@@ -67,7 +70,7 @@ record StoredField(
         return new StoredField(name, field, field.getType(), ZEROS.get(field.getType()));
     }
 
-    /** A stored name without the class that declares the field. */
+    /** Strips the declaring class from a stored name. */
     static String simple(String name) {
         int end = name.indexOf(INHERITED);
         return end < 0 ? name : name.substring(0, end);
@@ -86,7 +89,7 @@ record StoredField(
         try {
             return field.get(object);
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException(field + " was accessible", e);
+            throw new IllegalStateException(field + " is no longer accessible", e);
         }
     }
 
@@ -94,11 +97,11 @@ record StoredField(
         try {
             field.set(object, value);
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException(field + " was accessible", e);
+            throw new IllegalStateException(field + " is no longer accessible", e);
         }
     }
 
-    /** Whether a value is what a field holds before anything is set; a negative zero is not. */
+    /** Whether a value is the default value of this field's type. Negative zero is not. */
     boolean isZero(@Nullable Object value) {
         return value == null || value.equals(zero);
     }

@@ -8,8 +8,8 @@ import java.lang.reflect.Field;
 import java.util.List;
 
 /**
- * Keeps Kryo from probing {@code sun.misc.Unsafe}, which prints a warning from JDK 24 on. Kryo reads its system property once, when it is
- * initialized, so the property is set only for that moment.
+ * Prevents Kryo from probing {@code sun.misc.Unsafe}, which prints a warning on JDK 24 and later. Kryo reads its system
+ * property once, during initialization, so the property is set only for that moment.
  */
 final class UnsafeProbe {
     private static final String PROPERTY = "kryo.unsafe";
@@ -20,10 +20,10 @@ final class UnsafeProbe {
 
     private UnsafeProbe() {}
 
-    /** Call before any other use of Kryo. */
+    /** Must be called before any other use of Kryo. */
     static synchronized void skipFor(List<Class<?>> classes) {
         Class<?> dependent = classes.stream()
-                .filter(UnsafeProbe::storesOtherBytesWithoutUnsafe)
+                .filter(UnsafeProbe::formatDependsOnUnsafe)
                 .findFirst()
                 .orElse(null);
         if (!decided
@@ -39,18 +39,18 @@ final class UnsafeProbe {
         }
         decided = true;
         if (skipped && dependent != null) {
-            throw new ConfigurationException("classes names " + dependent.getName()
+            throw new ConfigurationException("classes lists " + dependent.getName()
                     + ", whose @Bind on a String field Kryo ignores with sun.misc.Unsafe and applies without it. Start the JVM with -D"
                     + PROPERTY + "=true to keep its stored bytes");
         }
     }
 
-    private static boolean storesOtherBytesWithoutUnsafe(Class<?> type) {
+    private static boolean formatDependsOnUnsafe(Class<?> type) {
         if (!type.isAnnotationPresent(DefaultSerializer.class)) {
             return false;
         }
-        for (Class<?> at = type; at != null; at = at.getSuperclass()) {
-            for (Field field : at.getDeclaredFields()) {
+        for (Class<?> current = type; current != null; current = current.getSuperclass()) {
+            for (Field field : current.getDeclaredFields()) {
                 if (field.getType() == String.class && field.isAnnotationPresent(FieldSerializer.Bind.class)) {
                     return true;
                 }

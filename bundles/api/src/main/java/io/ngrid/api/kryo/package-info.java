@@ -1,6 +1,6 @@
 /**
- * The codec {@code kryo}: {@link io.ngrid.api.kryo.KryoCodec} chooses the format, {@code Level0Kryo} and {@code Level1Kryo} write
- * and read one each. Not for consumers, who get it from {@link io.ngrid.api.Codecs#kryo}.
+ * The {@code kryo} codec. {@link io.ngrid.api.kryo.KryoCodec} selects the format, and {@code Level0Kryo} and
+ * {@code Level1Kryo} each implement one. This package is internal: applications use {@link io.ngrid.api.Codecs#kryo}.
  */
 @NullMarked
 package io.ngrid.api.kryo;
