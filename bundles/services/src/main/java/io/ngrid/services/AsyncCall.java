@@ -6,9 +6,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** An asynchronous call: issued again on the next node when a node closed without executing it. */
+/** An asynchronous call that is reissued on the next node if its node closes without executing it. */
 final class AsyncCall {
-    /** Makes the call on a node. */
+    /** Performs the call on a node. */
     @FunctionalInterface
     interface Body {
         CompletableFuture<?> on(NGridNode node) throws Throwable;
@@ -21,7 +21,7 @@ final class AsyncCall {
     private final long startNanos = System.nanoTime();
     private final long deadlineNanos;
     private final AsyncResult result = new AsyncResult();
-    private volatile @Nullable Future<?> expiry;
+    private volatile @Nullable Future<?> timeoutTask;
     private volatile @Nullable NGridNode failedOn;
 
     AsyncCall(CurrentNode nodes, Body body, long timeoutNanos) {
@@ -35,7 +35,7 @@ final class AsyncCall {
         return result;
     }
 
-    /** ID of the thread that made the call. */
+    /** The ID of the calling thread. */
     long caller() {
         return caller;
     }
@@ -52,24 +52,24 @@ final class AsyncCall {
         return System.nanoTime() - startNanos;
     }
 
-    /** Whether that node was closed when the call came to it. */
+    /** Whether the call already failed on this node because the node was closed. */
     boolean failedOn(NGridNode node) {
         return failedOn == node;
     }
 
     void expireBy(Future<?> timer) {
-        expiry = timer;
+        timeoutTask = timer;
     }
 
     void issue(NGridNode node) {
-        Future<?> timer = expiry;
+        Future<?> timer = timeoutTask;
         if (timer != null) {
             timer.cancel(false);
         }
         result.attempt(() -> {
-            CompletableFuture<@Nullable Object> answer = call(node);
-            var unused = answer.whenComplete((value, trouble) -> settle(node, value, trouble));
-            return answer;
+            CompletableFuture<@Nullable Object> future = call(node);
+            var unused = future.whenComplete((value, error) -> onCompletion(node, value, error));
+            return future;
         });
     }
 
@@ -82,14 +82,14 @@ final class AsyncCall {
         }
     }
 
-    void fail(Throwable trouble) {
-        result.fail(trouble);
+    void fail(Throwable error) {
+        result.fail(error);
     }
 
-    private void settle(NGridNode node, @Nullable Object value, @Nullable Throwable trouble) {
+    private void onCompletion(NGridNode node, @Nullable Object value, @Nullable Throwable error) {
         Throwable cause =
-                trouble instanceof CompletionException && trouble.getCause() != null ? trouble.getCause() : trouble;
-        if (cause != null && RetryingInvocationHandler.closed(cause)) { // not executed: it may be repeated
+                error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+        if (cause != null && RetryingInvocationHandler.closed(cause)) { // not executed, so it is safe to retry
             failedOn = node;
             result.discardAttempt();
             nodes.submit(this, node);

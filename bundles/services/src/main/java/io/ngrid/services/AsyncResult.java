@@ -9,22 +9,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The future that the caller of a service holds. While a node has the call, that node's future decides whether the caller may cancel or
- * complete it: only the node can keep the elements of a poll from being lost.
+ * The future returned to the caller of a service. While a node holds the call, that node's future decides whether the
+ * caller may cancel or complete it, because only the node can prevent polled elements from being lost.
  */
 final class AsyncResult extends CompletableFuture<@Nullable Object> {
     private final Object lock = new Object();
 
-    /** Yields the node's future when the node has accepted the call; null while the call waits for a node. */
+    /**
+     * Completes with the node's future once the node has accepted the call. Null while the call is waiting for a node.
+     */
     private @Nullable CompletableFuture<CompletableFuture<@Nullable Object>> attempt;
 
-    private boolean endedByCaller;
+    private boolean completedByCaller;
 
-    /** Makes the call on a node, unless the caller has ended it while it waited. */
+    /** Issues the call on a node, unless the caller completed or cancelled it while it was waiting. */
     void attempt(Supplier<CompletableFuture<@Nullable Object>> call) {
         CompletableFuture<CompletableFuture<@Nullable Object>> accepted = new CompletableFuture<>();
         synchronized (lock) {
-            if (endedByCaller || isDone()) {
+            if (completedByCaller || isDone()) {
                 return;
             }
             attempt = accepted;
@@ -32,7 +34,7 @@ final class AsyncResult extends CompletableFuture<@Nullable Object> {
         accepted.complete(call.get());
     }
 
-    /** The node has closed without executing the call. */
+    /** Records that the node closed without executing the call. */
     void discardAttempt() {
         synchronized (lock) {
             attempt = null;
@@ -49,18 +51,18 @@ final class AsyncResult extends CompletableFuture<@Nullable Object> {
 
     @Override
     public boolean cancel(boolean interrupt) {
-        return end(node -> node.cancel(interrupt), () -> super.cancel(interrupt), false);
+        return finish(node -> node.cancel(interrupt), () -> super.cancel(interrupt), false);
     }
 
     @Override
     public boolean complete(@Nullable Object value) {
-        return end(node -> node.complete(value), () -> super.complete(value), true);
+        return finish(node -> node.complete(value), () -> super.complete(value), true);
     }
 
     @Override
     public boolean completeExceptionally(Throwable error) {
         Objects.requireNonNull(error, "error");
-        return end(node -> node.completeExceptionally(error), () -> super.completeExceptionally(error), true);
+        return finish(node -> node.completeExceptionally(error), () -> super.completeExceptionally(error), true);
     }
 
     /** The inherited method bypasses {@link #complete}. */
@@ -72,25 +74,25 @@ final class AsyncResult extends CompletableFuture<@Nullable Object> {
         return this;
     }
 
-    private boolean end(Predicate<CompletableFuture<@Nullable Object>> onNode, BooleanSupplier here, boolean retry) {
+    private boolean finish(Predicate<CompletableFuture<@Nullable Object>> onNode, BooleanSupplier locally, boolean retry) {
         CompletableFuture<CompletableFuture<@Nullable Object>> current;
         synchronized (lock) {
             current = attempt;
-            endedByCaller |= current == null;
+            completedByCaller |= current == null;
         }
         if (current == null) {
-            return here.getAsBoolean();
+            return locally.getAsBoolean();
         }
         if (!current.isDone()) { // submission can block, and the JDK has only one thread for all timeouts
             if (retry) {
-                var unused = current.thenRun(() -> end(onNode, here, true));
+                var unused = current.thenRun(() -> finish(onNode, locally, true));
             }
             return false;
         }
-        boolean ended = onNode.test(current.join());
-        if (ended) {
-            boolean unused = here.getAsBoolean(); // the node's future has usually completed this one already
+        boolean finished = onNode.test(current.join());
+        if (finished) {
+            boolean unused = locally.getAsBoolean(); // the node's future has usually completed this one already
         }
-        return ended;
+        return finished;
     }
 }

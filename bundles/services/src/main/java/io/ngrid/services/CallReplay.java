@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Issues deferred calls on a new node, one at a time. Encoding runs application code, so it happens on a separate thread, which is
- * abandoned if it hangs. Otherwise the node would never become available. Not thread-safe.
+ * Issues deferred calls on a new node, one at a time. Encoding runs application code, so calls run on a separate thread
+ * that is abandoned if it hangs; otherwise the node would never become available. Not thread-safe.
  */
 final class CallReplay implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CallReplay.class);

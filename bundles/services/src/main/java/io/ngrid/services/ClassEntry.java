@@ -3,17 +3,17 @@ package io.ngrid.services;
 import java.util.List;
 
 /**
- * An entry of a list of classes: {@code com.acme.Order}, or {@code com.acme.Order = com.acme.orders.Order} for a class that
- * was renamed or moved. The cluster knows the first name only.
+ * An entry in a class list: {@code com.acme.Order}, or {@code com.acme.Order = com.acme.orders.Order} for a class that
+ * was renamed or moved. The cluster knows only the first name.
  *
- * @param stored the name under which the cluster knows the class
- * @param here the name that the class has in this consumer
+ * @param stored the name recorded in the cluster
+ * @param here the name of the class in this bundle
  */
 record ClassEntry(String stored, String here) {
-    private static final String ALLOWED = "[^\\s=,]+";
+    private static final String NAME_PATTERN = "[^\\s=,]+";
 
     static boolean isValid(String entry) {
-        return entry.matches(ALLOWED + "(\\s*=\\s*" + ALLOWED + ")?");
+        return entry.matches(NAME_PATTERN + "(\\s*=\\s*" + NAME_PATTERN + ")?");
     }
 
     static ClassEntry of(String entry) {
@@ -25,20 +25,20 @@ record ClassEntry(String stored, String here) {
                         entry.substring(equals + 1).trim());
     }
 
-    /** What the cluster is told of a list. */
+    /** Returns the names to record in the cluster. */
     static List<String> stored(List<String> entries) {
         return entries.stream().map(entry -> of(entry).stored()).toList();
     }
 
-    /** Whether both mean one class; a nested one may be written with a dot. */
+    /** Whether both names denote the same class. A nested class may be written with a dot. */
     boolean isStoredAs(String name) {
         return stored.replace('$', '.').equals(name.replace('$', '.'));
     }
 
     /**
-     * Finds the class: also an array, and a nested class that is written with a dot.
+     * Loads the class. Supports arrays, and nested classes written with a dot.
      *
-     * @throws ClassNotFoundException if the loader has no such class
+     * @throws ClassNotFoundException if the loader cannot find the class
      */
     Class<?> in(ClassLoader loader) throws ClassNotFoundException {
         String name = here;
@@ -46,24 +46,24 @@ record ClassEntry(String stored, String here) {
         for (; name.endsWith("[]"); name = name.substring(0, name.length() - 2).trim()) {
             dimensions++;
         }
-        Class<?> type = dimensions > 0 ? component(name, loader) : named(name, loader);
+        Class<?> type = dimensions > 0 ? loadComponent(name, loader) : loadClass(name, loader);
         for (; dimensions > 0; dimensions--) {
             type = type.arrayType();
         }
         return type;
     }
 
-    private static Class<?> component(String name, ClassLoader loader) throws ClassNotFoundException {
+    private static Class<?> loadComponent(String name, ClassLoader loader) throws ClassNotFoundException {
         for (Class<?> primitive : List.of(
                 boolean.class, byte.class, char.class, short.class, int.class, long.class, float.class, double.class)) {
             if (primitive.getName().equals(name)) {
                 return primitive;
             }
         }
-        return named(name, loader);
+        return loadClass(name, loader);
     }
 
-    private static Class<?> named(String name, ClassLoader loader) throws ClassNotFoundException {
+    private static Class<?> loadClass(String name, ClassLoader loader) throws ClassNotFoundException {
         try {
             return Class.forName(name, false, loader);
         } catch (ClassNotFoundException e) {

@@ -8,11 +8,11 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.wiring.BundleWiring;
 
 /**
- * A bundle that got a service, in its present wiring. A refreshed bundle gets the service anew, and with it codecs of its
- * new classes.
+ * A bundle that uses a service, in its current wiring. A refreshed bundle obtains the service again, and with it codecs
+ * for its new classes.
  *
- * @param bundle the bundle, for messages
- * @param loader where its classes come from, and nowhere else
+ * @param bundle a description of the bundle for messages
+ * @param loader the only class loader used for its classes
  */
 record Consumer(String bundle, ClassLoader loader) {
     static Consumer of(Bundle bundle) {
@@ -22,9 +22,9 @@ record Consumer(String bundle, ClassLoader loader) {
     }
 
     /**
-     * A codec by its name in the settings.
+     * Creates the codec that the settings name.
      *
-     * @throws CodecException if it is not known, or a class is not visible to the consumer
+     * @throws CodecException if the codec is unknown or a class is not visible to the bundle
      */
     Codec<?> codec(String name, List<String> classes) {
         return switch (name) {
@@ -34,7 +34,7 @@ record Consumer(String bundle, ClassLoader loader) {
                 Codecs.kryo(loader, classes.stream().map(this::resolve).toArray(Class<?>[]::new));
             default ->
                 throw new CodecException(
-                        "codec " + name + " is known only to the program that made it; a service knows "
+                        "codec " + name + " is a custom codec that is available only to the application that defines it; a service supports "
                                 + SettingsFile.CODEC.allowed());
         };
     }
@@ -46,9 +46,9 @@ record Consumer(String bundle, ClassLoader loader) {
         } catch (ClassNotFoundException | LinkageError e) {
             throw new CodecException(
                     "class " + name + ", named in the settings, is not visible to bundle " + bundle
-                            + ": let the bundle contain it or import its package, or correct the name; if it was renamed or"
-                            + " moved, say so in the file: "
-                            + ClassEntry.of(entry).stored() + " = its name now",
+                            + ": add it to the bundle, import its package, or correct the name; if it was renamed or"
+                            + " moved, declare that in the file: "
+                            + ClassEntry.of(entry).stored() + " = <new name>",
                     e);
         }
     }

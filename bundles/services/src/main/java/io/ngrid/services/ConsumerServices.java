@@ -8,7 +8,10 @@ import org.osgi.framework.ServiceFactory;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.SynchronousBundleListener;
 
-/** Gives each bundle its own service object, with codecs of its own classes; nothing of it is kept here. */
+/**
+ * Gives each bundle its own service object, with codecs for that bundle's classes. Keeps no reference to the service
+ * objects.
+ */
 final class ConsumerServices implements ServiceFactory<Object> {
     private final GridObject<?> object;
     private final CurrentNode nodes;
@@ -23,9 +26,9 @@ final class ConsumerServices implements ServiceFactory<Object> {
         return serviceFor(Consumer.of(bundle));
     }
 
-    Object serviceFor(Consumer consumer) {
+    Object serviceFor(Consumer client) {
         Class<?> type = object.kind().service();
-        OpenObject<?> target = new OpenObject<>(object, consumer);
+        OpenObject<?> target = new OpenObject<>(object, client);
         nodes.register(target);
         return Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, new RetryingInvocationHandler(target, nodes));

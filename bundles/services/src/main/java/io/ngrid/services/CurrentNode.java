@@ -19,16 +19,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node of this container, which comes and goes while the services stay. Calls wait here while it is away: those of
- * threads in {@link #await}, asynchronous ones in the order in which they were made.
+ * Tracks the node of this container, which can restart while the services stay registered. Calls wait here while there
+ * is no node: synchronous calls in {@link #await}, asynchronous calls in submission order.
  *
- * <p>A new node is given the asynchronous calls first, and shown to threads and later calls when none is left; so a
- * node's writes keep the order in which they were made. No call is made under the lock.
+ * <p>A new node receives the deferred asynchronous calls first, and is published to other callers only when none is
+ * left. This preserves the order of writes. No call is made while holding the lock.
  */
 final class CurrentNode implements AutoCloseable {
     static final long DEFAULT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Most asynchronous calls that wait. */
+    /** The maximum number of deferred asynchronous calls. */
     static final int MAX_DEFERRED = 65_536;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -52,10 +52,10 @@ final class CurrentNode implements AutoCloseable {
             return thread;
         });
         timer.setRemoveOnCancelPolicy(true);
-        timer.prestartCoreThread(); // or it would inherit from the consumer whose call is the first to wait
+        timer.prestartCoreThread(); // or it would inherit the context of the first caller that waits
     }
 
-    /** Time-out of calls that have none of their own: that of the node last seen. */
+    /** The {@code operation.timeout} of the most recent node. */
     long operationTimeoutNanos() {
         return operationTimeoutNanos;
     }
@@ -65,28 +65,28 @@ final class CurrentNode implements AutoCloseable {
         return node;
     }
 
-    /** The workers on all queue services, each owned by the queue as its bundle sees it. */
+    /** The consumers of all queue services. Each is owned by the per-bundle view of its queue. */
     Workers<Target> workers() {
         return workers;
     }
 
-    void bind(NGridNode arrived, @Nullable Duration operationTimeout) {
+    void bind(NGridNode newNode, @Nullable Duration operationTimeout) {
         if (operationTimeout != null) {
             operationTimeoutNanos = operationTimeout.toNanos();
         }
-        try (CallReplay replay = new CallReplay(arrived, operationTimeoutNanos)) {
-            replayAndPublish(arrived, replay);
+        try (CallReplay replay = new CallReplay(newNode, operationTimeoutNanos)) {
+            replayAndPublish(newNode, replay);
         }
     }
 
-    private void replayAndPublish(NGridNode arrived, CallReplay replay) {
+    private void replayAndPublish(NGridNode newNode, CallReplay replay) {
         while (true) {
             AsyncCall call;
             lock.lock();
             try {
                 Map.Entry<Long, AsyncCall> first = deferred.firstEntry();
-                if (first == null || first.getValue().failedOn(arrived)) {
-                    node = arrived;
+                if (first == null || first.getValue().failedOn(newNode)) {
+                    node = newNode;
                     changed.signalAll();
                     return;
                 }
@@ -99,21 +99,21 @@ final class CurrentNode implements AutoCloseable {
         }
     }
 
-    void unbind(NGridNode gone) {
+    void unbind(NGridNode oldNode) {
         lock.lock();
         try {
-            if (node == gone) {
+            if (node == oldNode) {
                 node = null;
             }
         } finally {
             lock.unlock();
         }
         synchronized (opened) {
-            opened.forEach(object -> object.forget(gone));
+            opened.forEach(object -> object.forget(oldNode));
         }
     }
 
-    /** Has an object told when a node is gone; it is held weakly. */
+    /** Registers an object to be notified when a node goes away. The object is weakly referenced. */
     void register(OpenObject<?> object) {
         opened.add(object);
     }
@@ -121,40 +121,40 @@ final class CurrentNode implements AutoCloseable {
     /**
      * Waits for a node.
      *
-     * @param failed a node that turned out to be closed, or null: another one is waited for
-     * @param deadlineNanos until when, by {@link System#nanoTime}
-     * @throws NodeClosedException at the deadline
+     * @param failed a node that was found to be closed and must not be returned, or null
+     * @param deadlineNanos the deadline, in {@link System#nanoTime}
+     * @throws NodeClosedException if the deadline passes
      */
     NGridNode await(@Nullable NGridNode failed, long deadlineNanos) throws InterruptedException {
-        NGridNode seen = node;
-        if (seen != null && seen != failed) {
-            return seen;
+        NGridNode current = node;
+        if (current != null && current != failed) {
+            return current;
         }
         long start = System.nanoTime();
         lock.lockInterruptibly();
         try {
             while (true) {
-                seen = node;
-                if (seen != null && seen != failed) {
-                    return seen;
+                current = node;
+                if (current != null && current != failed) {
+                    return current;
                 }
-                long left = deadlineNanos - System.nanoTime();
-                if (closed || left <= 0) {
-                    throw away(System.nanoTime() - start);
+                long remaining = deadlineNanos - System.nanoTime();
+                if (closed || remaining <= 0) {
+                    throw noNodeException(System.nanoTime() - start);
                 }
-                changed.awaitNanos(left);
+                changed.awaitNanos(remaining);
             }
         } finally {
             lock.unlock();
         }
     }
 
-    /** The place of an asynchronous call in the order of all of them. */
+    /** Returns the next position in the submission order of asynchronous calls. */
     long ticket() {
         return tickets.incrementAndGet();
     }
 
-    /** Issues a call, at once or when there is a node for it. */
+    /** Issues a call immediately, or defers it until a node is available. */
     void submit(AsyncCall call, @Nullable NGridNode failed) {
         if (node == null || failed != null) {
             try {
@@ -169,11 +169,11 @@ final class CurrentNode implements AutoCloseable {
         lock.lock();
         try {
             ready = deferred.isEmpty() && node != failed ? node : null;
-            long left = call.deadlineNanos() - System.nanoTime();
+            long remaining = call.deadlineNanos() - System.nanoTime();
             full = deferred.size() >= MAX_DEFERRED;
-            if (ready == null && !closed && left > 0 && !full) {
+            if (ready == null && !closed && remaining > 0 && !full) {
                 deferred.put(call.ticket(), call);
-                call.expireBy(timer.schedule(() -> expire(call), left, TimeUnit.NANOSECONDS));
+                call.expireBy(timer.schedule(() -> expire(call), remaining, TimeUnit.NANOSECONDS));
                 return;
             }
         } finally {
@@ -183,9 +183,9 @@ final class CurrentNode implements AutoCloseable {
             call.issue(ready);
         } else if (full) {
             call.fail(new OverloadedException("not executed: " + MAX_DEFERRED
-                    + " asynchronous calls wait for an NGrid node to run here; wait for their results"));
+                    + " asynchronous calls are already waiting for an NGrid node to start; wait for them to complete"));
         } else {
-            call.fail(away(call.waitedNanos()));
+            call.fail(noNodeException(call.waitedNanos()));
         }
     }
 
@@ -201,13 +201,13 @@ final class CurrentNode implements AutoCloseable {
         failDeferred(call);
     }
 
-    /** Completions must block neither the timer nor the stop of this bundle. */
+    /** Fails the call on a callback thread, so that callbacks block neither the timer nor the stop of this bundle. */
     private void failDeferred(AsyncCall call) {
         long waited = call.waitedNanos();
-        callbacks.execute(call.caller(), 0, () -> call.fail(away(waited)));
+        callbacks.execute(call.caller(), 0, () -> call.fail(noNodeException(waited)));
     }
 
-    private NodeClosedException away(long waitedNanos) {
+    private NodeClosedException noNodeException(long waitedNanos) {
         return new NodeClosedException(
                 closed
                         ? "the bundle io.ngrid.services has stopped"
@@ -215,22 +215,22 @@ final class CurrentNode implements AutoCloseable {
                                 + " ms for one; see ngrid:status, the log, and the file io.ngrid.node.cfg");
     }
 
-    /** Ends all waiting calls. */
+    /** Fails all waiting calls. */
     @Override
     public void close() {
-        TreeMap<Long, AsyncCall> left;
+        TreeMap<Long, AsyncCall> remaining;
         lock.lock();
         try {
             closed = true;
             node = null;
-            left = new TreeMap<>(deferred);
+            remaining = new TreeMap<>(deferred);
             deferred.clear();
             changed.signalAll();
         } finally {
             lock.unlock();
         }
         timer.shutdownNow();
-        left.values().forEach(this::failDeferred);
+        remaining.values().forEach(this::failDeferred);
         callbacks.close();
     }
 }

@@ -16,25 +16,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files that declare queues, or maps, as Configuration Admin delivers them: io.ngrid.queue-orders.cfg as one of a factory, and
- * io.ngrid.queue.cfg by itself. Declarative Services is not asked for them: it passes over the latter beside the former.
+ * Receives the configuration files that declare queues or maps: io.ngrid.queue-orders.cfg as a factory configuration,
+ * and io.ngrid.queue.cfg as a singleton. Uses Configuration Admin directly, because Declarative Services ignores the
+ * singleton when factory configurations exist.
  *
- * @param <S> type of the settings
+ * @param <S> the type of the settings
  */
 abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory {
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredFiles.class);
 
     private final String pid;
     private final GridObjects<S> objects;
-    private final Function<ConfigFile, S> reader;
+    private final Function<ConfigFile, S> parser;
     private final RefusedFiles refused;
     private final Map<String, Runnable> retractions = new HashMap<>();
-    private final Map<String, ConfigFile> waiting = new TreeMap<>();
+    private final Map<String, ConfigFile> rejected = new TreeMap<>();
 
-    DeclaredFiles(String pid, GridObjects<S> objects, Function<ConfigFile, S> reader, RefusedFiles refused) {
+    DeclaredFiles(String pid, GridObjects<S> objects, Function<ConfigFile, S> parser, RefusedFiles refused) {
         this.pid = pid;
         this.objects = objects;
-        this.reader = reader;
+        this.parser = parser;
         this.refused = refused;
     }
 
@@ -57,31 +58,31 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
         Map<String, Object> map = new TreeMap<>();
         Collections.list(properties.keys()).forEach(key -> map.put(key, properties.get(key)));
         read(file, new ConfigFile(map));
-        readWaiting(); // this file may have given back a name
+        retryRejected(); // this file may have released a name
     }
 
-    /** A file with a mistake in it changes nothing. */
+    /** An invalid file changes nothing. */
     private void read(String file, ConfigFile content) {
-        Runnable former = retractions.get(file);
+        Runnable previous = retractions.get(file);
         try {
-            retractions.put(file, objects.declare(reader.apply(content), content.source()));
-            if (former != null) {
-                former.run(); // it may have had another name
+            retractions.put(file, objects.declare(parser.apply(content), content.source()));
+            if (previous != null) {
+                previous.run(); // the previous declaration may have had a different name
             }
-            waiting.remove(file);
+            rejected.remove(file);
             refused.accept(file);
         } catch (ConfigurationException e) {
             String reason =
-                    e.getMessage() + (former == null ? "; the file does not count" : "; its former settings stay");
-            if (waiting.put(file, content) != content) {
+                    e.getMessage() + (previous == null ? "; the file is ignored" : "; its previous settings remain in effect");
+            if (rejected.put(file, content) != content) {
                 LOG.error(reason);
                 refused.refuse(file, reason);
             }
         }
     }
 
-    private void readWaiting() {
-        Map.copyOf(waiting).forEach(this::read);
+    private void retryRejected() {
+        Map.copyOf(rejected).forEach(this::read);
     }
 
     @Override
@@ -90,9 +91,9 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
         if (retraction != null) {
             retraction.run();
         }
-        waiting.remove(file);
+        rejected.remove(file);
         refused.accept(file);
-        readWaiting();
+        retryRejected();
     }
 
     final synchronized void close() {

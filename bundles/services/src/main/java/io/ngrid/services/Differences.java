@@ -6,52 +6,54 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** What a file asks for and the cluster has otherwise, in the words of the file; and the command that changes the cluster. */
+/**
+ * Describes the settings in which a file differs from the cluster, in the syntax of the file, along with the command
+ * that would update the cluster.
+ */
 final class Differences {
-    private static final String NO_BOUND = String.valueOf(Long.MAX_VALUE);
-    private static final List<String> TIMES = List.of("d", "h", "m", "s");
-    private static final long[] MILLIS = {86_400_000, 3_600_000, 60_000, 1_000};
-    private static final String SIZES = "KMGT";
+    private static final String UNBOUNDED = String.valueOf(Long.MAX_VALUE);
+    private static final List<String> TIME_UNITS = List.of("d", "h", "m", "s");
+    private static final long[] UNIT_MILLIS = {86_400_000, 3_600_000, 60_000, 1_000};
+    private static final String SIZE_PREFIXES = "KMGT";
 
     private final String object;
     private final String name;
     private final StringJoiner keys = new StringJoiner(", ");
     private final StringBuilder options = new StringBuilder();
-    private boolean needsEmpty;
+    private boolean requiresEmpty;
 
     /**
-     * Starts without any.
+     * Creates an empty set of differences.
      *
-     * @param object queue or map
-     * @param name its name
+     * @param object "queue" or "map"
      */
     Differences(String object, String name) {
         this.object = object;
         this.name = name;
     }
 
-    /** A setting that can change at any time. */
+    /** Compares a setting that can be changed at any time. */
     Differences compare(String key, @Nullable Object file, @Nullable Object cluster) {
-        String asked = text(file);
-        String there = text(cluster);
-        if (!asked.equals(there)) {
-            keys.add(shown(key, asked) + " (cluster: " + (isUnset(there) ? "not set" : Printable.value(there)) + ")");
-            options.append(option(key, asked));
+        String requested = text(file);
+        String actual = text(cluster);
+        if (!requested.equals(actual)) {
+            keys.add(describe(key, requested) + " (cluster: " + (isUnset(actual) ? "not set" : Printable.value(actual)) + ")");
+            options.append(option(key, requested));
         }
         return this;
     }
 
-    /** A setting that never changes. */
+    /** Compares a setting that cannot be changed. */
     Differences compareFixed(String key, String file, String cluster) {
         if (!file.equals(cluster)) {
-            keys.add(shown(key, file) + " (cluster: " + Printable.value(cluster) + ", which stays)");
+            keys.add(describe(key, file) + " (cluster: " + Printable.value(cluster) + ", which cannot be changed)");
         }
         return this;
     }
 
     /**
-     * A codec and its classes, which change only while nothing is stored. Of one codec the lists agree as far as both go, so the file
-     * can only lack classes: the cluster must keep those.
+     * Compares a codec and its classes, which can be changed only while nothing is stored. For the same codec, one list
+     * is a prefix of the other, so the file can only lack classes, which the cluster must keep.
      */
     Differences compare(
             String codecKey,
@@ -61,12 +63,12 @@ final class Differences {
             List<String> classes,
             List<String> clusterClasses) {
         if (!codec.equals(clusterCodec)) {
-            needsEmpty = true;
+            requiresEmpty = true;
             compare(codecKey, codec, clusterCodec);
             compare(classesKey, String.join(",", ClassEntry.stored(classes)), String.join(",", clusterClasses));
         } else if (classes.size() < clusterClasses.size()) {
             List<String> missing = clusterClasses.subList(classes.size(), clusterClasses.size());
-            keys.add(classesKey + " lacks at its end " + Printable.value(String.join(", ", missing)));
+            keys.add(classesKey + " lacks the trailing classes " + Printable.value(String.join(", ", missing)));
         }
         return this;
     }
@@ -80,11 +82,11 @@ final class Differences {
         if (options.isEmpty()) {
             return keys.toString();
         }
-        return keys + "; to change the cluster" + (needsEmpty ? " while the " + object + " is empty" : "") + ": "
+        return keys + "; to change the cluster" + (requiresEmpty ? " while the " + object + " is empty" : "") + ": "
                 + command(object, options.toString(), name);
     }
 
-    /** The command that gives a queue or map other classes. */
+    /** Returns the command that sets the classes of a queue or map. */
     static String command(String object, String name, String classesKey, List<String> classes) {
         return command(object, option(classesKey, String.join(",", ClassEntry.stored(classes))), name);
     }
@@ -93,17 +95,19 @@ final class Differences {
         return "ngrid:" + object + "-set" + options + " " + name;
     }
 
-    /** Options are called as the keys are. The shell would take $ for a variable, and brackets for a list. */
+    /**
+     * Options are named after the keys. Quoting keeps the shell from treating $ as a variable and brackets as a list.
+     */
     private static String option(String key, String value) {
         return " --" + key.replace('.', '-') + " " + (value.matches("[\\w.,-]+") ? value : "'" + value + "'");
     }
 
-    private static String shown(String key, String value) {
+    private static String describe(String key, String value) {
         return key + (isUnset(value) ? " is not set" : " = " + Printable.value(value));
     }
 
     private static boolean isUnset(String value) {
-        return value.isEmpty() || value.equals(NO_BOUND);
+        return value.isEmpty() || value.equals(UNBOUNDED);
     }
 
     private static String text(@Nullable Object value) {
@@ -112,20 +116,20 @@ final class Differences {
 
     private static String text(Duration time) {
         long millis = time.toMillis();
-        for (int i = 0; i < MILLIS.length; i++) {
-            if (millis % MILLIS[i] == 0) {
-                return millis / MILLIS[i] + TIMES.get(i);
+        for (int i = 0; i < UNIT_MILLIS.length; i++) {
+            if (millis % UNIT_MILLIS[i] == 0) {
+                return millis / UNIT_MILLIS[i] + TIME_UNITS.get(i);
             }
         }
         return millis + "ms";
     }
 
-    /** A number of bytes, with the largest unit that leaves a whole number. */
+    /** Formats a byte count in the largest unit that divides it evenly. */
     static @Nullable String size(@Nullable Long bytes) {
         if (bytes == null) {
             return null;
         }
-        int power = Math.min(Long.numberOfTrailingZeros(bytes) / 10, SIZES.length());
-        return power == 0 ? bytes.toString() : (bytes >> (10 * power)) + SIZES.substring(power - 1, power) + "B";
+        int power = Math.min(Long.numberOfTrailingZeros(bytes) / 10, SIZE_PREFIXES.length());
+        return power == 0 ? bytes.toString() : (bytes >> (10 * power)) + SIZE_PREFIXES.substring(power - 1, power) + "B";
     }
 }

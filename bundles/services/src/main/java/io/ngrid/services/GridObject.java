@@ -11,19 +11,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A queue or map: what the file says of it, what the cluster says, and its service. Once the cluster has shown it, it
- * stays until the node that showed it says that it is gone: a node that starts again does not know yet what exists.
+ * A queue or map, with its settings from the file and from the cluster, and its service registration. Once a node has
+ * reported the object, only that same node can report it as deleted, because a restarting node does not yet know what
+ * exists.
  *
- * @param <S> type of the settings
+ * @param <S> the type of the settings
  */
 final class GridObject<S> {
     private static final Logger LOG = LoggerFactory.getLogger(GridObject.class);
 
     /**
-     * What calls go by.
+     * The settings that calls use.
      *
-     * @param settings the agreed settings
-     * @param file those of the file, or null
+     * @param settings the effective settings
+     * @param file the settings from the file, or null
      */
     record Agreed<S>(S settings, @Nullable S file) {}
 
@@ -34,7 +35,7 @@ final class GridObject<S> {
     private @Nullable S cluster;
     private @Nullable Agreed<S> agreed;
     private @Nullable ConfigurationException disagreement;
-    private @Nullable NGridNode shownBy;
+    private @Nullable NGridNode reportedBy;
     private @Nullable NGridNode proposedTo;
     private @Nullable ServiceRegistration<?> registration;
     private @Nullable Hashtable<String, Object> published;
@@ -52,9 +53,9 @@ final class GridObject<S> {
         return name;
     }
 
-    /** The file that names it. */
+    /** The file that declares this object. */
     synchronized String source() {
-        return source == null ? "a file that is gone" : source;
+        return source == null ? "a deleted file" : source;
     }
 
     synchronized boolean isDeclared() {
@@ -65,11 +66,11 @@ final class GridObject<S> {
         return cluster != null;
     }
 
-    /** Takes the settings of a file, in place of those that the same file had. */
+    /** Applies the settings of a file, replacing any earlier settings from the same file. */
     synchronized void declare(S settings, String from) {
         if (source != null && !source.equals(from)) {
             throw new ConfigurationException(from + ": name = " + name + " is not allowed: the " + kind.word() + " "
-                    + name + " has a file already, " + source);
+                    + name + " is already declared in " + source);
         }
         file = settings;
         source = from;
@@ -77,7 +78,7 @@ final class GridObject<S> {
         agree();
     }
 
-    /** Forgets the settings of a file, unless it has others by now. */
+    /** Removes the settings of a file, unless they have been replaced since. */
     synchronized void retract(S declared) {
         if (file == declared) {
             file = null;
@@ -86,12 +87,12 @@ final class GridObject<S> {
         }
     }
 
-    /** Takes the news of a node; true if they changed what calls go by. */
+    /** Updates the cluster settings from a node. Returns true if the effective settings changed. */
     synchronized boolean learn(NGridNode node) {
         Agreed<S> before = agreed;
         for (S settings : kind.of(node)) {
             if (kind.name(settings).equals(name)) {
-                shownBy = node;
+                reportedBy = node;
                 if (!settings.equals(cluster)) {
                     cluster = settings;
                     agree();
@@ -99,8 +100,8 @@ final class GridObject<S> {
                 return agreed != null && !agreed.equals(before);
             }
         }
-        if (node == shownBy) { // it was deleted, or the node has dropped its provisional cluster
-            shownBy = null;
+        if (node == reportedBy) { // it was deleted, or the node has dropped its provisional cluster
+            reportedBy = null;
             cluster = null;
             agree();
         }
@@ -109,34 +110,35 @@ final class GridObject<S> {
 
     private void agree() {
         disagreement = null;
-        S told = cluster;
-        S own = file;
-        if (own == null || told == null) {
-            S settings = told != null ? told : own;
-            agreed = settings == null ? null : new Agreed<>(settings, own);
+        S fromCluster = cluster;
+        S fromFile = file;
+        if (fromFile == null || fromCluster == null) {
+            S settings = fromCluster != null ? fromCluster : fromFile;
+            agreed = settings == null ? null : new Agreed<>(settings, fromFile);
             return;
         }
         try {
-            S settings = kind.agree(own, told, String.valueOf(source));
-            agreed = new Agreed<>(settings, own);
-            Differences differences = kind.differences(own, settings);
-            if (!differences.isEmpty()) {
+            S settings = kind.agree(fromFile, fromCluster, String.valueOf(source));
+            agreed = new Agreed<>(settings, fromFile);
+            Differences diff = kind.differences(fromFile, settings);
+            if (!diff.isEmpty()) {
                 LOG.warn(
-                        "{} differs from what the cluster agreed on, which counts: {}",
+                        "{} differs from the cluster's settings, which take precedence: {}",
                         Printable.of(source),
-                        Printable.of(differences));
+                        Printable.of(diff));
             }
         } catch (ConfigurationException e) {
             LOG.error(e.getMessage());
             disagreement = e;
-            agreed = new Agreed<>(told, own);
+            agreed = new Agreed<>(fromCluster, fromFile);
         }
     }
 
     /**
-     * What calls go by.
+     * Returns the effective settings.
      *
-     * @throws ConfigurationException if file and cluster cannot be reconciled, or nobody names the object any more
+     * @throws ConfigurationException if the file conflicts with the cluster, or the object is neither declared nor in
+     *     the cluster
      */
     synchronized Agreed<S> agreed() {
         if (disagreement != null) {
@@ -144,26 +146,27 @@ final class GridObject<S> {
         }
         if (agreed == null) {
             throw new ConfigurationException(kind.word() + " " + name
-                    + " was deleted, or has never been there: name it in a file, or create it");
+                    + " was deleted or never existed: declare it in a file, or create it");
         }
         return agreed;
     }
 
-    /** Why file and cluster cannot be reconciled, or null if they can. */
+    /** Returns why the file conflicts with the cluster, or null if it does not. */
     synchronized @Nullable String disagreement() {
         return disagreement == null ? null : disagreement.getMessage();
     }
 
     /**
-     * What the cluster has still to be asked for: to create what the file names, or to extend its classes. Said once for a
-     * node, and again after {@link #notProposed}, or when the node has dropped a cluster that had it [M1].
+     * Returns the settings to propose in order to create the declared object or extend its classes, or null. Each
+     * proposal is returned once per node, and again after {@link #notProposed} or after the node has dropped a
+     * provisional cluster that had the object [M1].
      */
     synchronized @Nullable S toPropose(NGridNode node) {
         if (file == null || disagreement != null || agreed == null) {
             return null;
         }
         S settings = agreed.settings();
-        if (kind.of(node).contains(settings)) { // the node's own word: it may be of another cluster than the last one
+        if (kind.of(node).contains(settings)) { // ask this node: it may belong to a different cluster than the last one
             proposedTo = null;
             return null;
         }
@@ -174,29 +177,29 @@ final class GridObject<S> {
         return settings;
     }
 
-    /** The proposal failed, or its node is gone. */
+    /** Records that the proposal failed or its node has gone away. */
     synchronized void notProposed() {
         proposedTo = null;
     }
 
-    /** Registers the service, or tells its users new properties. Called by one thread. */
+    /** Registers the service or updates its properties. Always called on the same thread. */
     void publish(BundleContext context, CurrentNode nodes) {
         Hashtable<String, Object> properties = properties(nodes.get());
-        ServiceRegistration<?> present = registration;
-        if (present == null) {
+        ServiceRegistration<?> current = registration;
+        if (current == null) {
             registration = context.registerService(
                     new String[] {kind.service().getName()}, new ConsumerServices(this, nodes), properties);
         } else if (!properties.equals(published)) {
-            present.setProperties(properties);
+            current.setProperties(properties);
         }
         published = properties;
     }
 
     void unpublish() {
-        ServiceRegistration<?> present = registration;
+        ServiceRegistration<?> current = registration;
         registration = null;
-        if (present != null) {
-            present.unregister();
+        if (current != null) {
+            current.unregister();
         }
     }
 
@@ -209,7 +212,7 @@ final class GridObject<S> {
         if (node != null) {
             properties.put("ngrid.node", node.id().value());
             properties.put("ngrid.cluster", node.cluster());
-        } else if (published != null) { // the node is away: keep what was said of it
+        } else if (published != null) { // there is no node; keep the last known values
             for (String key : new String[] {"ngrid.node", "ngrid.cluster"}) {
                 Object value = published.get(key);
                 if (value != null) {

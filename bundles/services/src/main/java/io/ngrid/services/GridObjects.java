@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All queues, or all maps, that a file or the cluster names.
+ * All queues, or all maps, that are declared in a file or exist in the cluster.
  *
- * @param <S> type of the settings
+ * @param <S> the type of the settings
  */
 final class GridObjects<S> {
     private static final Logger LOG = LoggerFactory.getLogger(GridObjects.class);
@@ -27,11 +27,11 @@ final class GridObjects<S> {
     private final Map<String, GridObject<S>> objects = new ConcurrentSkipListMap<>();
 
     /**
-     * Starts without any.
+     * Creates an empty registry.
      *
-     * @param proposals where calls to the cluster are made
-     * @param refresh has {@link #refresh} called soon, on the thread that registers services
-     * @param refused is told of files that are right by themselves, but not for the cluster
+     * @param proposals runs the calls to the cluster
+     * @param refresh schedules {@link #refresh} on the thread that registers services
+     * @param refused is notified of files that are valid but conflict with the cluster
      */
     GridObjects(Kind<S> kind, Proposals proposals, Runnable refresh, RefusedFiles refused) {
         this.kind = kind;
@@ -41,10 +41,10 @@ final class GridObjects<S> {
     }
 
     /**
-     * Takes the settings of a file, in place of those that the same file had for this object.
+     * Applies the settings of a file, replacing any earlier settings that the same file had for this object.
      *
-     * @return takes the declaration back, unless it was replaced
-     * @throws io.ngrid.api.ConfigurationException if another file names the same object
+     * @return an action that retracts the declaration unless it has been replaced
+     * @throws io.ngrid.api.ConfigurationException if another file declares the same object
      */
     Runnable declare(S settings, String source) {
         GridObject<S> object = object(kind.name(settings));
@@ -56,7 +56,7 @@ final class GridObjects<S> {
         };
     }
 
-    /** The names of those that a file declares. */
+    /** Returns the names of the objects that are declared in files. */
     List<String> declared() {
         return objects.values().stream()
                 .filter(GridObject::isDeclared)
@@ -64,19 +64,22 @@ final class GridObjects<S> {
                 .toList();
     }
 
-    /** The one of a name, whether anybody has named it before or not. */
+    /** Returns the object with this name, whether or not it has been declared. */
     GridObject<S> object(String name) {
         return objects.computeIfAbsent(name, key -> new GridObject<>(kind, key));
     }
 
-    /** Follows files and cluster: creates, registers, unregisters. One thread. */
+    /**
+     * Reconciles with the files and the cluster: creates objects, and registers and unregisters services. Always called
+     * on the same thread.
+     */
     void refresh(BundleContext context, CurrentNode nodes) {
         NGridNode node = nodes.get();
         if (node != null) {
             kind.of(node).forEach(settings -> object(kind.name(settings)));
             objects.values().forEach(object -> object.learn(node));
         }
-        objects.values().forEach(this::tellDisagreement); // first: a registration may wait for the cluster
+        objects.values().forEach(this::reportConflict); // first, because a registration may wait for the cluster
         for (GridObject<S> object : objects.values()) {
             if (node == null) {
                 object.notProposed();
@@ -91,7 +94,7 @@ final class GridObjects<S> {
         }
     }
 
-    private void tellDisagreement(GridObject<S> object) {
+    private void reportConflict(GridObject<S> object) {
         String reason = object.disagreement();
         if (reason == null) {
             refused.accept(id(object));
@@ -100,7 +103,7 @@ final class GridObjects<S> {
         }
     }
 
-    /** Not that of the file, which may be refused for a mistake too. */
+    /** Differs from the ID of the file, which may also be rejected as invalid. */
     private String id(GridObject<S> object) {
         return kind.word() + " " + object.name();
     }
@@ -114,19 +117,19 @@ final class GridObjects<S> {
             try {
                 kind.create(node, settings);
                 if (!kind.of(node)
-                        .contains(settings)) { // not applied here yet, or of a kind that older nodes do not know
+                        .contains(settings)) { // not applied locally yet, or not supported by older nodes
                     object.notProposed();
                     proposals.muchLater(refresh);
                 }
             } catch (ConfigurationException e) {
                 boolean exists = kind.of(node).stream()
-                        .anyMatch(there -> kind.name(there).equals(object.name()));
+                        .anyMatch(existing -> kind.name(existing).equals(object.name()));
                 if (exists) {
                     LOG.debug(
                             "{} {} exists with other settings",
                             kind.word(),
                             object.name(),
-                            e); // refresh will say which
+                            e); // the next refresh reports the differences
                 } else {
                     LOG.warn("{}: {}", Printable.of(object.source()), e.getMessage()); // it was deleted
                 }

@@ -24,17 +24,21 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /**
- * Registers a service for each queue and map, and {@link io.ngrid.api.ClusterReady}, and keeps them while nodes come and go.
+ * Registers {@link io.ngrid.api.ClusterReady} and a service for each queue and map, and keeps them registered across
+ * node restarts.
  *
- * <p>Services are registered by a thread of this bundle: a consumer that a registration activates may wait for the
- * cluster, which neither the node's callback thread nor its start may do.
+ * <p>Services are registered on a dedicated thread. A registration can activate a component that waits for the cluster,
+ * and that must block neither the node's callback thread nor its startup.
  */
 @Component(service = GridServices.class, immediate = true)
 public final class GridServices {
-    /** Service property of a node: its {@code operation.timeout} in milliseconds. */
+    /** A node service property: the node's {@code operation.timeout} in milliseconds. */
     static final String OPERATION_TIMEOUT = "ngrid.operation.timeout";
 
-    /** Service property of a node: set when it is about to close. The node stays open until the service event has been handled. */
+    /**
+     * A node service property that is set when the node is about to close. The node stays open until the service event
+     * has been handled.
+     */
     static final String DRAINING = "ngrid.draining";
 
     private final CurrentNode nodes = new CurrentNode();
@@ -48,7 +52,6 @@ public final class GridServices {
     private final ThreadPoolExecutor registrar;
     private final ServiceRegistration<?> hook;
 
-    /** Starts without a node. */
     @Activate
     public GridServices(BundleContext context) {
         this.context = context;
@@ -61,7 +64,7 @@ public final class GridServices {
             thread.setDaemon(true);
             return thread;
         });
-        registrar.setRejectedExecutionHandler((task, pool) -> {}); // stopped
+        registrar.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after shutdown
         hook = StoppingBundles.register(context, nodes.workers());
     }
 
@@ -73,10 +76,13 @@ public final class GridServices {
         return maps;
     }
 
-    /** A queue as a bundle gets it that asks for the service. It need not exist yet: until it does its calls say so. */
+    /**
+     * Returns the same proxy that a bundle gets from the service. The queue does not have to exist yet; calls fail
+     * until it does.
+     */
     @SuppressWarnings("unchecked")
-    <E> DistributedQueue<E> queue(String name, Consumer consumer) {
-        return (DistributedQueue<E>) new ConsumerServices(queues.object(name), nodes).serviceFor(consumer);
+    <E> DistributedQueue<E> queue(String name, Consumer client) {
+        return (DistributedQueue<E>) new ConsumerServices(queues.object(name), nodes).serviceFor(client);
     }
 
     @Reference(
@@ -116,7 +122,7 @@ public final class GridServices {
         return properties.get(OPERATION_TIMEOUT) instanceof Long millis ? Duration.ofMillis(millis) : null;
     }
 
-    /** However many changes are told meanwhile, one refresh is waiting at most. */
+    /** Coalesces notifications, so that at most one refresh is pending. */
     private void refresh() {
         if (refreshPending.compareAndSet(false, true)) {
             registrar.execute(() -> {
@@ -133,7 +139,7 @@ public final class GridServices {
         nodes.workers().closeAll();
         hook.unregister();
         readiness.close(); // while the node is bound, so that components can use their queues as they deactivate
-        nodes.close(); // also frees a consumer that waits within its registration
+        nodes.close(); // also unblocks a component that is waiting during its activation
         proposals.close();
         registrar.shutdownNow();
         try {

@@ -17,15 +17,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs between queues and maps.
+ * The behavior that differs between queues and maps.
  *
- * @param <S> type of the settings
+ * @param <S> the type of the settings
  */
 interface Kind<S> {
     Kind<QueueSettings> QUEUE = new QueueKind();
     Kind<MapSettings> MAP = new MapKind();
 
-    /** The word for people. */
+    /** "queue" or "map", for messages. */
     String word();
 
     Class<?> service();
@@ -35,38 +35,38 @@ interface Kind<S> {
 
     String name(S settings);
 
-    /** Value of the service property ngrid.codec. */
+    /** The value of the service property ngrid.codec. */
     Object codecs(S settings);
 
-    /** What exists in the cluster, as the node knows it. */
+    /** Returns the settings of all objects of this kind that the node knows. */
     List<S> of(NGridNode node);
 
     /**
-     * What to go by when the cluster has other settings than the file: the cluster's, with the file's classes where those
-     * are longer.
+     * Merges the settings of a file with those of the cluster. The cluster's take precedence, except that the file may
+     * extend a class list.
      *
-     * @throws ConfigurationException if a list of classes differs other than in its length
+     * @throws ConfigurationException if neither class list is a prefix of the other
      */
     S agree(S file, S cluster, String source);
 
     /**
-     * Opens the object on a node, with codecs that belong to one consumer. A class list comes from the file where there
-     * is one: a consumer that is behind the cluster's list must still work.
+     * Opens the object on a node, with codecs for one bundle. Class lists come from the file if there is one, so that a
+     * bundle with a shorter list than the cluster's still works.
      *
-     * @throws CodecException if the settings ask for a class that the consumer does not see, or a codec that is not known
+     * @throws CodecException if the settings name an unknown codec or a class that is not visible to the bundle
      */
-    Object open(NGridNode node, S settings, @Nullable S file, Consumer consumer);
+    Object open(NGridNode node, S settings, @Nullable S file, Consumer client);
 
-    /** Has the cluster create it, or extend its classes; waits for the cluster. */
+    /** Creates the object in the cluster or extends its classes. Blocks until the cluster responds. */
     void create(NGridNode node, S settings);
 
-    /** Settings as the cluster knows them: without what the file says of renamed classes. */
+    /** Returns the settings as the cluster records them, without the class renames declared in the file. */
     S stored(S settings);
 
-    /** What a file asks for and does not get. What it does not say of deliveries, or of a time to live, is no difference. */
-    Differences differences(S file, S agreed);
+    /** Returns the settings of the file that are not in effect. Unset delivery and TTL settings are not differences. */
+    Differences differences(S file, S effective);
 
-    /** The longer of two lists of classes, as the cluster knows them; one must begin with the other. */
+    /** Returns the longer of two class lists, using the recorded names. One list must be a prefix of the other. */
     default List<String> agree(String name, String key, List<String> file, List<String> cluster, String source) {
         for (int i = 0; i < Math.min(file.size(), cluster.size()); i++) {
             ClassEntry entry = ClassEntry.of(file.get(i));
@@ -74,28 +74,30 @@ interface Kind<S> {
                 throw new ConfigurationException(
                         source + ": " + key + " has " + entry.stored() + " at position " + (i + 1)
                                 + ", where the cluster has " + cluster.get(i)
-                                + ", so calls from this container fail; allowed: the cluster's list, and more classes at its end;"
+                                + ", so calls from this container fail; allowed: the cluster's list, optionally followed by more classes;"
                                 + " for a class that was renamed or moved: " + cluster.get(i) + " = " + entry.here()
                                 + "; to correct the cluster's list while the " + word() + " is empty: "
                                 + Differences.command(word(), name, key, file));
             }
         }
-        List<String> agreed = new ArrayList<>(cluster);
+        List<String> effective = new ArrayList<>(cluster);
         file.stream()
                 .skip(cluster.size())
-                .forEach(entry -> agreed.add(ClassEntry.of(entry).stored()));
-        return agreed;
+                .forEach(entry -> effective.add(ClassEntry.of(entry).stored()));
+        return effective;
     }
 
-    /** A consumer's codec under the class names that the cluster knows, so that a rename in the file is not taken for a reordering. */
-    private static Codec<?> codec(Consumer consumer, String name, List<String> entries) {
-        Codec<?> codec = consumer.codec(name, entries);
+    /**
+     * Creates a bundle's codec under the recorded class names, so that a rename in the file is not mistaken for a
+     * reordering.
+     */
+    private static Codec<?> codec(Consumer client, String name, List<String> entries) {
+        Codec<?> codec = client.codec(name, entries);
         return codec.registeredClassNames().isEmpty()
                 ? codec
                 : Codecs.withClassNames(codec, ClassEntry.stored(entries));
     }
 
-    /** Queues. */
     final class QueueKind implements Kind<QueueSettings> {
         @Override
         public String word() {
@@ -132,21 +134,21 @@ interface Kind<S> {
             List<String> classes = file.codec().equals(cluster.codec())
                     ? agree(file.name(), "classes", file.classes(), cluster.classes(), source)
                     : cluster.classes();
-            DeliverySettings there = cluster.deliveries();
+            DeliverySettings existing = cluster.deliveries();
             return cluster.withClasses(classes)
-                    .with(there.orElse(file.deliveries())
-                            .withDeadLetters(there.deadLetters())); // a queue that exists keeps its own
+                    .with(existing.orElse(file.deliveries())
+                            .withDeadLetters(existing.deadLetters())); // an existing queue keeps its dead-letter queue
         }
 
         @Override
-        public Object open(NGridNode node, QueueSettings settings, @Nullable QueueSettings file, Consumer consumer) {
-            QueueSettings told = file != null && file.codec().equals(settings.codec()) ? file : settings;
-            return node.queue(stored(settings), codec(consumer, settings.codec(), told.classes()));
+        public Object open(NGridNode node, QueueSettings settings, @Nullable QueueSettings file, Consumer client) {
+            QueueSettings classSource = file != null && file.codec().equals(settings.codec()) ? file : settings;
+            return node.queue(stored(settings), codec(client, settings.codec(), classSource.classes()));
         }
 
         @Override
         public void create(NGridNode node, QueueSettings settings) {
-            node.queue(stored(settings), Codecs.bytes()).sizeAsLong(); // any call does
+            node.queue(stored(settings), Codecs.bytes()).sizeAsLong(); // any call creates the queue
         }
 
         @Override
@@ -155,24 +157,24 @@ interface Kind<S> {
         }
 
         @Override
-        public Differences differences(QueueSettings file, QueueSettings agreed) {
-            DeliverySettings there = agreed.deliveries();
-            DeliverySettings asked = file.deliveries().orElse(there);
+        public Differences differences(QueueSettings file, QueueSettings effective) {
+            DeliverySettings existing = effective.deliveries();
+            DeliverySettings requested = file.deliveries().orElse(existing);
             return new Differences(word(), file.name())
-                    .compare("codec", file.codec(), agreed.codec(), "classes", file.classes(), agreed.classes())
-                    .compare("capacity", file.capacity(), agreed.capacity())
-                    .compare("full.policy", policy(file), policy(agreed))
+                    .compare("codec", file.codec(), effective.codec(), "classes", file.classes(), effective.classes())
+                    .compare("capacity", file.capacity(), effective.capacity())
+                    .compare("full.policy", policy(file), policy(effective))
                     .compare(
                             "capacity.bytes",
-                            Differences.size(asked.capacityBytes()),
-                            Differences.size(there.capacityBytes()))
-                    .compare("element.ttl", asked.elementTtl(), there.elementTtl())
-                    .compare("max.deliveries", asked.maxDeliveries(), there.maxDeliveries())
-                    .compareFixed("dead.letters", letters(file.name(), asked), letters(file.name(), there))
-                    .compare("order", order(asked), order(there));
+                            Differences.size(requested.capacityBytes()),
+                            Differences.size(existing.capacityBytes()))
+                    .compare("element.ttl", requested.elementTtl(), existing.elementTtl())
+                    .compare("max.deliveries", requested.maxDeliveries(), existing.maxDeliveries())
+                    .compareFixed("dead.letters", deadLetterQueue(file.name(), requested), deadLetterQueue(file.name(), existing))
+                    .compare("order", order(requested), order(existing));
         }
 
-        private static String letters(String queue, DeliverySettings settings) {
+        private static String deadLetterQueue(String queue, DeliverySettings settings) {
             return settings.deadLetters() == null ? queue + ".dlq" : settings.deadLetters();
         }
 
@@ -185,7 +187,6 @@ interface Kind<S> {
         }
     }
 
-    /** Maps. */
     final class MapKind implements Kind<MapSettings> {
         @Override
         public String word() {
@@ -230,13 +231,13 @@ interface Kind<S> {
         }
 
         @Override
-        public Object open(NGridNode node, MapSettings settings, @Nullable MapSettings file, Consumer consumer) {
+        public Object open(NGridNode node, MapSettings settings, @Nullable MapSettings file, Consumer client) {
             MapSettings keys = file != null && file.keyCodec().equals(settings.keyCodec()) ? file : settings;
             MapSettings values = file != null && file.valueCodec().equals(settings.valueCodec()) ? file : settings;
             return node.map(
                     stored(settings),
-                    codec(consumer, settings.keyCodec(), keys.keyClasses()).forKeys(),
-                    codec(consumer, settings.valueCodec(), values.valueClasses()));
+                    codec(client, settings.keyCodec(), keys.keyClasses()).forKeys(),
+                    codec(client, settings.valueCodec(), values.valueClasses()));
         }
 
         @Override
@@ -256,28 +257,28 @@ interface Kind<S> {
         }
 
         @Override
-        public Differences differences(MapSettings file, MapSettings agreed) {
+        public Differences differences(MapSettings file, MapSettings effective) {
             return new Differences(word(), file.name())
                     .compare(
                             "key.codec",
                             file.keyCodec(),
-                            agreed.keyCodec(),
+                            effective.keyCodec(),
                             "key.classes",
                             file.keyClasses(),
-                            agreed.keyClasses())
+                            effective.keyClasses())
                     .compare(
                             "value.codec",
                             file.valueCodec(),
-                            agreed.valueCodec(),
+                            effective.valueCodec(),
                             "value.classes",
                             file.valueClasses(),
-                            agreed.valueClasses())
-                    .compare("ttl", ttl(agreed, file), agreed.ttl());
+                            effective.valueClasses())
+                    .compare("ttl", ttl(effective, file), effective.ttl());
         }
 
-        /** The second one's time to live, if it names one. */
-        private static @Nullable Duration ttl(MapSettings otherwise, MapSettings first) {
-            return first.ttl() == null ? otherwise.ttl() : first.ttl();
+        /** Returns the TTL of {@code preferred}, or that of {@code fallback} if it has none. */
+        private static @Nullable Duration ttl(MapSettings fallback, MapSettings preferred) {
+            return preferred.ttl() == null ? fallback.ttl() : preferred.ttl();
         }
     }
 }

@@ -11,30 +11,30 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A delivery that outlives the node on which it was received: its lease belongs to the cluster, and the next node of this container
- * can settle it as well.
+ * A delivery that survives a restart of the node that received it. The lease belongs to the cluster, so the next node
+ * of this container can settle it.
  *
- * @param <E> type of the element
+ * @param <E> the type of the element
  */
 final class LastingDelivery<E> implements Delivery<E> {
     private final Delivery<E> received;
-    private final Delivery<E> calls;
+    private final Delivery<E> proxy;
 
     LastingDelivery(Delivery<E> received, Target queue, CurrentNode nodes) {
         this.received = received;
-        this.calls = calls(new OnNode<>(received, queue), nodes);
+        this.proxy = proxy(new DeliveryTarget<>(received, queue), nodes);
     }
 
     @SuppressWarnings("unchecked")
-    private static <E> Delivery<E> calls(Target delivery, CurrentNode nodes) {
+    private static <E> Delivery<E> proxy(Target delivery, CurrentNode nodes) {
         return (Delivery<E>) Proxy.newProxyInstance(
                 Delivery.class.getClassLoader(),
                 new Class<?>[] {Delivery.class},
                 new RetryingInvocationHandler(delivery, nodes));
     }
 
-    /** The same delivery for the calls of a given node. */
-    private record OnNode<E>(Delivery<E> received, Target queue) implements Target {
+    /** Rebinds the delivery to a given node. */
+    private record DeliveryTarget<E>(Delivery<E> received, Target queue) implements Target {
         @Override
         @SuppressWarnings("unchecked")
         public Object on(NGridNode node) {
@@ -79,47 +79,47 @@ final class LastingDelivery<E> implements Delivery<E> {
 
     @Override
     public void ack() {
-        calls.ack();
+        proxy.ack();
     }
 
     @Override
     public void nack(Duration delay, String reason) {
-        calls.nack(delay, reason);
+        proxy.nack(delay, reason);
     }
 
     @Override
     public void release(Duration delay) {
-        calls.release(delay);
+        proxy.release(delay);
     }
 
     @Override
     public AtomicResult ackWith(AtomicPart... others) {
-        return calls.ackWith(others);
+        return proxy.ackWith(others);
     }
 
     @Override
     public void extend(Duration lease) {
-        calls.extend(lease);
+        proxy.extend(lease);
     }
 
     @Override
     public void reject(String reason) {
-        calls.reject(reason);
+        proxy.reject(reason);
     }
 
     @Override
     public CompletableFuture<Void> ackAsync() {
-        return calls.ackAsync();
+        return proxy.ackAsync();
     }
 
     @Override
     public CompletableFuture<Void> extendAsync(Duration lease) {
-        return calls.extendAsync(lease);
+        return proxy.extendAsync(lease);
     }
 
     @Override
     public CompletableFuture<Void> releaseAsync() {
-        return calls.releaseAsync();
+        return proxy.releaseAsync();
     }
 
     @Override

@@ -13,10 +13,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A subscription that outlives its node. A dedicated thread waits for the next node of this container and resumes there. */
+/**
+ * A subscription that survives node restarts. A dedicated thread waits for the next node of this container and resumes
+ * the subscription on it.
+ */
 final class LastingSubscription implements MapSubscription {
     private static final Logger LOG = LoggerFactory.getLogger(LastingSubscription.class);
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final long RETRY_DELAY_MILLIS = 1_000;
     private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE / 2);
 
     private final Target map;
@@ -28,8 +31,10 @@ final class LastingSubscription implements MapSubscription {
     private volatile boolean closed;
 
     /**
+     * Starts following node restarts.
+     *
      * @param first the subscription on {@code node}
-     * @param open contains this subscription until it is closed
+     * @param open the set that contains this subscription until it is closed
      */
     LastingSubscription(
             MapSubscription first,
@@ -60,10 +65,10 @@ final class LastingSubscription implements MapSubscription {
                     last = next;
                 } catch (RuntimeException e) {
                     LOG.warn(
-                            "map={} state=listener_waits reason=\"{}\"; tried again",
+                            "map={} state=listener_waits reason=\"{}\"; retrying",
                             map.name(),
                             Printable.message(e.getMessage()));
-                    Thread.sleep(PAUSE_MILLIS);
+                    Thread.sleep(RETRY_DELAY_MILLIS);
                 }
             }
         } catch (NodeClosedException | InterruptedException e) {
@@ -77,11 +82,11 @@ final class LastingSubscription implements MapSubscription {
     private void resume(NGridNode node) throws InterruptedException {
         current.close();
         current.awaitTermination(FOREVER); // calls of one listener must not overlap, even if one hangs
-        DistributedMap<Object, Object> there = (DistributedMap<Object, Object>) map.on(node);
-        there.sizeAsLong(); // waits for the cluster outside the lock, so that close() does not
+        DistributedMap<Object, Object> rebound = (DistributedMap<Object, Object>) map.on(node);
+        rebound.sizeAsLong(); // wait for the cluster outside the lock, so that close() is not blocked
         synchronized (this) {
             if (!closed) {
-                current = there.addListener(listener, current.position());
+                current = rebound.addListener(listener, current.position());
             }
         }
     }

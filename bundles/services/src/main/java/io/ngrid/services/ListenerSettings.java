@@ -10,52 +10,52 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the service properties of a {@link io.ngrid.api.QueueListener} say.
+ * The settings in the service properties of a {@link io.ngrid.api.QueueListener}.
  *
- * @param queue name of its queue
- * @param consumer how it gets its elements
+ * @param queue the name of the queue
+ * @param consumer the consumer settings
  */
 record ListenerSettings(String queue, ConsumerSettings consumer) {
-    /** The property that makes a service a listener. */
+    /** The property that binds a listener service to a queue. */
     static final String QUEUE = "ngrid.queue";
 
-    private static final String OWN = "ngrid.";
+    private static final String PREFIX = "ngrid.";
 
     /**
-     * Reads them.
+     * Parses the settings.
      *
      * @param properties all properties of the service
-     * @param who whose they are, for complaints
-     * @throws io.ngrid.api.ConfigurationException if one is not allowed, or not known
+     * @param source identifies the service in error messages
+     * @throws io.ngrid.api.ConfigurationException if a property is invalid or unknown
      */
-    static ListenerSettings of(Map<String, ?> properties, String who) {
-        Map<String, Object> own = new TreeMap<>();
+    static ListenerSettings of(Map<String, ?> properties, String source) {
+        Map<String, Object> relevant = new TreeMap<>();
         properties.forEach((key, value) -> {
-            if (key.startsWith(OWN)) {
-                own.put(key, value);
+            if (key.startsWith(PREFIX)) {
+                relevant.put(key, value);
             }
         });
-        own.put("service.pid", who); // where the complaints come from
-        return read(new ConfigFile(own));
+        relevant.put("service.pid", source); // ConfigFile reports this as the source of errors
+        return read(new ConfigFile(relevant));
     }
 
     private static ListenerSettings read(ConfigFile properties) {
-        ConsumerSettings usual = ConsumerSettings.DEFAULT;
+        ConsumerSettings defaults = ConsumerSettings.DEFAULT;
         String name = properties.read(QUEUE, Value.text("name of a queue").map(queue -> Names.check("queue", queue)));
         if (name == null) {
             throw properties.refused(QUEUE, "", "name of a queue");
         }
         long concurrency = properties.read(
-                "ngrid.concurrency", Value.number(1, ConsumerSettings.MAX_CONCURRENCY), (long) usual.concurrency());
+                "ngrid.concurrency", Value.number(1, ConsumerSettings.MAX_CONCURRENCY), (long) defaults.concurrency());
         long prefetch = properties.read(
-                "ngrid.prefetch", Value.number(0, ConsumerSettings.MAX_PREFETCH), (long) usual.prefetch());
+                "ngrid.prefetch", Value.number(0, ConsumerSettings.MAX_PREFETCH), (long) defaults.prefetch());
         Duration lease = properties.read(
-                "ngrid.lease", duration(ConsumerSettings.MIN_LEASE, Delivery.MAX_LEASE, "1s to 1h"), usual.lease());
-        Duration longer = usual.handlingMax().compareTo(lease) < 0 ? lease : usual.handlingMax();
+                "ngrid.lease", duration(ConsumerSettings.MIN_LEASE, Delivery.MAX_LEASE, "1s to 1h"), defaults.lease());
+        Duration defaultHandlingMax = defaults.handlingMax().compareTo(lease) < 0 ? lease : defaults.handlingMax();
         Duration handlingMax = properties.read(
                 "ngrid.handling.max",
                 duration(lease, ConsumerSettings.LONGEST_HANDLING_MAX, "at least ngrid.lease, at most 365d"),
-                longer);
+                defaultHandlingMax);
         properties.refuseOtherKeys();
         return new ListenerSettings(name, new ConsumerSettings((int) concurrency, (int) prefetch, lease, handlingMax));
     }

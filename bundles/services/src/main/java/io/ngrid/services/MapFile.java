@@ -12,7 +12,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 
-/** The files io.ngrid.map-*.cfg. */
+/** Receives the io.ngrid.map-*.cfg files. */
 @Component(
         service = {ManagedService.class, ManagedServiceFactory.class},
         immediate = true,
@@ -23,7 +23,6 @@ import org.osgi.service.metatype.annotations.Designate;
 public final class MapFile extends DeclaredFiles<MapSettings> {
     static final String PID = "io.ngrid.map";
 
-    /** Starts without any. */
     @Activate
     public MapFile(BundleContext bundle, @Reference GridServices grid) {
         super(PID, grid.maps(), SettingsFile::map, new RefusedFiles(bundle));

@@ -6,30 +6,30 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleReference;
 
 /**
- * A queue or map as one consumer sees it, opened on the node of the moment.
+ * One bundle's view of a queue or map, opened on the current node.
  *
- * @param <S> type of the settings
+ * @param <S> the type of the settings
  */
 final class OpenObject<S> implements Target {
     private record Opened<S>(NGridNode node, GridObject.Agreed<S> agreed, Object object) {}
 
     private final GridObject<S> grid;
-    private final Consumer consumer;
+    private final Consumer client;
     private volatile @Nullable Opened<S> opened;
 
-    OpenObject(GridObject<S> grid, Consumer consumer) {
+    OpenObject(GridObject<S> grid, Consumer client) {
         this.grid = grid;
-        this.consumer = consumer;
+        this.client = client;
     }
 
     @Override
     public Object on(NGridNode node) {
         GridObject.Agreed<S> agreed = grid.agreed();
-        Opened<S> present = opened;
-        if (present != null && present.node() == node && present.agreed() == agreed) {
-            return present.object();
+        Opened<S> current = opened;
+        if (current != null && current.node() == node && current.agreed() == agreed) {
+            return current.object();
         }
-        Object object = grid.kind().open(node, agreed.settings(), agreed.file(), consumer);
+        Object object = grid.kind().open(node, agreed.settings(), agreed.file(), client);
         opened = new Opened<>(node, agreed, object);
         return object;
     }
@@ -45,13 +45,13 @@ final class OpenObject<S> implements Target {
     }
 
     boolean isUsedBy(Bundle bundle) {
-        return consumer.loader() instanceof BundleReference owner && bundle.equals(owner.getBundle());
+        return client.loader() instanceof BundleReference owner && bundle.equals(owner.getBundle());
     }
 
-    /** Lets go of a node that went away, and of its classes. */
+    /** Drops the references to a stopped node, and thereby to its classes. */
     void forget(NGridNode node) {
-        Opened<S> present = opened;
-        if (present != null && present.node() == node) {
+        Opened<S> current = opened;
+        if (current != null && current.node() == node) {
             opened = null;
         }
     }

@@ -3,36 +3,36 @@ package io.ngrid.services;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** One thread for calls that have the cluster create what files name; they wait for the cluster, so nothing else may share it. */
+/** Runs the calls that create declared queues and maps. They block on the cluster, so they have a dedicated thread. */
 final class Proposals implements AutoCloseable {
     private static final long RETRY_SECONDS = 1;
-    private static final long CHECK_SECONDS = 30;
+    private static final long RECHECK_SECONDS = 30;
 
-    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, task -> {
+    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "ngrid-services-proposals");
         thread.setDaemon(true);
         return thread;
     });
 
     Proposals() {
-        thread.setRejectedExecutionHandler((task, pool) -> {}); // stopped
+        executor.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after shutdown
     }
 
     void submit(Runnable proposal) {
-        thread.execute(proposal);
+        executor.execute(proposal);
     }
 
     void later(Runnable task) {
-        thread.schedule(task, RETRY_SECONDS, TimeUnit.SECONDS);
+        executor.schedule(task, RETRY_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** For what may take as long as an upgrade. */
+    /** Schedules a recheck of a condition that can persist for the duration of an upgrade. */
     void muchLater(Runnable task) {
-        thread.schedule(task, CHECK_SECONDS, TimeUnit.SECONDS);
+        executor.schedule(task, RECHECK_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 }

@@ -12,7 +12,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 
-/** The files io.ngrid.queue-*.cfg. */
+/** Receives the io.ngrid.queue-*.cfg files. */
 @Component(
         service = {ManagedService.class, ManagedServiceFactory.class},
         immediate = true,
@@ -23,7 +23,6 @@ import org.osgi.service.metatype.annotations.Designate;
 public final class QueueFile extends DeclaredFiles<QueueSettings> {
     static final String PID = "io.ngrid.queue";
 
-    /** Starts without any. */
     @Activate
     public QueueFile(BundleContext bundle, @Reference GridServices grid) {
         super(PID, grid.queues(), SettingsFile::queue, new RefusedFiles(bundle));

@@ -22,10 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the elements of a queue to every service of type {@link QueueListener} or {@link DeliveryListener} that names it in its property {@code ngrid.queue}.
- * When the service goes, {@link QueueConsumer#close} returns before its bundle goes on: nothing of it is called afterwards.
+ * Starts a consumer for every {@link QueueListener} or {@link DeliveryListener} service that has the property
+ * {@code ngrid.queue}. Unregistering such a service blocks until {@link QueueConsumer#close} returns, so the listener
+ * is never called afterwards.
  *
- * <p>A tracker, not a reference of Declarative Services: closing may take twelve seconds, and must hold nobody else up.
+ * <p>Uses a service tracker instead of a Declarative Services reference, because closing can take twelve seconds and
+ * must not block other components.
  */
 @Component(
         service = {},
@@ -35,7 +37,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     private static final String FILTER = "(&(|(" + Constants.OBJECTCLASS + "=" + QueueListener.class.getName() + ")("
             + Constants.OBJECTCLASS + "=" + DeliveryListener.class.getName() + "))(" + ListenerSettings.QUEUE + "=*))";
 
-    /** A listener that is called. */
+    /** A tracked listener and its consumer. */
     static final class Running {
         private final QueueListener<Object> listener;
         private volatile @Nullable ListenerSettings settings;
@@ -51,7 +53,6 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     private final BundleContext context;
     private final ServiceTracker<QueueListener<Object>, Running> listeners;
 
-    /** Starts to look for listeners. */
     @Activate
     public QueueListeners(BundleContext context, @Reference GridServices grid) throws InvalidSyntaxException {
         this.context = context;
@@ -69,7 +70,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     public @Nullable Running addingService(ServiceReference<QueueListener<Object>> reference) {
         QueueListener<Object> listener = context.getService(reference);
         if (listener == null) {
-            return null; // its component has failed, and its bundle's log says why
+            return null; // its component failed to activate, which its bundle logs
         }
         Running running = new Running(listener);
         start(reference, running);
@@ -90,7 +91,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
     private void start(ServiceReference<QueueListener<Object>> reference, Running running) {
         Bundle bundle = reference.getBundle();
         if (bundle == null) {
-            return; // unregistered meanwhile
+            return; // already unregistered
         }
         try {
             Consumer consumer = Consumer.of(bundle);
@@ -114,13 +115,13 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             LOG.error(
                     "{}; {}",
                     e.getMessage(),
-                    running.consumer == null ? "the listener gets no elements" : "its former settings stay");
+                    running.consumer == null ? "the listener gets no elements" : "its previous settings remain in effect");
         }
     }
 
     /**
-     * Replaces the consumer; false if the service was removed. No lock is held while a consumer closes, because the listener that it waits
-     * for may modify or unregister its own service.
+     * Replaces the consumer. Returns false if the service has been removed. No lock is held while a consumer closes,
+     * because the listener that it waits for may modify or unregister its own service.
      */
     private static boolean replace(Running running, DistributedQueue<Object> queue, ListenerSettings settings) {
         while (true) {

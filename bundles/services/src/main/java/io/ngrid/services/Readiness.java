@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 
-/** Registers {@link ClusterReady} when a node can serve for the first time, and keeps it until this bundle stops. */
+/**
+ * Registers {@link ClusterReady} when a node can first serve calls, and keeps it registered until this bundle stops.
+ */
 final class Readiness {
     private final BundleContext context;
     private final Runnable refresh;
@@ -16,16 +18,16 @@ final class Readiness {
     private @Nullable ServiceRegistration<?> registration;
     private boolean closed;
 
-    /** @param refresh causes a call of {@link #update} */
+    /** Creates an instance that schedules calls of {@link #update} through {@code refresh}. */
     Readiness(BundleContext context, Runnable refresh, Proposals timer) {
         this.context = context;
         this.refresh = refresh;
         this.timer = timer;
     }
 
-    /** Called by one thread, which also activates the components that wait for the service. */
+    /** Always called on the same thread, which also activates the components that are waiting for the service. */
     void update(@Nullable NGridNode node) {
-        if (node == null || !isAwaited()) {
+        if (node == null || !isPending()) {
             return;
         }
         if (node.canServe()) {
@@ -42,7 +44,7 @@ final class Readiness {
         }
     }
 
-    private synchronized boolean isAwaited() {
+    private synchronized boolean isPending() {
         return registration == null && !closed;
     }
 
@@ -54,14 +56,14 @@ final class Readiness {
     }
 
     void close() {
-        ServiceRegistration<?> present;
+        ServiceRegistration<?> current;
         synchronized (this) {
             closed = true;
-            present = registration;
+            current = registration;
             registration = null;
         }
-        if (present != null) {
-            present.unregister();
+        if (current != null) {
+            current.unregister();
         }
     }
 }

@@ -14,7 +14,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.osgi.service.metatype.annotations.Option;
 
-/** The files of queues and maps: their keys, and their values read into settings. */
+/** Defines and parses the keys of the queue and map configuration files. */
 final class SettingsFile {
     static final Value<String> CODEC = Value.oneOf("string", "bytes", "kryo");
     private static final Value<List<String>> CLASSES = Value.list(
@@ -32,67 +32,65 @@ final class SettingsFile {
     private static final Value<Duration> VALUE_TTL = new Value<>(
                     Value.DURATION.allowed() + ", 1s to 366d", Value.DURATION.reader())
             .map(ttl -> MapSettings.of("any", "string", "string").withTtl(ttl).ttl());
-    private static final String NAME_ALLOWED = "1 to " + Names.MAX_NAME + " characters out of A-Z a-z 0-9 . _ -";
+    private static final String NAME_ALLOWED = "1 to " + Names.MAX_NAME + " characters from A-Z a-z 0-9 . _ -";
 
     private SettingsFile() {}
 
     @ObjectClassDefinition(
             id = "io.ngrid.queue",
             name = "NGrid queue",
-            description = "A queue that every node of the cluster shares. It is created with the settings of the first"
-                    + " node that names it.")
+            description = "A queue that is replicated to all nodes. It is created with the settings of the first" + " node that declares it.")
     @interface QueueKeys {
         @AttributeDefinition(description = "Name of the queue: letters, digits, dot, underscore, hyphen.")
         String name();
 
         @AttributeDefinition(
-                description = "How elements become bytes.",
+                description = "Codec of the elements.",
                 options = {@Option("string"), @Option("bytes"), @Option("kryo")})
         String codec() default "string";
 
         @AttributeDefinition(
                 required = false,
                 description =
-                        "For codec kryo: class names, separated by commas. The position gives the number under"
-                                + " which a class is stored: append only. A class that was renamed or moved: old name = new name.")
+                        "For codec kryo: class names, separated by commas. Classes are identified by position, so only" + " append. For a renamed or moved class, write: old name = new name.")
         String classes() default "";
 
-        @AttributeDefinition(required = false, description = "Greatest number of elements; empty for no bound.")
+        @AttributeDefinition(required = false, description = "Maximum number of elements; empty for no limit.")
         String capacity() default "";
 
         @AttributeDefinition(
                 name = "full.policy",
-                description = "What an offer to a full queue does.",
+                description = "What happens to an offer when the queue is full.",
                 options = {@Option(REJECT), @Option(DROP_OLDEST)})
         String full_policy() default REJECT;
 
         @AttributeDefinition(
                 name = "capacity.bytes",
                 required = false,
-                description = "Greatest size of all elements together, such as 512MB; empty for no bound.")
+                description = "Maximum total size of the elements, such as 512MB; empty for no limit.")
         String capacity_bytes() default "";
 
         @AttributeDefinition(
                 name = "element.ttl",
                 required = false,
-                description = "An element that nobody has taken for so long is dropped, such as 1h; empty for never.")
+                description = "Time after which an unconsumed element expires, such as 1h; empty for no expiry.")
         String element_ttl() default "";
 
         @AttributeDefinition(
                 name = "max.deliveries",
                 description =
-                        "After so many deliveries an element that is given back becomes a dead letter; 0 for no limit.")
+                        "Number of deliveries after which a returned element becomes a dead letter; 0 for no limit.")
         String max_deliveries() default "20";
 
         @AttributeDefinition(
                 name = "dead.letters",
                 required = false,
                 description =
-                        "Name of the queue that gets the dead letters; empty for the queue's name with .dlq at its end.")
+                        "Name of the dead-letter queue; empty for the name of this queue followed by .dlq.")
         String dead_letters() default "";
 
         @AttributeDefinition(
-                description = "strict: the elements of one receive are settled before the next are handed out.",
+                description = "strict: the elements of one receive must be settled before more are delivered.",
                 options = {@Option(NORMAL), @Option(STRICT)})
         String order() default NORMAL;
     }
@@ -100,15 +98,14 @@ final class SettingsFile {
     @ObjectClassDefinition(
             id = "io.ngrid.map",
             name = "NGrid map",
-            description = "A map that every node of the cluster shares. It is created with the settings of the first"
-                    + " node that names it.")
+            description = "A map that is replicated to all nodes. It is created with the settings of the first" + " node that declares it.")
     @interface MapKeys {
         @AttributeDefinition(description = "Name of the map: letters, digits, dot, underscore, hyphen.")
         String name();
 
         @AttributeDefinition(
                 name = "key.codec",
-                description = "How keys become bytes.",
+                description = "Codec of the keys.",
                 options = {@Option("string"), @Option("bytes"), @Option("kryo")})
         String key_codec() default "string";
 
@@ -120,7 +117,7 @@ final class SettingsFile {
 
         @AttributeDefinition(
                 name = "value.codec",
-                description = "How values become bytes.",
+                description = "Codec of the values.",
                 options = {@Option("string"), @Option("bytes"), @Option("kryo")})
         String value_codec() default "string";
 
@@ -132,8 +129,7 @@ final class SettingsFile {
 
         @AttributeDefinition(
                 required = false,
-                description = "A value that is put without a time to live of its own goes after so long, such as 1h;"
-                        + " empty for never.")
+                description = "Time to live of entries that are put without one, such as 1h; empty for no expiry.")
         String ttl() default "";
     }
 
@@ -148,15 +144,15 @@ final class SettingsFile {
         return new QueueSettings(required(name, file), codec, classes, capacity, policy, deliveries);
     }
 
-    /** What the file does not say stays unset: another node's file may say it. */
+    /** Keys that the file omits stay unset, because another node's file may set them. */
     private static DeliverySettings deliveries(ConfigFile file) {
         Long bytes = file.read("capacity.bytes", Value.size(1, Long.MAX_VALUE));
         Duration ttl = file.read("element.ttl", TTL);
-        Long most = file.read("max.deliveries", DELIVERIES);
+        Long maxDeliveries = file.read("max.deliveries", DELIVERIES);
         String deadLetters = file.read("dead.letters", name("queue"));
         String order = file.read("order", Value.oneOf(NORMAL, STRICT));
         return new DeliverySettings(
-                most == null ? null : most.intValue(),
+                maxDeliveries == null ? null : maxDeliveries.intValue(),
                 ttl,
                 bytes,
                 order == null ? null : order.equals(STRICT),

@@ -13,9 +13,12 @@ import org.osgi.framework.hooks.bundle.EventHook;
 import org.osgi.framework.wiring.BundleWiring;
 
 /**
- * Closes the workers of a bundle that begins to stop, and all workers if that is the framework, Declarative Services or this bundle. A
- * hook, because it runs before the bundle listeners: those of Declarative Services and Blueprint deactivate components one by one, so grace
- * times would add up, and a running worker could lose a service that it needs.
+ * Closes the consumers of a bundle when it starts stopping, and all consumers if that bundle is the framework,
+ * Declarative Services or this bundle.
+ *
+ * <p>This is an event hook so that it runs before bundle listeners. The listeners of Declarative Services and Blueprint
+ * deactivate components one at a time, so grace periods would add up, and a running listener could lose a service that
+ * it needs.
  */
 final class StoppingBundles implements EventHook {
     private final Bundle services;

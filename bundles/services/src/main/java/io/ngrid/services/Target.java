@@ -2,14 +2,14 @@ package io.ngrid.services;
 
 import io.ngrid.api.NGridNode;
 
-/** What calls are made on, for a given node. */
+/** The receiver of proxied calls, resolved per node. */
 interface Target {
-    /** The object on that node; does not wait. */
+    /** Returns the object on the given node, without blocking. */
     Object on(NGridNode node);
 
-    /** Its name, known without a node. */
+    /** Returns the name of the queue or map, which is available without a node. */
     String name();
 
-    /** Takes the node's news of the object; true if it has to be opened anew. */
+    /** Refreshes the settings from a node. Returns true if the object must be reopened. */
     boolean learn(NGridNode node);
 }

@@ -1,7 +1,7 @@
 /**
- * The services that consumers inject.
+ * The OSGi services through which applications use queues and maps.
  *
- * <p>Numbers such as [M1] are the rules of docs/protocol.md.
+ * <p>Tags such as [M1] refer to the rules in docs/protocol.md.
  */
 @NullMarked
 package io.ngrid.services;

@@ -34,7 +34,7 @@ final class Bounded extends Serializer<BlockingQueue<Object>> {
     public void write(Kryo kryo, Output output, BlockingQueue<Object> queue) {
         List<Object> elements = List.of(queue.toArray());
         int capacity =
-                (int) Math.min(Integer.MAX_VALUE, Math.maxCapacity(1L, (long) elements.size() + queue.remainingCapacity()));
+                (int) Math.min(Integer.MAX_VALUE, Math.max(1L, (long) elements.size() + queue.remainingCapacity()));
         if (capacity > maxCapacity) {
             throw new Refusal(
                     "a " + queue.getClass().getName() + " has a capacity of " + capacity + "; allowed: up to " + maxCapacity);

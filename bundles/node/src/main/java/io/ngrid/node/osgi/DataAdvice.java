@@ -8,86 +8,86 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator should change about the place of the data, as commands for a shell. They are short, and on one line: the
- * log files of Karaf cut a message after 500 characters and escape its line ends.
+ * Generates the shell commands with which an operator corrects the location of the data directory. They are short and
+ * on one line, because Karaf's log truncates messages at 500 characters and escapes line breaks.
  */
 final class DataAdvice {
-    private static final Pattern PLAIN = Pattern.compile("[\\w/.,:@%+=-]+");
-    private static final String LINE = "data.directory = ${karaf.base}/ngrid";
+    private static final Pattern SHELL_SAFE = Pattern.compile("[\\w/.,:@%+=-]+");
+    private static final String SETTING_LINE = "data.directory = ${karaf.base}/ngrid";
 
     private final KarafPaths karaf;
     private final String file;
-    private final long process;
+    private final long pid;
 
     /**
-     * Advises for one process.
+     * Creates an advisor for one process.
      *
-     * @param file the configuration file, or the PID without one
-     * @param process the process ID of this Karaf
+     * @param file the configuration file, or the configuration PID if there is no file
+     * @param pid the process ID of this Karaf
      */
-    DataAdvice(KarafPaths karaf, String file, long process) {
+    DataAdvice(KarafPaths karaf, String file, long pid) {
         this.karaf = karaf;
         this.file = file;
-        this.process = process;
+        this.pid = pid;
     }
 
     /**
-     * Says what is wrong with a data directory.
+     * Checks the location of a data directory.
      *
-     * @param named the value of {@code data.directory}, empty without one
-     * @param used where the data lies
-     * @return a sentence with commands, or null if all is well
+     * @param configured the value of {@code data.directory}, or an empty string if it is not set
+     * @param used the directory in use
+     * @return a warning with commands, or null if there is no problem
      */
     @Nullable
-    String about(String named, Path used) {
+    String about(String configured, Path used) {
         Path directory = used.toAbsolutePath().normalize();
         if (directory.startsWith(karaf.data())) {
             return "`bin/karaf clean` deletes the data of this node. These commands move it: "
-                    + String.join(" && ", move(named, directory));
+                    + String.join(" && ", move(configured, directory));
         }
-        if (named.isEmpty() || isSame(named, directory)) {
+        if (configured.isEmpty() || isSame(configured, directory)) {
             return null;
         }
-        if (directory.equals(DataDirectory.kept(karaf))) {
-            return "data.directory = " + named + " holds no data; the node uses " + directory + ", which does."
-                    + " This command corrects the file: cd " + quoted(karaf.base()) + " && " + edit(named);
+        if (directory.equals(DataDirectory.preferred(karaf))) {
+            return "data.directory = " + configured + " holds no data; the node uses " + directory + ", which does."
+                    + " This command corrects the file: cd " + quoted(karaf.base()) + " && " + edit(configured);
         }
-        return "data.directory = " + named + " holds no data; the node uses " + directory
-                + ", which does, because an earlier version read the file so. To move the data, stop Karaf, and then: mv "
-                + quoted(directory) + " " + quoted(Path.of(named));
+        return "data.directory = " + configured + " holds no data; the node uses " + directory
+                + ", which does, because an earlier version read the file that way. To move the data, stop Karaf, and then: mv "
+                + quoted(directory) + " " + quoted(Path.of(configured));
     }
 
-    private List<String> move(String named, Path from) {
-        Path to = DataDirectory.kept(karaf);
+    private List<String> move(String configured, Path from) {
+        Path to = DataDirectory.preferred(karaf);
         List<String> commands = new ArrayList<>();
         commands.add("cd " + quoted(karaf.base()));
         environment(commands);
         commands.add(script("stop"));
-        // bin/stop returns while the node still writes.
-        commands.add("while kill -0 " + process + " 2>/dev/null; do sleep 1; done");
+        // bin/stop returns while the node is still writing.
+        commands.add("while kill -0 " + pid + " 2>/dev/null; do sleep 1; done");
         if (Files.exists(to)) {
-            commands.add("rmdir " + path(to)); // else mv puts the data below it; fails if something is in there
+            commands.add("rmdir " + path(to)); // or mv would nest the data inside it; fails unless it is empty
         }
         commands.add("mv " + path(from) + " " + path(to));
-        if (file.endsWith(".cfg") && (named.isEmpty() || !isSame(named, to))) {
-            commands.add(edit(named));
+        if (file.endsWith(".cfg") && (configured.isEmpty() || !isSame(configured, to))) {
+            commands.add(edit(configured));
         }
         commands.add(script("start"));
         return commands;
     }
 
-    private static boolean isSame(String named, Path directory) {
-        return Path.of(named).toAbsolutePath().normalize().equals(directory);
+    private static boolean isSame(String configured, Path directory) {
+        return Path.of(configured).toAbsolutePath().normalize().equals(directory);
     }
 
-    /** In quotes that keep the shell from replacing what Karaf is to replace. */
-    private String edit(String named) {
-        return named.isEmpty()
-                ? "printf '\\n%s\\n' '" + LINE + "' >> " + path(Path.of(file))
-                : "sed -i.old 's|^ *data\\.directory.*|" + LINE + "|' " + path(Path.of(file));
+    /** Single quotes keep the shell from expanding Karaf's variables. */
+    private String edit(String configured) {
+        return configured.isEmpty()
+                ? "printf '\\n%s\\n' '" + SETTING_LINE + "' >> " + path(Path.of(file))
+                : "sed -i.old 's|^ *data\\.directory.*|" + SETTING_LINE + "|' " + path(Path.of(file));
     }
 
-    /** What the scripts need to find an instance that is not laid out as they expect. */
+    /** Adds the variables that the scripts need for an instance with a non-default layout. */
     private void environment(List<String> commands) {
         List<String> variables = new ArrayList<>();
         if (!hasScripts()) {
@@ -112,13 +112,13 @@ final class DataAdvice {
         return hasScripts() ? "bin/" + name : quoted(karaf.home().resolve("bin").resolve(name));
     }
 
-    /** Seen from the base directory. */
+    /** Returns the quoted path, relative to the base directory where possible. */
     private String path(Path path) {
         return quoted(path.startsWith(karaf.base()) ? karaf.base().relativize(path) : path);
     }
 
     private static String quoted(Path path) {
         String text = path.toString();
-        return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+        return SHELL_SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -7,61 +7,64 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the data directory of a Karaf's node.
+ * Chooses the data directory of a node in Karaf.
  *
- * <p>There are two usual ones: {@code ${karaf.base}/ngrid}, and {@code ${karaf.data}/ngrid}, which the first files named and
- * which {@code bin/karaf clean} deletes. A file may name one while the data lies in the other: a newer distribution was put on
- * old data, or the data was moved and the file was not edited. The node then uses the data that exists, because one that
- * starts empty beside it has forgotten its votes and acknowledged writes.
+ * <p>There are two standard locations: {@code ${karaf.base}/ngrid}, and the legacy {@code ${karaf.data}/ngrid}, which
+ * {@code bin/karaf clean} deletes. The file may specify one while the data is in the other, if a newer distribution was
+ * installed over old data or the data was moved without editing the file. The node then uses the existing data, because
+ * starting empty would lose its votes and acknowledged writes.
  */
 final class DataDirectory {
-    /** A node's data directory holds one of these at least. */
-    private static final List<String> CONTENT = List.of("identity", "group-0");
+    /** A data directory in use contains at least one of these. */
+    private static final List<String> MARKER_FILES = List.of("identity", "group-0");
 
     private DataDirectory() {}
 
-    /** The place that {@code bin/karaf clean} leaves alone. */
-    static Path kept(KarafPaths karaf) {
+    /** The default location, which {@code bin/karaf clean} does not delete. */
+    static Path preferred(KarafPaths karaf) {
         return karaf.base().resolve("ngrid");
     }
 
-    /** The place that the first configuration files named. */
-    static Path cleaned(KarafPaths karaf) {
+    /** The location that early configuration files specified. */
+    static Path legacy(KarafPaths karaf) {
         return karaf.data().resolve("ngrid");
     }
 
     /**
      * Chooses the directory.
      *
-     * @param named the value of {@code data.directory}, or null without one
-     * @param misread what earlier versions took that value for; the data may lie there
-     * @throws ConfigurationException if none is named and both of the usual ones hold data
+     * @param configured the value of {@code data.directory}, or null if it is not set
+     * @param misread how earlier releases parsed that value; the data may be there
+     * @throws ConfigurationException if no directory is configured and both standard locations contain data
      */
-    static Path choose(@Nullable Path named, @Nullable Path misread, KarafPaths karaf) {
-        Path kept = kept(karaf);
-        Path cleaned = cleaned(karaf);
-        if (named == null) {
-            if (holdsData(kept) && holdsData(cleaned)) {
-                throw new ConfigurationException("data.directory is not set, and both " + kept + " and " + cleaned
-                        + " hold data of a node; set it to the one that is to be used");
+    static Path choose(@Nullable Path configured, @Nullable Path misread, KarafPaths karaf) {
+        Path preferred = preferred(karaf);
+        Path legacy = legacy(karaf);
+        if (configured == null) {
+            if (holdsData(preferred) && holdsData(legacy)) {
+                throw new ConfigurationException("data.directory is not set, and both " + preferred + " and " + legacy
+                        + " hold data of a node; set it to the one to use");
             }
-            return holdsData(cleaned) ? cleaned : kept;
+            return holdsData(legacy) ? legacy : preferred;
         }
-        if (misread != null && !misread.equals(named) && holdsData(misread) && !holdsData(named)) {
+        if (misread != null && !misread.equals(configured) && holdsData(misread) && !holdsData(configured)) {
             return misread;
         }
-        Path path = named.toAbsolutePath().normalize();
-        if (path.equals(kept)) {
-            return holdsData(kept) || !holdsData(cleaned) ? named : cleaned;
+        Path path = configured.toAbsolutePath().normalize();
+        if (path.equals(preferred)) {
+            return holdsData(preferred) || !holdsData(legacy) ? configured : legacy;
         }
-        if (path.equals(cleaned)) {
-            return holdsData(cleaned) || !holdsData(kept) ? named : kept;
+        if (path.equals(legacy)) {
+            return holdsData(legacy) || !holdsData(preferred) ? configured : preferred;
         }
-        return named;
+        return configured;
     }
 
-    /** What cannot be read counts as data: the node then fails with the reason, in place of starting empty. */
+    /**
+     * An unreadable directory counts as containing data, so that the node fails with the cause instead of starting
+     * empty.
+     */
     static boolean holdsData(Path directory) {
-        return CONTENT.stream().anyMatch(name -> !Files.notExists(directory.resolve(name)));
+        return MARKER_FILES.stream().anyMatch(name -> !Files.notExists(directory.resolve(name)));
     }
 }

@@ -71,7 +71,7 @@ public final class EnvironmentSettings {
         } else if (isNodeVariable(variable)) {
             write(new Setting(variable, etc.resolve(NODE_FILE), key(variable.substring(PREFIX.length()))), value);
         } else {
-            // Without the value: it may be a password under a mistyped name.
+            // Omit the value: it may be a password under a mistyped name.
             errors.add(variable + " is not a known variable; correct its name or unset it (see docs/deployment.md)");
         }
     }
@@ -85,7 +85,10 @@ public final class EnvironmentSettings {
         return name.toLowerCase(Locale.ROOT).replace('_', '.');
     }
 
-    /** Appends, because the last line for a key applies. Line breaks become spaces, so that a list may span lines. */
+    /**
+     * Appends, because the last line for a key takes precedence. Line breaks become spaces, so that a list can span
+     * lines.
+     */
     private void write(Setting setting, String value) throws IOException {
         String text = value.strip().replace("\\", "\\\\").replaceAll("\\R", " ");
         Files.writeString(
@@ -108,7 +111,7 @@ public final class EnvironmentSettings {
         checkDeclarations(karaf, "map");
     }
 
-    /** By reflection, because the services bundle exports nothing and this bundle must not depend on it. */
+    /** Uses reflection, because the services bundle exports nothing and this bundle must not depend on it. */
     private void checkDeclarations(KarafConfiguration karaf, String kind)
             throws IOException, ReflectiveOperationException {
         Method parser = ClassLoader.getSystemClassLoader()
@@ -121,32 +124,35 @@ public final class EnvironmentSettings {
                 try {
                     parser.invoke(null, new ConfigFile(karaf.read(pid, file)));
                 } catch (InvocationTargetException e) {
-                    if (!(e.getCause() instanceof ConfigurationException refusal)) {
+                    if (!(e.getCause() instanceof ConfigurationException invalid)) {
                         throw e;
                     }
-                    report(file, refusal);
+                    report(file, invalid);
                 }
             }
         }
     }
 
-    private void report(Path file, ConfigurationException refusal) {
-        String message = String.valueOf(refusal.getMessage());
+    private void report(Path file, ConfigurationException invalid) {
+        String message = String.valueOf(invalid.getMessage());
         String variables = variablesToCheck(file, message);
         errors.add(variables.isEmpty() ? message : message + "; check " + variables);
     }
 
-    /** The variables of the keys in the message, or the missing name variable, or else all variables that were written to the file. */
+    /**
+     * Returns the variables for the keys in the message, or the missing name variable, or else all variables written to
+     * the file.
+     */
     private String variablesToCheck(Path file, String message) {
         List<Setting> ofFile =
                 written.stream().filter(setting -> setting.file().equals(file)).toList();
-        List<Setting> named = ofFile.stream()
+        List<Setting> mentioned = ofFile.stream()
                 .filter(setting -> message.contains(" " + setting.key() + " = "))
                 .toList();
-        if (!ofFile.isEmpty() && named.isEmpty() && message.contains(" name = ")) {
+        if (!ofFile.isEmpty() && mentioned.isEmpty() && message.contains(" name = ")) {
             return DECLARATION.matcher(ofFile.get(0).variable()).replaceFirst(PREFIX + "$1_$2_NAME");
         }
-        return (named.isEmpty() ? ofFile : named)
+        return (mentioned.isEmpty() ? ofFile : mentioned)
                 .stream().map(Setting::variable).collect(Collectors.joining(", "));
     }
 }

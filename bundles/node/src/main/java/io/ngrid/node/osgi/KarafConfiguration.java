@@ -15,11 +15,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a configuration file outside Karaf, with the result that Configuration Admin would deliver inside it.
+ * Reads a configuration file outside Karaf, with the same result that Configuration Admin would deliver inside it.
  *
- * <p>It runs the parser and the configuration plugins of the installed Karaf, so syntax, variables and overrides have no second
- * implementation. They are called by reflection because the bundle must not import them; {@code bin/ngrid-env} puts them on the
- * class path.
+ * <p>It runs the parser and configuration plugins of the installed Karaf, so that syntax, variables and overrides are
+ * not reimplemented. They are called by reflection because the bundle must not import them; {@code bin/ngrid-env} puts
+ * them on the class path.
  */
 final class KarafConfiguration {
     private static final ClassLoader LOADER = ClassLoader.getSystemClassLoader();

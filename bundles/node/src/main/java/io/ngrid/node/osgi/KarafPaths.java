@@ -5,20 +5,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directories of this Karaf, as its start script chose them.
+ * The directories of this Karaf, as set by its start script.
  *
  * @param home the installation
- * @param base this instance: the installation, or a directory of its own
- * @param etc its configuration files
- * @param data what {@code bin/karaf clean} empties
- * @param log its log files
+ * @param base this instance, which is either the installation or a separate directory
+ * @param etc the configuration files
+ * @param data the directory that {@code bin/karaf clean} empties
+ * @param log the log files
  */
 record KarafPaths(Path home, Path base, Path etc, Path data, Path log) {
     /**
      * Reads the properties that Karaf sets.
      *
-     * @param property looks a property up; null for one that is not set
-     * @return the directories, or null in another container
+     * @param property looks up a property, and returns null if it is not set
+     * @return the directories, or null outside Karaf
      */
     static @Nullable KarafPaths from(Function<String, @Nullable String> property) {
         String base = property.apply("karaf.base");
@@ -34,7 +34,7 @@ record KarafPaths(Path home, Path base, Path etc, Path data, Path log) {
                 path(property.apply("karaf.log"), Path.of(data, "log")));
     }
 
-    private static Path path(@Nullable String value, Path other) {
-        return (value == null ? other : Path.of(value)).toAbsolutePath().normalize();
+    private static Path path(@Nullable String value, Path fallback) {
+        return (value == null ? fallback : Path.of(value)).toAbsolutePath().normalize();
     }
 }

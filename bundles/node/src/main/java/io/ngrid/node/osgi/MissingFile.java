@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Why there is no configuration: the file is not there, or Karaf cannot read it and says so nowhere. */
+/** Explains a missing configuration: either the file does not exist, or Karaf silently failed to parse it. */
 final class MissingFile {
     private static final String NAME = NodeComponent.PID + ".cfg";
 
@@ -14,7 +14,7 @@ final class MissingFile {
         Path file = karaf == null ? Path.of("etc", NAME) : karaf.etc().resolve(NAME);
         return Files.exists(file)
                 ? file
-                        + ": Karaf cannot read it. Look for a single backslash before a u, as in D:\\users; write / in its place"
-                : "it has no configuration; put back " + file;
+                        + ": Karaf cannot read it. Look for a single backslash before a u, as in D:\\users; use / instead"
+                : "it has no configuration; restore " + file;
     }
 }

@@ -17,10 +17,10 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 
 /**
- * The configuration of the container's node, as Configuration Admin delivers it.
+ * Receives the configuration of the container's node.
  *
- * <p>Declarative Services is not asked for it: that prefers a copy such as io.ngrid.node-old.cfg, which {@link NodeCopies} passes
- * over.
+ * <p>Uses Configuration Admin directly, because Declarative Services would prefer a copy such as io.ngrid.node-old.cfg,
+ * which {@link NodeCopies} ignores.
  */
 @Component(
         service = ManagedService.class,
@@ -32,39 +32,38 @@ import org.osgi.service.metatype.annotations.Designate;
 public final class NodeComponent implements ManagedService {
     static final String PID = "io.ngrid.node";
 
-    /** Starting a node takes a while, and all bundles get their configurations on one thread. */
-    private final ThreadPoolExecutor thread =
+    /** Starting a node is slow, and Configuration Admin delivers to all bundles on a single thread. */
+    private final ThreadPoolExecutor executor =
             new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                Thread made = new Thread(task, "ngrid-configuration");
-                made.setDaemon(true);
-                return made;
+                Thread thread = new Thread(task, "ngrid-configuration");
+                thread.setDaemon(true);
+                return thread;
             });
 
     private final NodeRunner node;
 
-    /** Follows the configuration from now on. */
     @Activate
     public NodeComponent(@Reference NodeRunner node) {
         this.node = node;
-        thread.allowCoreThreadTimeOut(true);
-        thread.setRejectedExecutionHandler((task, pool) -> {}); // deactivated
+        executor.allowCoreThreadTimeOut(true);
+        executor.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after deactivation
     }
 
     @Override
     public void updated(@Nullable Dictionary<String, ?> properties) {
         if (properties == null) {
-            thread.execute(node::forget);
+            executor.execute(node::forget);
         } else {
             Map<String, Object> settings = map(properties);
-            thread.execute(() -> node.follow(settings));
+            executor.execute(() -> node.follow(settings));
         }
     }
 
     @Deactivate
     void deactivate() {
-        thread.getQueue().clear();
-        thread.execute(node::forget);
-        thread.shutdown();
+        executor.getQueue().clear();
+        executor.execute(node::forget);
+        executor.shutdown();
     }
 
     static Map<String, Object> map(Dictionary<String, ?> properties) {

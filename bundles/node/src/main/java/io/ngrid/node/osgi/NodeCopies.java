@@ -8,7 +8,10 @@ import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies of the node's file, such as io.ngrid.node-old.cfg: Karaf takes them for further nodes, and a container has one. */
+/**
+ * Warns about copies of the node's file, such as io.ngrid.node-old.cfg. Karaf treats them as additional configurations,
+ * but a container runs only one node.
+ */
 @Component(
         service = ManagedServiceFactory.class,
         immediate = true,
@@ -26,8 +29,7 @@ public final class NodeCopies implements ManagedServiceFactory {
     @Override
     public void updated(String pid, Dictionary<String, ?> properties) {
         LOG.warn(
-                "{} does not count: only {}.cfg configures the node. Move the copy out of this directory, or give it another"
-                        + " ending, as in {}.cfg.old",
+                "{} is ignored: only {}.cfg configures the node. Move the copy out of this directory, or change its" + " extension, as in {}.cfg.old",
                 new ConfigFile(NodeComponent.map(properties)).source(),
                 NodeComponent.PID,
                 NodeComponent.PID);

@@ -29,10 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the container's node. A part that is replaced takes this component with it, and so restarts the node; the services of
- * the queues and maps stay.
+ * Runs the container's node. Replacing one of the factory services reactivates this component and therefore restarts
+ * the node; the queue and map services stay registered.
  *
- * <p>A node that cannot start is tried again, with growing pauses: a port may be busy for a moment, or a disk not mounted yet.
+ * <p>A failed start is retried with backoff, because a port may be busy briefly or a disk may not be mounted yet.
  */
 @Component(service = NodeRunner.class, immediate = true)
 public final class NodeRunner {
@@ -44,15 +44,14 @@ public final class NodeRunner {
     private final ReplicationFactory replication;
     private final StorageFactory storage;
     private final RefusedFiles refused;
-    private final Attempts attempts = new Attempts();
+    private final Attempts scheduler = new Attempts();
     private @Nullable Running running;
-    private @Nullable ConfigFile wanted;
-    private @Nullable String failure;
+    private @Nullable ConfigFile desired;
+    private @Nullable String lastFailure;
     private boolean stopped;
 
     private record Running(NGridConfig config, NGridNode node, ServiceRegistration<?> registration) {}
 
-    /** Takes the parts that nodes are made of. */
     @Activate
     public NodeRunner(
             BundleContext bundle,
@@ -69,66 +68,66 @@ public final class NodeRunner {
     }
 
     /**
-     * Starts a node with settings, in place of the running one if they differ from its own. Settings that are not allowed
-     * do nothing to a running node; a node that cannot start with them starts with its former ones. If that leaves no node
-     * running, it is tried again until there are other settings.
+     * Starts a node with the given settings, replacing the running node if its settings differ. Invalid settings leave
+     * a running node untouched, and a node that fails to start with new settings is restarted with its previous ones.
+     * If no node is left running, the start is retried until the settings change.
      */
     synchronized void follow(Map<String, ?> properties) {
         if (stopped) {
             return;
         }
-        attempts.end();
+        scheduler.end();
         ConfigFile file = new ConfigFile(properties);
-        wanted = file;
-        failure = null;
-        Running present = running;
-        if (present == null) {
-            attempt(file);
+        desired = file;
+        lastFailure = null;
+        Running current = running;
+        if (current == null) {
+            tryStart(file);
         } else {
-            change(present, file);
+            reconfigure(current, file);
         }
     }
 
-    private void attempt(ConfigFile file) {
+    private void tryStart(ConfigFile file) {
         try {
             running = start(NodeSettings.parse(file), file.source());
         } catch (ConfigurationException e) {
             fail(file, e);
             return;
         }
-        attempts.end();
+        scheduler.end();
         refused.accept(NodeComponent.PID);
-        advise(running, file);
+        warnAboutDataDirectory(running, file);
     }
 
-    /** Said once for each reason, however often it is tried. */
+    /** Logs each distinct failure once, however often the start is retried. */
     private void fail(ConfigFile file, ConfigurationException e) {
         String reason = String.valueOf(e.getMessage());
-        if (!reason.equals(failure)) {
+        if (!reason.equals(lastFailure)) {
             refuse(reason);
-            failure = reason;
+            lastFailure = reason;
         }
-        if (!(e.getCause() instanceof CorruptionException)) { // that does not mend itself
-            attempts.again(() -> retry(file));
+        if (!(e.getCause() instanceof CorruptionException)) { // retrying does not fix corruption
+            scheduler.again(() -> retry(file));
         }
     }
 
     private synchronized void retry(ConfigFile file) {
-        if (!stopped && file == wanted && running == null) {
-            attempt(file);
+        if (!stopped && file == desired && running == null) {
+            tryStart(file);
         }
     }
 
-    private void change(Running present, ConfigFile file) {
+    private void reconfigure(Running current, ConfigFile file) {
         NGridConfig config;
         try {
             config = NodeSettings.parse(file);
         } catch (ConfigurationException e) {
-            refuse(e.getMessage() + "; the node keeps its present settings");
+            refuse(e.getMessage() + "; the node keeps its current settings");
             return;
         }
         refused.accept(NodeComponent.PID);
-        if (config.equals(present.config())) {
+        if (config.equals(current.config())) {
             return;
         }
         String source = file.source();
@@ -139,13 +138,13 @@ public final class NodeRunner {
         close();
         try {
             running = start(config, source);
-            advise(running, file);
+            warnAboutDataDirectory(running, file);
             return;
         } catch (ConfigurationException e) {
-            refuse(e.getMessage() + "; the node starts with its former settings");
+            refuse(e.getMessage() + "; the node starts with its previous settings");
         }
         try {
-            running = start(present.config(), source);
+            running = start(current.config(), source);
         } catch (ConfigurationException e) {
             fail(file, e);
         }
@@ -156,24 +155,24 @@ public final class NodeRunner {
         refused.refuse(NodeComponent.PID, reason);
     }
 
-    /** The configuration is gone, or not there yet. */
+    /** Handles a configuration that was deleted or has not arrived yet. */
     synchronized void forget() {
-        attempts.end();
-        wanted = null;
+        scheduler.end();
+        desired = null;
         refused.accept(NodeComponent.PID);
         close();
         if (!stopped) {
-            attempts.later(this::miss);
+            scheduler.later(this::reportMissingConfiguration);
         }
     }
 
-    private synchronized void miss() {
-        if (!stopped && wanted == null) {
+    private synchronized void reportMissingConfiguration() {
+        if (!stopped && desired == null) {
             refused.refuse(NodeComponent.PID, MissingFile.reason(KarafPaths.from(System::getProperty)));
         }
     }
 
-    private static void advise(Running started, ConfigFile file) {
+    private static void warnAboutDataDirectory(Running started, ConfigFile file) {
         KarafPaths karaf = KarafPaths.from(System::getProperty);
         if (karaf != null) {
             String advice = new DataAdvice(
@@ -212,28 +211,31 @@ public final class NodeRunner {
     @Deactivate
     synchronized void stop() {
         stopped = true;
-        attempts.end();
+        scheduler.end();
         close();
         refused.accept(NodeComponent.PID);
     }
 
     private void close() {
-        Running present = running;
+        Running current = running;
         running = null;
-        if (present != null) {
-            drain(present);
-            present.registration().unregister(); // callers wait from now on
-            present.node().close();
+        if (current != null) {
+            drain(current);
+            current.registration().unregister(); // from here on, callers wait for the next node
+            current.node().close();
         }
     }
 
-    /** Precedes the unregistration, which deactivates components in any order, while running listeners may still need them. */
+    /**
+     * Runs before the service is unregistered, because that deactivates components in arbitrary order while running
+     * listeners may still need them.
+     */
     private static void drain(Running closing) {
         Workers<Class<?>> workers = ((ListenerHost) closing.node()).workers();
         workers.pause();
         Hashtable<String, Object> properties = properties(closing.config(), closing.node());
         properties.put("ngrid.draining", true);
-        closing.registration().setProperties(properties); // returns when the bundle services has drained its workers
+        closing.registration().setProperties(properties); // returns once the services bundle has drained its consumers
         workers.closeAll();
     }
 }

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the configuration of PID io.ngrid.node. */
+/** Parses the configuration with PID io.ngrid.node. */
 final class NodeSettings {
     private static final String DIRECTORY = "data.directory";
     private static final Value<Path> PATH = new Value<>("a path", NodeSettings::path);
@@ -36,8 +36,8 @@ final class NodeSettings {
     private static final Value<List<NodeId>> NODES = Value.list("node IDs, separated by commas", ",;\\s")
             .map(items -> items.stream().map(NodeId::new).toList());
 
-    private static final Value<List<String>> WORDS =
-            Value.list("names as the JDK has them, separated by commas", ",;\\s");
+    private static final Value<List<String>> JDK_NAMES =
+            Value.list("standard JDK names, separated by commas", ",;\\s");
 
     private final ConfigFile file;
 
@@ -46,9 +46,9 @@ final class NodeSettings {
     }
 
     /**
-     * Reads and checks the settings. A key that is not read here is not allowed.
+     * Parses and validates the settings. Any key that is not read here is rejected.
      *
-     * @throws ConfigurationException naming the first setting that is not allowed
+     * @throws ConfigurationException if a setting is invalid; the message names the first one
      */
     static NGridConfig parse(ConfigFile file) {
         return new NodeSettings(file).parse();
@@ -87,8 +87,8 @@ final class NodeSettings {
         set("tls.trusted", PATH, config::tlsTrusted);
         set("tls.password.file", PATH, config::tlsPasswordFile);
         set("tls.verify", Value.oneOf(TlsVerify.class), config::tlsVerify);
-        set("tls.protocols", WORDS, config::tlsProtocols);
-        set("tls.ciphers", WORDS, config::tlsCiphers);
+        set("tls.protocols", JDK_NAMES, config::tlsProtocols);
+        set("tls.ciphers", JDK_NAMES, config::tlsCiphers);
         set("insecure", Value.FLAG, config::insecure);
         NodeOptions.ALL.forEach(option -> set(option.key(), option.text(), text -> config.option(option.key(), text)));
         file.refuseOtherKeys();
@@ -109,16 +109,16 @@ final class NodeSettings {
     }
 
     private static String alphabet(int length) {
-        return "1 to " + length + " characters out of A-Z a-z 0-9 . _ -";
+        return "1 to " + length + " characters from A-Z a-z 0-9 . _ -";
     }
 
     private static List<PeerAddress> peers(List<String> items) {
         List<PeerAddress> peers = items.stream().map(PeerAddress::parse).toList();
         Map<NodeId, PeerAddress> byId = new HashMap<>();
         for (PeerAddress peer : peers) {
-            PeerAddress twin = peer.id() == null ? null : byId.put(peer.id(), peer);
-            if (twin != null) {
-                throw new ConfigurationException("node ID " + peer.id() + " occurs twice, as " + twin + " and " + peer);
+            PeerAddress duplicate = peer.id() == null ? null : byId.put(peer.id(), peer);
+            if (duplicate != null) {
+                throw new ConfigurationException("node ID " + peer.id() + " occurs twice, as " + duplicate + " and " + peer);
             }
         }
         return peers;
@@ -130,56 +130,56 @@ final class NodeSettings {
             path = Path.of(text);
         } catch (InvalidPathException e) {
             throw new ConfigurationException(
-                    e.getReason() + "; for letters beyond a to z, start Karaf with LC_ALL=C.UTF-8", e);
+                    e.getReason() + "; for non-ASCII characters, start Karaf with LC_ALL=C.UTF-8", e);
         }
         if (text.contains(" #") && Files.notExists(path)) {
-            throw new ConfigurationException("a comment needs a line of its own");
+            throw new ConfigurationException("a comment must be on a separate line");
         }
         return path;
     }
 
-    /** The data directory as the file names it, or null. */
+    /** Returns the configured data directory, or null. */
     static @Nullable Path dataDirectory(ConfigFile file) {
         return file.read(DIRECTORY, PATH);
     }
 
-    /** The data directory that a node with this file uses. */
+    /** Returns the data directory that a node with this file would use. */
     static Path effectiveDirectory(ConfigFile file) {
         return new NodeSettings(file).directory();
     }
 
     private Path directory() {
         Path misread = misread();
-        Path named;
+        Path configured;
         try {
-            named = dataDirectory(file);
+            configured = dataDirectory(file);
         } catch (ConfigurationException e) {
             if (misread == null || !DataDirectory.holdsData(misread)) {
                 throw e;
             }
             throw new ConfigurationException(
                     e.getMessage() + ". An earlier version read " + misread.toAbsolutePath()
-                            + " here, which holds the data of this node: name that directory, or move it",
+                            + " here, which holds the data of this node: configure that directory, or move it",
                     e);
         }
         KarafPaths karaf = KarafPaths.from(System::getProperty);
         if (karaf == null) {
-            return Objects.requireNonNullElse(named, Path.of(System.getProperty("karaf.data", "data"), "ngrid"));
+            return Objects.requireNonNullElse(configured, Path.of(System.getProperty("karaf.data", "data"), "ngrid"));
         }
         try {
-            return DataDirectory.choose(named, misread, karaf);
+            return DataDirectory.choose(configured, misread, karaf);
         } catch (ConfigurationException e) {
             throw new ConfigurationException(file.source() + ": " + e.getMessage(), e);
         }
     }
 
-    /** The directory that versions up to 0.2 took: with the quotes of the value, and with UTF-8 read as Latin-1. */
+    /** Returns the path as early releases parsed it: with any quotes kept, and with UTF-8 decoded as Latin-1. */
     private @Nullable Path misread() {
         try {
             String text = file.delivered(DIRECTORY);
             return text.isEmpty() ? null : Path.of(text);
         } catch (InvalidPathException e) {
-            return null; // then no node ran with it
+            return null; // so no node can have used it
         }
     }
 }

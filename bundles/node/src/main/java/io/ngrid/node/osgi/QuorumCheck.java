@@ -7,22 +7,22 @@ import io.ngrid.spi.view.NodeStatus;
 import io.ngrid.spi.view.NodeView;
 import java.util.function.Consumer;
 
-/** Says once that the cluster keeps another replication quorum than the file names. */
+/** Warns once if the cluster's replication quorum differs from the configured one. */
 final class QuorumCheck implements NGridListener {
     private final String source;
-    private final int named;
+    private final int configured;
     private final Consumer<String> log;
     private boolean checked;
 
     /**
-     * Checks one node.
+     * Creates a check for one node.
      *
-     * @param source the file
-     * @param named its value, 0 for a majority
+     * @param source the configuration file
+     * @param configured the configured quorum, or 0 for a majority
      */
-    QuorumCheck(String source, int named, Consumer<String> log) {
+    QuorumCheck(String source, int configured, Consumer<String> log) {
         this.source = source;
-        this.named = named;
+        this.configured = configured;
         this.log = log;
     }
 
@@ -30,17 +30,17 @@ final class QuorumCheck implements NGridListener {
     public synchronized void changed(NGridNode node) {
         NodeState state = node.state();
         if (checked || state != NodeState.LEADER && state != NodeState.FOLLOWER) {
-            return; // the cluster may still have to form
+            return; // the cluster may not have formed yet
         }
         checked = true;
         NodeStatus status = ((NodeView) node).status();
-        int nodes = status.voters().size();
-        int kept = status.quorums().replication();
-        if (kept != (named == 0 ? nodes / 2 + 1 : named)) {
-            String value = named == 0 ? "majority" : Integer.toString(named);
+        int voters = status.voters().size();
+        int actual = status.quorums().replication();
+        if (actual != (configured == 0 ? voters / 2 + 1 : configured)) {
+            String value = configured == 0 ? "majority" : Integer.toString(configured);
             log.accept(
-                    "%s: replication.quorum = %s does not count: the cluster keeps %s of %s; correct the file, or run ngrid:quorum-set %s at the leader"
-                            .formatted(source, value, kept, nodes, value));
+                    "%s: replication.quorum = %s is ignored: the cluster uses %s of %s; correct the file, or run ngrid:quorum-set %s on the leader"
+                            .formatted(source, value, actual, voters, value));
         }
     }
 }

@@ -21,9 +21,10 @@ public final class ScriptSetting {
     private ScriptSetting() {}
 
     /**
-     * Prints the value after a prefix that distinguishes it from log output, or exits with status 2.
+     * Prints the value with a prefix that distinguishes it from log output, or exits with status 2.
      *
-     * @param arguments the key, then Karaf's JVM options. These are arguments so that they start no agent and open no port here.
+     * @param arguments the key, then Karaf's JVM options, which are passed as arguments so that they start no agent and
+     *     open no port in this process
      */
     public static void main(String[] arguments) {
         KarafConfiguration.setSystemProperties(arguments);

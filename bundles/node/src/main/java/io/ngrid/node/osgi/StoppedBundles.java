@@ -17,7 +17,10 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Closes the listeners and workers that a stopped bundle left on the {@link NGridNode} service, which all bundles share. */
+/**
+ * Closes the listeners and consumers that a stopped bundle left on the {@link NGridNode} service, which all bundles
+ * share.
+ */
 @Component(
         service = {},
         immediate = true)
@@ -25,7 +28,6 @@ public final class StoppedBundles implements SynchronousBundleListener {
     private final BundleContext context;
     private final List<NGridNode> nodes = new CopyOnWriteArrayList<>();
 
-    /** Starts to observe the bundles. */
     @Activate
     public StoppedBundles(BundleContext context) {
         this.context = context;
@@ -51,7 +53,7 @@ public final class StoppedBundles implements SynchronousBundleListener {
             if (event.getType() == BundleEvent.STOPPED) {
                 host.closeListeners(type -> bundle.equals(FrameworkUtil.getBundle(type)));
             } else if (event.getType() == BundleEvent.STOPPING && bundle.getBundleId() == Constants.SYSTEM_BUNDLE_ID) {
-                host.workers().closeAll(); // together, instead of bundle by bundle
+                host.workers().closeAll(); // concurrently, rather than one bundle at a time
             }
         }
     }

@@ -1,4 +1,4 @@
-/** The node as a Declarative Services component, PID io.ngrid.node. */
+/** Runs the node as a Declarative Services component with the PID io.ngrid.node. */
 @Capability(
         namespace = "osgi.service",
         attribute = {
