@@ -14,13 +14,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The future of a queue service loses no element, however its caller ends it. */
+/**
+ * Verifies that an asynchronous poll on a service loses no element, however the caller completes or cancels its future.
+ */
 class AsyncPollTest {
     private static final int COUNT = 100;
 
     @ParameterizedTest
     @ValueSource(strings = {"cancel", "complete", "completeAsync", "orTimeout"})
-    void every_element_is_delivered_queued_or_a_dead_letter(String ending, @TempDir Path directory) {
+    void everyElementIsDeliveredQueuedOrDeadLettered(String completion, @TempDir Path directory) {
         try (OneNode grid = new OneNode(directory)) {
             DistributedQueue<String> queue = grid.queueService("jobs");
             List<String> offered =
@@ -29,7 +31,7 @@ class AsyncPollTest {
             List<String> found = new ArrayList<>();
             for (int i = 0; i < COUNT; i++) {
                 CompletableFuture<List<String>> poll = queue.pollBatchAsync(1);
-                Object unused = switch (ending) {
+                Object unused = switch (completion) {
                     case "cancel" -> assertThat(poll.cancel(true)).isFalse();
                     case "complete" -> poll.complete(List.of());
                     case "completeAsync" -> poll.completeAsync(List::of, Runnable::run);

@@ -66,7 +66,7 @@ enum CallbackKind {
         }
     }
 
-    private static final ConsumerSettings IMPATIENT =
+    private static final ConsumerSettings SHORT_TIMEOUTS =
             new ConsumerSettings(1, 0, Duration.ofSeconds(2), Duration.ofSeconds(2));
 
     final Class<?> type;
@@ -108,11 +108,11 @@ enum CallbackKind {
                 completion(
                         () -> {
                             queue.add("element");
-                            Runnable refuse = () -> {
+                            Runnable failToDecode = () -> {
                                 throw new IllegalArgumentException("undecodable");
                             };
                             return grid.node()
-                                    .queue(name, new HookedCodec(() -> {}, refuse))
+                                    .queue(name, new HookedCodec(() -> {}, failToDecode))
                                     .pollAsync();
                         },
                         code);
@@ -123,7 +123,7 @@ enum CallbackKind {
                 new Installed(
                         offer,
                         QueueConsumer.start(
-                                grid.node().queue(name, new HookedCodec(() -> {}, code)), IMPATIENT, element -> {}));
+                                grid.node().queue(name, new HookedCodec(() -> {}, code)), SHORT_TIMEOUTS, element -> {}));
             case BLOCKING_DECODER -> new Installed(() -> decodingMap.put("key", "value"));
             case ENCODER ->
                 new Installed(() -> grid.node()
@@ -138,9 +138,9 @@ enum CallbackKind {
                         () -> grid.node().createQueue(QueueSettings.of(name + counter.incrementAndGet(), "string")),
                         () -> grid.node().removeListener(listener));
             }
-            case WORKER -> new Installed(offer, QueueConsumer.start(queue, IMPATIENT, element -> code.run()));
+            case WORKER -> new Installed(offer, QueueConsumer.start(queue, SHORT_TIMEOUTS, element -> code.run()));
             case DELIVERY_WORKER ->
-                new Installed(offer, QueueConsumer.start(queue, IMPATIENT, (DeliveryListener<String>)
+                new Installed(offer, QueueConsumer.start(queue, SHORT_TIMEOUTS, (DeliveryListener<String>)
                         delivery -> code.run()));
             case COMPUTE -> new Installed(() -> map.compute("key", (key, value) -> function.apply(key)));
             case COMPUTE_IF_ABSENT ->
@@ -165,7 +165,10 @@ enum CallbackKind {
         };
     }
 
-    /** A stage that is attached to a completed future runs on the attaching thread, so this repeats until one was attached in time. */
+    /**
+     * Repeats until a stage is attached before completion, because a stage attached to a completed future runs on the
+     * attaching thread.
+     */
     private static Installed completion(Supplier<CompletableFuture<?>> call, Runnable code) {
         return new Installed(() -> {
             Thread caller = Thread.currentThread();

@@ -36,12 +36,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every kind of callback against every kind of misbehaviour, in plain Java and through the services. All kinds misbehave concurrently on
- * one real node, so that the waits overlap.
+ * Tests every kind of callback against every kind of misbehaviour, in plain Java and through the services. All kinds
+ * run concurrently on one real node, so that their waits overlap.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CallbackMisbehaviourTest {
-    private static final Duration PATIENCE = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     enum Misbehaviour {
         BLOCKS,
@@ -92,7 +92,7 @@ class CallbackMisbehaviourTest {
         }
         release.complete(true);
         concurrently(cells, cell -> cell.installed.get().registration().close());
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
                         .noneMatch(thread -> thread.getName().startsWith("ngrid-") && !before.contains(thread)));
         assertThat(cells).as("called after close").noneMatch(cell -> cell.calledAfterClose);
@@ -206,7 +206,7 @@ class CallbackMisbehaviourTest {
             switch (misbehaviour) {
                 case BLOCKS -> release.get();
                 case HANGS -> {
-                    Thread.currentThread().setName("ngrid-hung-" + name); // tells the cells apart in the log
+                    Thread.currentThread().setName("ngrid-hung-" + name); // identifies the cell in the log
                     release.join();
                 }
                 case THROWS_EXCEPTION -> throw new IllegalStateException("thrown by " + name);
@@ -227,7 +227,7 @@ class CallbackMisbehaviourTest {
             closed = kind.runsOn == RunsOn.OWN_THREAD;
         }
 
-        /** A failure goes to the caller if there is one, and to the log otherwise. */
+        /** A failure is reported to the caller if there is one, and to the log otherwise. */
         void assertReported() throws Exception {
             switch (misbehaviour) {
                 case THROWS_EXCEPTION, THROWS_ERROR, THROWS_INTERRUPTED -> {
@@ -243,8 +243,8 @@ class CallbackMisbehaviourTest {
                     }
                 }
                 case CALLS_NGRID, CLOSES_ITSELF, SETS_INTERRUPT_FLAG ->
-                    assertThat(returned).succeedsWithin(PATIENCE);
-                case BLOCKS -> {} // released before it is due to be logged
+                    assertThat(returned).succeedsWithin(TIMEOUT);
+                case BLOCKS -> {} // released before the hang would be logged
             }
         }
 
@@ -274,7 +274,7 @@ class CallbackMisbehaviourTest {
         await(what)
                 .dontCatchUncaughtExceptions()
                 .pollInSameThread()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(condition);
     }
 

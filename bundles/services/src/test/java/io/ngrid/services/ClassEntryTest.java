@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClassEntryTest {
-    private static final String HERE = ClassEntryTest.class.getName();
+    private static final String TEST_CLASS = ClassEntryTest.class.getName();
 
     record Line(String article) {}
 
     record OldLine(String article) {}
 
-    private final Consumer consumer = new Consumer("shop [7]", ClassEntryTest.class.getClassLoader());
+    private final Consumer client = new Consumer("shop [7]", ClassEntryTest.class.getClassLoader());
 
     private static Class<?> find(String entry) throws ClassNotFoundException {
         return ClassEntry.of(entry).in(ClassEntryTest.class.getClassLoader());
@@ -30,9 +30,9 @@ class ClassEntryTest {
 
     @Test
     void findsNestedClassesAndArrays() throws Exception {
-        assertThat(find(HERE + "$Line")).isEqualTo(Line.class);
-        assertThat(find(HERE + ".Line")).isEqualTo(Line.class);
-        assertThat(find(HERE + ".Line[][]")).isEqualTo(Line[][].class);
+        assertThat(find(TEST_CLASS + "$Line")).isEqualTo(Line.class);
+        assertThat(find(TEST_CLASS + ".Line")).isEqualTo(Line.class);
+        assertThat(find(TEST_CLASS + ".Line[][]")).isEqualTo(Line[][].class);
         assertThat(find("int[][]")).isEqualTo(int[][].class);
         assertThat(find("java.util.Map.Entry[]")).isEqualTo(Map.Entry[].class);
         assertThatThrownBy(() -> find("com.acme.Order.Line"))
@@ -41,26 +41,26 @@ class ClassEntryTest {
     }
 
     @Test
-    void aRenamedClassReadsWhatWasStoredUnderItsOldName() {
+    void renamedClassDecodesDataStoredUnderOldName() {
         @SuppressWarnings("unchecked")
-        Codec<Object> codec = (Codec<Object>) consumer.codec("kryo", List.of("com.acme.Line = " + HERE + "$Line"));
+        Codec<Object> codec = (Codec<Object>) client.codec("kryo", List.of("com.acme.Line = " + TEST_CLASS + "$Line"));
 
         assertThat(codec.decode(codec.encode(new Line("bolt"), 1))).isEqualTo(new Line("bolt"));
     }
 
     @Test
-    void filesAreCheckedAgainstTheListThatAProgramRecorded(@TempDir Path directory) {
+    void validatesFilesAgainstRecordedClassList(@TempDir Path directory) {
         String line = Line.class.getName();
         String oldLine = OldLine.class.getName();
         QueueSettings file = QueueSettings.of("lines", "kryo");
-        try (OneNode one = new OneNode(directory)) {
-            one.node()
-                    .queue("lines", Codecs.kryo(consumer.loader(), Line.class))
+        try (OneNode grid = new OneNode(directory)) {
+            grid.node()
+                    .queue("lines", Codecs.kryo(client.loader(), Line.class))
                     .offer(new Line("bolt"));
 
             DistributedQueue<Object> reordered =
-                    one.service(Kind.QUEUE, "lines", file.withClasses(List.of(oldLine, line)));
-            DistributedQueue<Object> renamed = one.service(
+                    grid.service(Kind.QUEUE, "lines", file.withClasses(List.of(oldLine, line)));
+            DistributedQueue<Object> renamed = grid.service(
                     Kind.QUEUE, "lines", file.withClasses(List.of(line + " = " + oldLine, "Line2 = " + line)));
 
             assertThatThrownBy(reordered::poll).isInstanceOf(ConfigurationException.class);
@@ -69,16 +69,16 @@ class ClassEntryTest {
     }
 
     @Test
-    void aMissingClassIsNamedWithWhatToDo() {
-        assertThatThrownBy(() -> consumer.codec("kryo", List.of("com.acme.Gone")))
+    void reportsMissingClassWithRemedy() {
+        assertThatThrownBy(() -> client.codec("kryo", List.of("com.acme.Gone")))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("class com.acme.Gone")
                 .hasMessageContaining("shop [7]")
-                .hasMessageContaining("com.acme.Gone = its name now");
+                .hasMessageContaining("com.acme.Gone = <new name>");
     }
 
     @Test
-    void theClusterKnowsTheStoredNamesOnly() {
+    void mergesClassListsByStoredName() {
         assertThat(Kind.QUEUE.agree(
                         "orders", "classes", List.of("A = x.A", "B.C", "D = x.D"), List.of("A", "B$C"), "a.cfg"))
                 .containsExactly("A", "B$C", "D");
@@ -91,7 +91,7 @@ class ClassEntryTest {
     }
 
     @Test
-    void entriesThatAreNoClassNamesAreRefused() {
+    void rejectsMalformedEntries() {
         for (String entry : List.of("A", "A=B", "A = x.B$C", "A[] = B[]")) {
             assertThat(ClassEntry.isValid(entry)).as(entry).isTrue();
         }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 
-/** What the files say, as they come, change and go. */
+/** Tests declarations as configuration files are created, changed and deleted. */
 class DeclaredFilesTest {
     private final List<String> refused = new ArrayList<>();
     private final Proposals proposals = new Proposals();
@@ -60,8 +60,8 @@ class DeclaredFilesTest {
     }
 
     @Test
-    void aFileNeedsNoNameOfItsOwn() {
-        files.updated(null); // there is none yet
+    void acceptsSingletonAndFactoryFiles() {
+        files.updated(null); // no singleton configuration yet
         files.updated(file("io.ngrid.queue", "name", "plain"));
         files.updated("io.ngrid.queue~a", file("io.ngrid.queue-a", "name", "orders"));
         assertThat(declared()).isEqualTo("[orders, plain]");
@@ -73,22 +73,22 @@ class DeclaredFilesTest {
     }
 
     @Test
-    void aMistakeChangesNothing() {
+    void invalidFileKeepsPreviousSettings() {
         files.updated("a", file("a", "name", "orders"));
         files.updated("a", file("a", "name", "orders", "capacity", "ten"));
         assertThat(declared()).isEqualTo("[orders]");
         assertThat(refused)
                 .containsExactly("/etc/a.cfg: capacity = ten is not allowed; allowed: a whole number from 1;"
-                        + " its former settings stay");
+                        + " its previous settings remain in effect");
 
         files.updated("a", file("a", "name", "desk"));
         assertThat(declared()).isEqualTo("[desk]");
         assertThat(refused).isEmpty();
     }
 
-    /** A queue that was created with a typing error in its classes, which the file does not have any more. */
+    /** The queue was created with a typo in its class list, which has since been fixed in the file. */
     @Test
-    void aFileThatTheClusterContradictsIsRefusedUntilTheyAgree() {
+    void rejectsFileWhileItConflictsWithCluster() {
         FakeNode node = new FakeNode((method, args) -> 0L);
         CurrentNode nodes = new CurrentNode();
         nodes.bind(node, null);
@@ -98,8 +98,7 @@ class DeclaredFilesTest {
         queues.refresh(context(), nodes);
         assertThat(refused)
                 .containsExactly("/etc/a.cfg: classes has com.acme.Parcel at position 1, where the cluster has"
-                        + " com.acme.Parcl, so calls from this container fail; allowed: the cluster's list, and more classes"
-                        + " at its end; for a class that was renamed or moved: com.acme.Parcl = com.acme.Parcel; to correct"
+                        + " com.acme.Parcl, so calls from this container fail; allowed: the cluster's list, optionally followed" + " by more classes; for a class that was renamed or moved: com.acme.Parcl = com.acme.Parcel; to correct"
                         + " the cluster's list while the queue is empty:"
                         + " ngrid:queue-set --classes com.acme.Parcel parcels");
 
@@ -109,12 +108,12 @@ class DeclaredFilesTest {
     }
 
     @Test
-    void theSecondFileOfANameWaitsForTheFirst() {
+    void duplicateDeclarationAppliesAfterFirstIsDeleted() {
         files.updated("a", file("a", "name", "orders"));
         files.updated("b", file("b", "name", "orders"));
         assertThat(refused)
-                .containsExactly("/etc/b.cfg: name = orders is not allowed: the queue orders has a file already,"
-                        + " /etc/a.cfg; the file does not count");
+                .containsExactly("/etc/b.cfg: name = orders is not allowed: the queue orders is already declared in"
+                        + " /etc/a.cfg; the file is ignored");
 
         files.deleted("a");
         assertThat(declared()).isEqualTo("[orders]");

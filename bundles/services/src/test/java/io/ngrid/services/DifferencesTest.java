@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an operator reads who has changed a file that the cluster does not follow. */
+/** Tests the warning that an operator sees when a file differs from the cluster's settings. */
 class DifferencesTest {
     private static final QueueSettings ORDERS = QueueSettings.of("orders", "string");
     private static final MapSettings PRICES = MapSettings.of("prices", "string", "string");
@@ -31,20 +31,20 @@ class DifferencesTest {
     }
 
     @Test
-    void theLogHasTheKeyBothValuesAndTheCommand() {
+    void logsKeyBothValuesAndCommand() {
         GridObject<QueueSettings> orders = new GridObject<>(Kind.QUEUE, "orders");
         FakeNode node = new FakeNode((method, args) -> 0L);
         node.queues.add(queue(100, DeliverySettings.UNSET));
         orders.declare(queue(500, DeliverySettings.UNSET), "a.cfg");
 
-        assertThat(logged(() -> orders.learn(node)))
-                .contains("a.cfg differs from what the cluster agreed on, which counts: capacity = 500 (cluster: 100);"
+        assertThat(captureLog(() -> orders.learn(node)))
+                .contains("a.cfg differs from the cluster's settings, which take precedence: capacity = 500 (cluster: 100);"
                         + " to change the cluster: ngrid:queue-set --capacity 500 orders")
                 .doesNotContain("Settings[");
     }
 
-    /** The log of tests goes there. */
-    private static String logged(Runnable task) {
+    /** Captures standard error, which is where tests log. */
+    private static String captureLog(Runnable task) {
         PrintStream before = System.err;
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
@@ -57,7 +57,7 @@ class DifferencesTest {
     }
 
     @Test
-    void everySettingOfAQueueIsWrittenAsInItsFile() {
+    void formatsEveryQueueSettingInFileSyntax() {
         QueueSettings file = new QueueSettings(
                 "orders",
                 "string",
@@ -70,14 +70,14 @@ class DifferencesTest {
         assertThat(differences(Kind.QUEUE, file, cluster))
                 .isEqualTo("capacity is not set (cluster: 7), full.policy = drop-oldest (cluster: reject),"
                         + " capacity.bytes = 512MB (cluster: 1000), element.ttl = 36h (cluster: 90s),"
-                        + " max.deliveries = 5 (cluster: 0), dead.letters = failed (cluster: orders.dlq, which stays),"
+                        + " max.deliveries = 5 (cluster: 0), dead.letters = failed (cluster: orders.dlq, which cannot be changed),"
                         + " order = strict (cluster: normal); to change the cluster: ngrid:queue-set"
                         + " --capacity 9223372036854775807 --full-policy drop-oldest --capacity-bytes 512MB"
                         + " --element-ttl 36h --max-deliveries 5 --order strict orders");
     }
 
     @Test
-    void anotherCodecNeedsAnEmptyQueue() {
+    void codecChangeRequiresEmptyQueue() {
         assertThat(differences(Kind.QUEUE, kryo("a.B$C", "a.D = b.D"), ORDERS))
                 .isEqualTo("codec = kryo (cluster: string), classes = a.B$C,a.D (cluster: not set);"
                         + " to change the cluster while the queue is empty:"
@@ -86,34 +86,37 @@ class DifferencesTest {
     }
 
     @Test
-    void missingClassesBelongIntoTheFile() {
-        assertThat(differences(Kind.QUEUE, kryo("A"), kryo("A", "B", "C"))).isEqualTo("classes lacks at its end B, C");
+    void reportsClassesMissingFromFile() {
+        assertThat(differences(Kind.QUEUE, kryo("A"), kryo("A", "B", "C"))).isEqualTo("classes lacks the trailing classes B, C");
     }
 
     @Test
-    void whatAFileDoesNotSayIsNoDifference() {
+    void ignoresUnsetSettings() {
         DeliverySettings all = new DeliverySettings(5, Duration.ofHours(1), 10L, true, "failed");
         assertThat(differences(Kind.QUEUE, ORDERS, ORDERS.with(all))).isEmpty();
         assertThat(differences(Kind.QUEUE, ORDERS.with(all.withDeadLetters(null)), ORDERS))
-                .isEmpty(); // the cluster takes it
+                .isEmpty(); // the cluster adopts it
         assertThat(differences(Kind.QUEUE, kryo("A = x.A", "B"), kryo("A"))).isEmpty();
         assertThat(differences(Kind.MAP, PRICES, PRICES.withTtl(Duration.ofHours(1))))
                 .isEmpty();
     }
 
-    /** The cluster refuses them for a queue that exists: asking for them would have every call fail. */
+    /**
+     * The cluster rejects a different dead-letter queue for an existing queue, so requesting one would make every call
+     * fail.
+     */
     @Test
-    void otherDeadLettersAreNotAskedFor() {
+    void doesNotRequestDifferentDeadLetterQueue() {
         QueueSettings file = ORDERS.with(DeliverySettings.UNSET.withDeadLetters("failed"));
         assertThat(Kind.QUEUE.agree(file, ORDERS, "a.cfg")).isEqualTo(ORDERS);
         assertThat(differences(Kind.QUEUE, file, ORDERS))
-                .isEqualTo("dead.letters = failed (cluster: orders.dlq, which stays)");
+                .isEqualTo("dead.letters = failed (cluster: orders.dlq, which cannot be changed)");
         assertThat(differences(Kind.QUEUE, ORDERS.with(DeliverySettings.UNSET.withDeadLetters("orders.dlq")), ORDERS))
                 .isEmpty();
     }
 
     @Test
-    void aMapHasACommandOfItsOwn() {
+    void suggestsMapSetForMaps() {
         assertThat(differences(Kind.MAP, PRICES.withTtl(Duration.ofDays(2)), PRICES.withTtl(Duration.ofMillis(1_500))))
                 .isEqualTo("ttl = 2d (cluster: 1500ms); to change the cluster: ngrid:map-set --ttl 2d prices");
         assertThat(differences(Kind.MAP, MapSettings.of("prices", "bytes", "string"), PRICES))

@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A node whose queues and maps do what a test says. */
+/** A node whose queues and maps return scripted responses. */
 final class FakeNode implements NGridNode {
-    /** What a call does. */
+    /** Produces the response to a call. */
     @FunctionalInterface
     interface Answers {
         Object answer(String method, Object[] args) throws Throwable;
@@ -39,7 +39,7 @@ final class FakeNode implements NGridNode {
         });
     }
 
-    /** A target that makes its calls on whatever node it is given. */
+    /** Returns a target that forwards calls to whichever fake node it is given. */
     static Target target(Class<?> type) {
         return new Target() {
             @Override

@@ -18,7 +18,7 @@ class GridObjectTest {
     }
 
     @Test
-    void theClustersSettingsCount() {
+    void clusterSettingsTakePrecedence() {
         orders.declare(QueueSettings.of("orders", "string"), "a.cfg");
         QueueSettings cluster = new QueueSettings("orders", "bytes", List.of(), 7, FullPolicy.DROP_OLDEST);
         node.queues.add(cluster);
@@ -30,20 +30,20 @@ class GridObjectTest {
     }
 
     @Test
-    void aLongerListOfClassesExtendsTheClusters() {
+    void longerClassListExtendsClusterList() {
         orders.declare(kryo("A", "B"), "a.cfg");
         node.queues.add(kryo("A"));
         orders.learn(node);
 
         assertThat(orders.agreed().settings()).isEqualTo(kryo("A", "B"));
         assertThat(orders.toPropose(node)).isEqualTo(kryo("A", "B"));
-        assertThat(orders.toPropose(node)).isNull(); // once
+        assertThat(orders.toPropose(node)).isNull(); // proposed only once
         orders.notProposed();
         assertThat(orders.toPropose(node)).isEqualTo(kryo("A", "B"));
     }
 
     @Test
-    void aShorterListObeysAndKeepsItsOwnCodec() {
+    void shorterClassListIsKeptForLocalCodec() {
         orders.declare(kryo("A"), "a.cfg");
         node.queues.add(kryo("A", "B"));
         orders.learn(node);
@@ -53,7 +53,7 @@ class GridObjectTest {
     }
 
     @Test
-    void aRenamedClassIsProposedUnderItsOldName() {
+    void proposesRenamedClassUnderOldName() {
         orders.declare(kryo("A = x.A", "B = x.B"), "a.cfg");
         node.queues.add(kryo("A"));
         orders.learn(node);
@@ -63,7 +63,7 @@ class GridObjectTest {
     }
 
     @Test
-    void anotherListOfClassesIsAnErrorThatNamesTheFirstDifference() {
+    void conflictingClassListReportsFirstDifference() {
         orders.declare(kryo("A", "X"), "a.cfg");
         node.queues.add(kryo("A", "B", "C"));
         orders.learn(node);
@@ -74,9 +74,9 @@ class GridObjectTest {
         assertThat(orders.toPropose(node)).isNull();
     }
 
-    /** A provisional cluster of one is dropped for the cluster that the node's file names. */
+    /** A provisional single-node cluster is dropped when the node joins its configured cluster. */
     @Test
-    void isCreatedAgainInAnotherClusterThanTheOneThatHadIt() {
+    void isProposedAgainInNewCluster() {
         orders.declare(kryo("A"), "a.cfg");
         node.queues.add(kryo("A"));
         orders.learn(node);
@@ -85,13 +85,13 @@ class GridObjectTest {
         FakeNode restarted = new FakeNode((method, args) -> 0L);
         assertThat(orders.toPropose(restarted)).isEqualTo(kryo("A"));
 
-        node.queues.clear(); // dropped while it runs
+        node.queues.clear(); // dropped while the node is running
         assertThat(orders.toPropose(node)).isEqualTo(kryo("A"));
         assertThat(orders.toPropose(node)).isNull();
     }
 
     @Test
-    void twoFilesForOneQueueAreRefused() {
+    void rejectsSecondFileForSameQueue() {
         orders.declare(kryo("A"), "a.cfg");
 
         assertThatThrownBy(() -> orders.declare(kryo("A"), "b.cfg"))
@@ -101,7 +101,7 @@ class GridObjectTest {
     }
 
     @Test
-    void whatTheClusterHasOutlivesItsFile() {
+    void clusterObjectSurvivesDeletionOfItsFile() {
         QueueSettings settings = kryo("A");
         orders.declare(settings, "a.cfg");
         assertThat(orders.isInCluster()).isFalse();
@@ -115,11 +115,11 @@ class GridObjectTest {
     }
 
     @Test
-    void isGoneWhenTheNodeThatShowedItSaysSoAndNotWhenAnotherNodeDoesNotKnowYet() {
+    void onlyTheReportingNodeCanReportDeletion() {
         node.queues.add(kryo("A"));
         orders.learn(node);
         orders.learn(new FakeNode((method, args) -> 0L));
-        assertThat(orders.isInCluster()).as("a node that starts").isTrue();
+        assertThat(orders.isInCluster()).as("after refreshing from a starting node").isTrue();
         node.queues.clear();
         orders.learn(node);
         assertThat(orders.isInCluster()).isFalse();

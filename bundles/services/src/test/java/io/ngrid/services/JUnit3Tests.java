@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
 
-/** Guava's contract tests are JUnit 3 suites: they run here as dynamic tests, so that no second engine is needed. */
+/** Runs Guava's JUnit 3 contract suites as dynamic tests, so that no second test engine is needed. */
 final class JUnit3Tests {
     private JUnit3Tests() {}
 

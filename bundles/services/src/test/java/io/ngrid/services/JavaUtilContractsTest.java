@@ -28,21 +28,21 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The contracts of Queue, of ConcurrentMap and of its views by Guava's suites: from the node, and as a bundle's service.
- * What cannot hold is left out here by name, and stands in the Javadoc of DistributedQueue and DistributedMap.
+ * Runs Guava's contract suites for Queue, ConcurrentMap and its views, both directly on the node and through a service.
+ * The suppressed tests cover deviations that are documented in DistributedQueue and DistributedMap.
  */
 class JavaUtilContractsTest {
-    /** A replicated queue gives elements only from its head. */
+    /** A replicated queue removes elements only from its head. */
     private static final List<Method> REMOVALS = testsOf(
             CollectionRemoveTester.class,
             CollectionRemoveAllTester.class,
             CollectionRemoveIfTester.class,
             CollectionRetainAllTester.class);
 
-    /** Logs and debuggers call toString: it gives the name, and asks nobody. */
-    private static final List<Method> TEXT_OF_QUEUE = testsOf(CollectionToStringTester.class);
+    /** Loggers and debuggers call toString, so it returns the name without contacting the cluster. */
+    private static final List<Method> QUEUE_TO_STRING = testsOf(CollectionToStringTester.class);
 
-    private static final List<Method> TEXT_OF_MAP = testsOf(MapToStringTester.class);
+    private static final List<Method> MAP_TO_STRING = testsOf(MapToStringTester.class);
 
     private static OneNode grid;
 
@@ -94,7 +94,7 @@ class JavaUtilContractsTest {
                         CollectionFeature.SUPPORTS_ADD,
                         CollectionFeature.SUPPORTS_REMOVE) // poll, remove() and clear
                 .suppressing(REMOVALS)
-                .suppressing(TEXT_OF_QUEUE)
+                .suppressing(QUEUE_TO_STRING)
                 .createTestSuite());
     }
 
@@ -115,7 +115,7 @@ class JavaUtilContractsTest {
                 .named("map")
                 .withFeatures(
                         CollectionSize.ANY, MapFeature.GENERAL_PURPOSE, CollectionFeature.SUPPORTS_ITERATOR_REMOVE)
-                .suppressing(TEXT_OF_MAP)
+                .suppressing(MAP_TO_STRING)
                 .createTestSuite());
     }
 

@@ -17,13 +17,13 @@ class ListenerSettingsTest {
     }
 
     @Test
-    void a_name_is_enough() {
+    void onlyQueueNameIsRequired() {
         assertThat(read(Map.of("ngrid.queue", "orders", "service.id", 7L, "component.name", "worker")))
                 .isEqualTo(new ListenerSettings("orders", ConsumerSettings.DEFAULT));
     }
 
     @Test
-    void values_may_be_text_or_numbers() {
+    void acceptsStringsAndNumbers() {
         ConsumerSettings expected = new ConsumerSettings(4, 10, Duration.ofMinutes(2), Duration.ofHours(3));
         assertThat(read(Map.of(
                                 "ngrid.queue",
@@ -41,7 +41,7 @@ class ListenerSettingsTest {
     }
 
     @Test
-    void the_time_for_one_element_is_never_shorter_than_the_lease() {
+    void defaultHandlingMaxIsAtLeastTheLease() {
         assertThat(read(Map.of("ngrid.queue", "orders", "ngrid.lease", "1h"))
                         .consumer()
                         .handlingMax())
@@ -59,7 +59,7 @@ class ListenerSettingsTest {
         "ngrid.concurency, 4, 'the keys ngrid.queue, ngrid.concurrency, ngrid.prefetch, ngrid.lease, ngrid.handling.max'",
         "ngrid.queue, or/ders, name of a queue"
     })
-    void a_complaint_names_listener_property_value_and_what_is_allowed(String key, String value, String allowed) {
+    void errorNamesListenerPropertyValueAndAllowedValues(String key, String value, String allowed) {
         Map<String, String> properties = new java.util.TreeMap<>(Map.of("ngrid.queue", "orders"));
         properties.put(key, value);
         assertThatThrownBy(() -> read(properties))

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MapBulkOperationsTest {
-    /** Each passes the keys that it visits to a predicate, which returns false. */
+    /** Each operation passes the keys that it visits to a predicate that returns false. */
     private static final List<BiConsumer<Map<String, String>, Predicate<String>>> OPERATIONS = List.of(
             (map, visit) ->
                     map.forEach((key, value) -> assertThat(visit.test(key)).isFalse()),
@@ -32,7 +32,7 @@ class MapBulkOperationsTest {
     /** One page, several pages by count, and several pages by size. */
     @ParameterizedTest
     @CsvSource({"3, 1", "1010, 1", "5, 524284"})
-    void bulkOperationsVisitTheKeysThatExistedWhenTheyBegan(int count, int valueLength) {
+    void bulkOperationsVisitOnlyKeysPresentAtStart(int count, int valueLength) {
         TreeMap<String, String> original = new TreeMap<>();
         for (int i = 0; i < count; i++) {
             original.put(String.valueOf(1_000 + i), "v".repeat(valueLength));

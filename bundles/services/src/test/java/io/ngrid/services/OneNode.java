@@ -11,7 +11,7 @@ import io.ngrid.node.NGridNodes;
 import io.ngrid.testkit.Timeouts;
 import java.nio.file.Path;
 
-/** A real node by itself, and its queues and maps as their callers get them: from the node, or as a bundle's service. */
+/** A real single-node cluster that provides its queues and maps both directly and as service proxies. */
 final class OneNode implements AutoCloseable {
     private final NGridNode node;
     private final CurrentNode nodes = new CurrentNode();

@@ -33,15 +33,15 @@ import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.wiring.BundleWiring;
 
-/** Listeners come and go as services; their elements come from a real node. */
+/** Registers and unregisters listener services against a real node. */
 class QueueListenersTest {
     @TempDir
     Path directory;
 
-    private final List<String> seen = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> received = Collections.synchronizedList(new ArrayList<>());
     private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
     private final QueueListener<Object> listener = element -> {
-        seen.add("" + element);
+        received.add("" + element);
         if (element.equals("slow")) {
             gate.get();
         }
@@ -98,47 +98,47 @@ class QueueListenersTest {
         return fake(ServiceReference.class, (method, args) -> method.equals("getBundle") ? bundle : properties);
     }
 
-    private DistributedQueue<String> orders(String name) {
+    private DistributedQueue<String> queue(String name) {
         return node.queue(name, Codecs.string());
     }
 
     @Test
-    void a_listener_gets_the_elements_of_its_queue_until_its_service_goes() {
+    void listenerReceivesElementsUntilUnregistered() {
         Dictionary<String, Object> properties = new Hashtable<>(Map.of("ngrid.queue", "orders"));
         ServiceReference<QueueListener<Object>> reference = reference(properties);
         QueueListeners.Running running = listeners.addingService(reference);
-        orders("orders").offer("a"); // the queue did not exist before
-        await().forever().until(() -> seen.equals(List.of("a")));
+        queue("orders").offer("a"); // creates the queue
+        await().forever().until(() -> received.equals(List.of("a")));
 
         properties.put("ngrid.queue", "others");
         listeners.modifiedService(reference, running);
-        orders("others").offer("b");
-        await().forever().until(() -> seen.equals(List.of("a", "b")));
+        queue("others").offer("b");
+        await().forever().until(() -> received.equals(List.of("a", "b")));
 
         listeners.removedService(reference, running);
-        orders("others").offer("c");
-        assertThat(orders("others")).containsExactly("c");
-        assertThat(orders("orders")).isEmpty();
+        queue("others").offer("c");
+        assertThat(queue("others")).containsExactly("c");
+        assertThat(queue("orders")).isEmpty();
     }
 
     @Test
-    void one_with_a_wrong_property_gets_none_until_it_is_corrected() {
+    void invalidListenerReceivesNothingUntilCorrected() {
         Dictionary<String, Object> properties = new Hashtable<>(Map.of("ngrid.queue", "orders", "ngrid.lease", "soon"));
         ServiceReference<QueueListener<Object>> reference = reference(properties);
         QueueListeners.Running running = listeners.addingService(reference);
-        orders("orders").offer("a");
-        assertThat(orders("orders")).containsExactly("a");
+        queue("orders").offer("a");
+        assertThat(queue("orders")).containsExactly("a");
 
         properties.put("ngrid.lease", "1m");
         listeners.modifiedService(reference, running);
-        await().forever().until(() -> seen.equals(List.of("a")));
+        await().forever().until(() -> received.equals(List.of("a")));
         listeners.removedService(reference, running);
     }
 
     @Test
-    void one_that_is_added_while_the_node_drains_waits_for_the_next_node() {
+    void listenerAddedWhileDrainingWaitsForNextNode() {
         grid.updatedNode(node, Map.of(GridServices.DRAINING, true));
-        orders("late").offer("a");
+        queue("late").offer("a");
         listeners.addingService(reference(FrameworkUtil.asDictionary(Map.of("ngrid.queue", "late"))));
         await().forever()
                 .until(() -> Thread.getAllStackTraces().keySet().stream()
@@ -146,31 +146,31 @@ class QueueListenersTest {
                                 .filter(thread -> thread.getState() == Thread.State.WAITING)
                                 .count()
                         == 2); // the worker and the receiver
-        assertThat(orders("late")).containsExactly("a");
+        assertThat(queue("late")).containsExactly("a");
 
         grid.unbindNode(node);
         grid.bindNode(node, Map.of());
-        await().forever().until(() -> seen.equals(List.of("a")));
+        await().forever().until(() -> received.equals(List.of("a")));
     }
 
     @Test
-    void one_that_exceeds_the_grace_time_blocks_neither_the_stop_of_the_node_nor_its_own() {
+    void slowListenerBlocksNeitherNodeStopNorUnregistration() {
         grid.unbindNode(node);
         grid.bindNode(
                 node, Map.of(GridServices.OPERATION_TIMEOUT, Duration.ofHours(1).toMillis()));
         var reference = reference(FrameworkUtil.asDictionary(Map.of("ngrid.queue", "orders")));
         QueueListeners.Running running = listeners.addingService(reference);
-        orders("orders").offer("slow");
-        await().forever().until(() -> seen.equals(List.of("slow")));
+        queue("orders").offer("slow");
+        await().forever().until(() -> received.equals(List.of("slow")));
 
         grid.unbindNode(node);
         gate.complete(true); // its acknowledgement now waits for a node
         listeners.removedService(reference, running);
-        assertThat(orders("orders")).as("the element is still in flight").isEmpty();
+        assertThat(queue("orders")).as("the element is still in flight").isEmpty();
     }
 
     @Test
-    void a_modification_that_races_with_the_removal_starts_no_worker() {
+    void modificationAfterRemovalStartsNoConsumer() {
         ServiceReference<QueueListener<Object>> reference =
                 reference(FrameworkUtil.asDictionary(Map.of("ngrid.queue", "raced")));
         QueueListeners.Running running = listeners.addingService(reference);

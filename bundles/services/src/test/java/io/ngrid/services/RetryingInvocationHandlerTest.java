@@ -65,7 +65,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void aCallGoesToTheNode() {
+    void forwardsCallToNode() {
         nodes.bind(answering(true), LONG);
 
         assertThat(queue.offer("a")).isTrue();
@@ -74,7 +74,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void H50_aCallWaitsWhileTheNodeIsReplaced() throws Exception {
+    void H50_callWaitsWhileNodeIsReplaced() throws Exception {
         FakeNode first = answering("a");
         nodes.bind(first, LONG);
         nodes.unbind(first);
@@ -87,7 +87,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void H50_aCallThatAClosingNodeDidNotExecuteIsMadeOnTheNextOne() throws Exception {
+    void H50_retriesUnexecutedCallOnNextNode() throws Exception {
         FakeNode closing = closed();
         nodes.bind(closing, LONG);
 
@@ -102,14 +102,14 @@ class RetryingInvocationHandlerTest {
         assertThat(next.calls).containsExactly("offer(a)");
     }
 
-    /** However long they have waited by then: only each attempt is bounded. */
+    /** Only each attempt is bounded, so it does not matter how long the call has already waited. */
     @ParameterizedTest
     @ValueSource(strings = {"take", "put"})
-    void H50_takeAndPutOutliveTheirNodeWheneverItCloses(String name) throws Exception {
+    void H50_takeAndPutSurviveNodeRestart(String name) throws Exception {
         Duration timeout = Duration.ofSeconds(1);
-        CountDownLatch closes = new CountDownLatch(1);
+        CountDownLatch closeSignal = new CountDownLatch(1);
         FakeNode closing = new FakeNode((method, args) -> {
-            closes.await();
+            closeSignal.await();
             throw new NodeClosedException("node-1 is closed");
         });
         nodes.bind(closing, timeout);
@@ -122,10 +122,10 @@ class RetryingInvocationHandlerTest {
         });
         Awaitility.await().pollDelay(timeout.plusMillis(100)).atMost(LONG).until(() -> !closing.calls.isEmpty());
         nodes.unbind(closing);
-        FakeNode patient = closed(); // its timeout bounds the wait for the next node, however late this thread runs
-        nodes.bind(patient, LONG);
-        nodes.unbind(patient);
-        closes.countDown();
+        FakeNode longTimeoutNode = closed(); // its timeout bounds the wait for the next node, however late this thread runs
+        nodes.bind(longTimeoutNode, LONG);
+        nodes.unbind(longTimeoutNode);
+        closeSignal.countDown();
         awaitWaiting(call);
         nodes.bind(answering(name.equals("take") ? "a" : null), timeout);
 
@@ -133,8 +133,8 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void aListenerOfAMapGoesOnOnTheNextNodeWhereItWas() {
-        FakeNode first = answering(new Place(7));
+    void mapListenerResumesAtItsPositionOnNextNode() {
+        FakeNode first = answering(new FakeSubscription(7));
         nodes.bind(first, LONG);
         try (MapSubscription subscription = map.addListener((key, value, index) -> {})) {
             assertThat(subscription.index()).isEqualTo(7);
@@ -146,15 +146,15 @@ class RetryingInvocationHandlerTest {
                             return 0L;
                         }
                         after.add(args[1]);
-                        return new Place(9);
+                        return new FakeSubscription(9);
                     }),
                     LONG);
             Awaitility.await().atMost(LONG).until(() -> subscription.index() == 9);
-            assertThat(after).containsExactly(new Place(7).position());
+            assertThat(after).containsExactly(new FakeSubscription(7).position());
         }
     }
 
-    private record Place(long index) implements MapSubscription {
+    private record FakeSubscription(long index) implements MapSubscription {
         @Override
         public MapPosition position() {
             return new MapPosition(new UUID(1, 1), index);
@@ -170,13 +170,13 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void aTimeToLiveIsNoTimeout() {
+    void ttlIsNotTreatedAsTimeout() {
         nodes.bind(new FakeNode((method, args) -> "for " + args[2]), LONG);
         assertThat(map.put("k", "v", Duration.ofDays(1))).isEqualTo("for PT24H");
     }
 
     @Test
-    void H34_anUnknownOutcomeIsTheCallersAndNotRepeated() {
+    void H34_doesNotRetryUnknownOutcome() {
         FakeNode node = new FakeNode((method, args) -> {
             throw new OutcomeUnknownException("sent, no answer");
         });
@@ -186,7 +186,7 @@ class RetryingInvocationHandlerTest {
         assertThat(node.calls).hasSize(1);
     }
 
-    /** A part of it may have been done on the node that closed. */
+    /** Part of the call may have been executed on the node that closed. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -201,7 +201,7 @@ class RetryingInvocationHandlerTest {
                 "keySet.removeAll",
                 "keySet.retainAll"
             })
-    void H34_aCallOfSeveralOperationsIsNotRepeated(String name) {
+    void H34_doesNotRetryBulkOperations(String name) {
         FakeNode next = answering(null);
         FakeNode closing = new FakeNode((method, args) -> {
             if (method.equals("keySet")) {
@@ -240,7 +240,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void H02_withoutANodeACallEndsAtItsOwnTimeout() {
+    void H02_callWithoutNodeFailsAtItsTimeout() {
         assertThatThrownBy(() -> queue.offer("a", SHORT))
                 .isInstanceOf(NodeClosedException.class)
                 .hasMessageStartingWith("no NGrid node is running here: waited")
@@ -249,7 +249,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void H02_withoutOneItEndsAtTheOperationTimeoutOfTheNodeLastSeen() {
+    void H02_untimedCallFailsAtOperationTimeoutOfLastNode() {
         FakeNode node = answering(true);
         nodes.bind(node, SHORT);
         nodes.unbind(node);
@@ -259,7 +259,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void theNextNodeGetsWhatIsLeftOfTheTimeout() throws Exception {
+    void nextNodeReceivesRemainingTimeout() throws Exception {
         List<Duration> timeouts = new ArrayList<>();
         FutureTask<String> poll = start(() -> queue.poll(LONG));
         awaitWaiting(poll);
@@ -275,7 +275,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void anInterruptEndsAWaitOfACallThatMayThrowIt() throws Exception {
+    void interruptAbortsInterruptibleCall() throws Exception {
         FutureTask<Boolean> put = new FutureTask<>(() -> queue.offer("a", LONG));
         Thread thread = thread(put);
         awaitWaiting(put);
@@ -285,7 +285,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void anInterruptIsKeptByACallThatMayNotThrowIt() throws Exception {
+    void uninterruptibleCallPreservesInterruptStatus() throws Exception {
         FutureTask<Boolean> offer = new FutureTask<>(
                 () -> queue.offer("a") && Thread.currentThread().isInterrupted());
         Thread thread = thread(offer);
@@ -297,12 +297,12 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void aLocalReadNeverWaits() {
+    void localReadNeverWaits() {
         assertThatThrownBy(() -> map.getLocal("k")).isInstanceOf(NodeClosedException.class);
     }
 
     @Test
-    void aViewOfAMapOutlivesTheNode() {
+    void mapViewSurvivesNodeRestart() {
         FakeNode first = answering(Set.of("a"));
         nodes.bind(first, LONG);
         Set<String> keys = map.keySet();
@@ -315,7 +315,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void asynchronousCallsWaitInTheirOrder() throws Exception {
+    void deferredCallsKeepTheirOrder() throws Exception {
         FakeNode closing = new FakeNode(
                 (method, args) -> CompletableFuture.failedFuture(new NodeClosedException("node-1 is closed")));
         nodes.bind(closing, LONG);
@@ -336,7 +336,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void aThreadsCallComesAfterItsAsynchronousOnes() throws Exception {
+    void blockingCallFollowsEarlierAsyncCalls() throws Exception {
         FutureTask<Boolean> offer = start(() -> {
             queue.offerAsync("a");
             return queue.offer("b");
@@ -351,7 +351,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void H02_anAsynchronousCallEndsAtTheOperationTimeout() {
+    void H02_asyncCallFailsAtOperationTimeout() {
         FakeNode node = answering(true);
         nodes.bind(node, SHORT);
         nodes.unbind(node);
@@ -363,7 +363,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void aClosedNodeThatStaysRegisteredDoesNotSpin() {
+    void doesNotSpinOnClosedNodeThatStaysRegistered() {
         nodes.bind(closed(), SHORT);
         FakeNode alsoClosed = new FakeNode(
                 (method, args) -> CompletableFuture.failedFuture(new NodeClosedException("node-1 is closed")));
@@ -377,7 +377,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void asynchronousCallsThatWaitForANodeAreBounded() throws Exception {
+    void deferredCallsAreBounded() throws Exception {
         for (int i = 0; i < CurrentNode.MAX_DEFERRED; i++) {
             queue.offerAsync("a");
         }
@@ -390,9 +390,9 @@ class RetryingInvocationHandlerTest {
         assertThat(queue.offerAsync("c").get()).isTrue();
     }
 
-    /** The timer's thread would keep the class loader of whoever defers the first call. */
+    /** The timer thread must not retain the class loader of the first caller. */
     @Test
-    void theTimerKnowsNothingOfItsFirstCaller() {
+    void timerDoesNotRetainCallersClassLoader() {
         ClassLoader consumer = new ClassLoader(null) {};
         Thread.currentThread().setContextClassLoader(consumer);
         try {
@@ -408,7 +408,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void stoppingTheBundleEndsAllCalls() throws Exception {
+    void stoppingBundleFailsAllCalls() throws Exception {
         CompletableFuture<Boolean> async = queue.offerAsync("a");
         FutureTask<String> poll = start(() -> queue.poll(LONG));
         awaitWaiting(poll);
@@ -434,14 +434,14 @@ class RetryingInvocationHandlerTest {
         return thread;
     }
 
-    /** Until the last thread started waits for a node. */
+    /** Waits until the most recently started thread is waiting for a node. */
     private void awaitWaiting(FutureTask<?> task) {
         Thread thread = threads.get(threads.size() - 1);
         Awaitility.await().atMost(LONG).until(() -> thread.getState() == Thread.State.TIMED_WAITING || task.isDone());
     }
 
     @Test
-    void leasesAndDelaysAreNoTimeouts() throws Exception {
+    void leasesAndDelaysAreNotTreatedAsTimeouts() throws Exception {
         List<List<Object>> seen = new ArrayList<>();
         nodes.bind(
                 new FakeNode((method, args) -> {
@@ -459,7 +459,7 @@ class RetryingInvocationHandlerTest {
         assertThat(seen.get(1)).containsExactly("a", LONG);
     }
 
-    /** Settled on the node that its name says. */
+    /** Returns a delivery that logs its calls under the given node name. */
     private Delivery<String> delivery(String node, List<String> log) {
         return delivery((method, args) -> {
             log.add(node + " " + method);
@@ -482,7 +482,7 @@ class RetryingInvocationHandlerTest {
     }
 
     @Test
-    void aDeliveryIsSettledOnTheNextNodeOfThisContainer() throws Exception {
+    void deliveryIsSettledOnNextNode() throws Exception {
         List<String> log = Collections.synchronizedList(new ArrayList<>());
         FakeNode first = new FakeNode((method, args) ->
                 method.equals("receive") ? Optional.of(delivery("first", log)) : delivery("first", log));

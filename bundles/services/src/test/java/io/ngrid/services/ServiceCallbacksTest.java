@@ -32,7 +32,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleListener;
 
-/** Application code while nodes and bundles stop and start. */
+/** Tests application callbacks across restarts of nodes and bundles. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @SuppressWarnings("unchecked")
 class ServiceCallbacksTest {
@@ -42,9 +42,9 @@ class ServiceCallbacksTest {
     Path directory;
 
     private final CurrentNode nodes = new CurrentNode();
-    private final Consumer consumer = new Consumer("consumer", getClass().getClassLoader());
+    private final Consumer client = new Consumer("consumer", getClass().getClassLoader());
     private final ConsumerServices maps = factory(Kind.MAP, MapSettings.of("m", "string", "string"));
-    private final DistributedMap<String, String> map = (DistributedMap<String, String>) maps.serviceFor(consumer);
+    private final DistributedMap<String, String> map = (DistributedMap<String, String>) maps.serviceFor(client);
     private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final MapListener<String, String> listener = new MapListener<>() {
@@ -87,7 +87,7 @@ class ServiceCallbacksTest {
     }
 
     @Test
-    void aRestartDuringTheReplayLosesNothingAndCallsDoNotOverlap() throws Exception {
+    void restartDuringReplayLosesNothingAndCallsDoNotOverlap() throws Exception {
         try (OneNode first = new OneNode(directory)) {
             nodes.bind(first.node(), LONG);
             map.putAll(Map.of("a", "hang", "b", "1"));
@@ -103,7 +103,7 @@ class ServiceCallbacksTest {
     }
 
     @Test
-    void aListenerIsResetWhenTheNextNodeBelongsToAnotherCluster() throws Exception {
+    void resetsListenerWhenNextNodeBelongsToAnotherCluster() throws Exception {
         try (OneNode first = new OneNode(directory.resolve("1"));
                 OneNode second = new OneNode(directory.resolve("2"))) {
             nodes.bind(first.node(), LONG);
@@ -129,7 +129,7 @@ class ServiceCallbacksTest {
             assertThatIllegalStateException().isThrownBy(() -> map.addListener(listener));
 
             ConsumerServices queues = factory(Kind.QUEUE, QueueSettings.of("q", "string"));
-            DistributedQueue<String> queue = (DistributedQueue<String>) queues.serviceFor(consumer);
+            DistributedQueue<String> queue = (DistributedQueue<String>) queues.serviceFor(client);
             CompletableFuture<Thread> worker = new CompletableFuture<>();
             QueueConsumer.start(queue, ConsumerSettings.DEFAULT, element -> worker.complete(Thread.currentThread()));
             queue.add("first");
@@ -142,7 +142,7 @@ class ServiceCallbacksTest {
     }
 
     @Test
-    void theListenersOfADeletedMapRunUntilTheirBundleStops() throws Exception {
+    void listenersOfDeletedMapRunUntilTheirBundleStops() throws Exception {
         List<BundleListener> observers = new ArrayList<>();
         BundleContext context =
                 implement(BundleContext.class, (proxy, method, args) -> observers.add((BundleListener) args[0]));
@@ -173,7 +173,7 @@ class ServiceCallbacksTest {
     }
 
     @Test
-    void aHungCompletionDelaysNeitherTimeoutsNorTheStopOfTheServices() {
+    void hungCallbackDelaysNeitherTimeoutsNorShutdown() {
         var hungAtTimeout = defer(Duration.ofSeconds(1), node -> gate, gate::join);
         var hungAtStop = defer(LONG, node -> gate, gate::join);
         var expiring = defer(Duration.ofSeconds(1), node -> gate, () -> {});
@@ -183,7 +183,7 @@ class ServiceCallbacksTest {
     }
 
     @Test
-    void aDeferredCallThatHangsWhileEncodingDoesNotKeepTheNodeFromOthers() {
+    void deferredCallThatHangsInCodecDoesNotBlockOthers() {
         var hung = defer(LONG, node -> CompletableFuture.completedFuture(gate.join()), () -> {});
         var next = defer(LONG, node -> CompletableFuture.completedFuture(true), () -> {});
         nodes.bind(new FakeNode((method, args) -> true), Duration.ofMillis(1));

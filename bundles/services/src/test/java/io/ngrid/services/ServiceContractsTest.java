@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What published suites do not ask of a service: BlockingQueue's own methods, and the queue given to itself. */
+/** Covers what Guava's suites do not: the methods of BlockingQueue, and passing a queue to itself. */
 class ServiceContractsTest {
     private static OneNode grid;
 
@@ -33,7 +33,7 @@ class ServiceContractsTest {
     }
 
     @Test
-    void aQueueIsNotDrainedIntoNorAddedToItself() {
+    void rejectsDrainingOrAddingQueueToItself() {
         DistributedQueue<String> queue = grid.queueService("itself");
         queue.addAll(List.of("a", "b"));
         for (DistributedQueue<String> itself : List.of(queue, grid.queueService("itself"), grid.queue("itself"))) {
@@ -42,7 +42,7 @@ class ServiceContractsTest {
             assertThatThrownBy(() -> queue.addAll(itself)).isInstanceOf(IllegalArgumentException.class);
         }
         assertThat(grid.queue("itself").drainTo(queue))
-                .as("it cannot see whose service that is")
+                .as("a plain handle cannot recognize the service proxy of its own queue")
                 .isEqualTo(2);
         assertThat(queue).containsExactly("a", "b");
     }
@@ -60,7 +60,7 @@ class ServiceContractsTest {
     }
 
     @Test
-    void timesOfAnyLengthAreAllowedAndNullIsNot() throws InterruptedException {
+    void acceptsAnyTimeoutButNotNull() throws InterruptedException {
         DistributedQueue<String> queue = grid.queueService("times");
         assertThat(queue.poll(-1, TimeUnit.SECONDS)).isNull();
         assertThat(queue.poll(Duration.ofDays(-365L * 300))).isNull();
@@ -72,7 +72,7 @@ class ServiceContractsTest {
     }
 
     @Test
-    void replaceAllEndsForValuesWithoutEquals() {
+    void replaceAllTerminatesForValuesWithoutEquals() {
         DistributedMap<String, byte[]> map = grid.mapService("bytes", "bytes");
         map.put("k", new byte[] {1});
         map.replaceAll((key, value) -> new byte[] {2});
@@ -82,7 +82,7 @@ class ServiceContractsTest {
     }
 
     @Test
-    void aMapIsEqualByItsEntriesAndAQueueByIdentity() {
+    void mapsCompareByEntriesAndQueuesByIdentity() {
         DistributedMap<String, String> map = grid.mapService("equal", "string");
         map.put("a", "1");
         assertThat(map.equals(Map.of("a", "1"))).isTrue();

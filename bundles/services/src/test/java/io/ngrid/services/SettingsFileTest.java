@@ -87,7 +87,7 @@ class SettingsFileTest {
                 "classes | com.acme.Order | only with codec = kryo",
                 "name | a/b | 1 to 128 characters",
             })
-    void saysWhatIsWrong(String key, String value, String allowed) {
+    void reportsInvalidSetting(String key, String value, String allowed) {
         assertThatThrownBy(() -> SettingsFile.queue(file("name", "orders", key, value)))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith("/opt/karaf/etc/io.ngrid.queue-orders.cfg: " + key + " = " + value
@@ -95,7 +95,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void aClassMayHaveMoved() {
+    void acceptsRenamedClass() {
         String moved = "com.acme.Order = com.acme.orders.Order";
         assertThat(SettingsFile.queue(file("name", "orders", "codec", "kryo", "classes", moved + ", com.acme.Line"))
                         .classes())
@@ -107,7 +107,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void aNameIsNeeded() {
+    void requiresName() {
         assertThatThrownBy(() -> SettingsFile.map(file()))
                 .hasMessageContaining("name = ")
                 .hasMessageContaining("allowed");

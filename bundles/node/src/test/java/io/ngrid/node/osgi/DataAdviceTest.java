@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands themselves are followed in a real Karaf by an integration test. */
+/** Checks the text of the commands. An integration test runs them against a real Karaf. */
 class DataAdviceTest {
     @TempDir
     Path home;
@@ -28,13 +28,13 @@ class DataAdviceTest {
         properties.put("karaf.data", home + "/data");
     }
 
-    private String advice(String named, String used) {
+    private String advice(String configured, String used) {
         KarafPaths karaf = KarafPaths.from(properties::get);
-        return new DataAdvice(karaf, home + "/etc/io.ngrid.node.cfg", 4711).about(named, Path.of(used));
+        return new DataAdvice(karaf, home + "/etc/io.ngrid.node.cfg", 4711).about(configured, Path.of(used));
     }
 
     @Test
-    void nothingToSay() {
+    void noAdviceForSafeDirectory() {
         assertThat(advice(home + "/ngrid", home + "/ngrid")).isNull();
         assertThat(advice("", home + "/ngrid")).isNull();
         assertThat(advice("/var/lib/ngrid", "/var/lib/ngrid")).isNull();
@@ -50,7 +50,7 @@ class DataAdviceTest {
     }
 
     @Test
-    void addsTheLineThatIsMissingAndLeavesTheOneThatIsRight() {
+    void addsMissingSettingAndKeepsCorrectOne() {
         assertThat(advice("", home + "/data/ngrid"))
                 .endsWith(" && printf '\\n%s\\n' 'data.directory = ${karaf.base}/ngrid' >> etc/io.ngrid.node.cfg"
                         + " && bin/start");
@@ -58,14 +58,14 @@ class DataAdviceTest {
     }
 
     @Test
-    void doesNotMoveIntoADirectoryThatExists() throws IOException {
+    void removesExistingTargetBeforeMoving() throws IOException {
         Files.createDirectory(home.resolve("ngrid"));
 
         assertThat(advice("", home + "/data/ngrid")).contains(" && rmdir ngrid && mv ");
     }
 
     @Test
-    void anInstanceWithDirectoriesOfItsOwnIsNamedToTheScripts() {
+    void exportsNonDefaultLayoutToScripts() {
         properties.put("karaf.base", "/srv/my node");
         properties.put("karaf.data", "/var/lib/node");
 
@@ -77,7 +77,7 @@ class DataAdviceTest {
     }
 
     @Test
-    void correctsALineThatNamesNoData() {
+    void correctsSettingThatPointsToEmptyDirectory() {
         assertThat(advice(home + "/data/ngrid", home + "/ngrid"))
                 .startsWith(
                         "data.directory = " + home + "/data/ngrid holds no data; the node uses " + home + "/ngrid, ")
@@ -85,9 +85,9 @@ class DataAdviceTest {
                 .endsWith(" etc/io.ngrid.node.cfg");
     }
 
-    /** Karaf cuts the rest. */
+    /** Karaf truncates longer messages. */
     @Test
-    void fitsIntoALineOfTheLog() throws IOException {
+    void fitsInOneLogMessage() throws IOException {
         home = Files.createDirectories(home.resolve("a".repeat(120)));
         karaf();
 

@@ -17,22 +17,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node never starts empty beside the data that it has. */
+/** Verifies that a node never starts empty while its data exists in another standard location. */
 class DataDirectoryTest {
     @TempDir
     Path base;
 
     private KarafPaths karaf;
-    private Path kept;
-    private Path cleaned;
+    private Path preferred;
+    private Path legacy;
 
     @BeforeEach
     void karaf() {
         karaf = KarafPaths.from(Map.of(
                 "karaf.base", base.toString(),
                 "karaf.data", base.resolve("data").toString())::get);
-        kept = base.resolve("ngrid");
-        cleaned = base.resolve("data/ngrid");
+        preferred = base.resolve("ngrid");
+        legacy = base.resolve("data/ngrid");
     }
 
     private static void fill(Path directory) throws IOException {
@@ -41,68 +41,68 @@ class DataDirectoryTest {
     }
 
     @Test
-    void anEmptyKarafGetsTheDirectoryThatCleanLeavesAlone() {
-        assertThat(DataDirectory.choose(null, null, karaf)).isEqualTo(kept);
-        assertThat(DataDirectory.choose(kept, null, karaf)).isEqualTo(kept);
-        assertThat(DataDirectory.choose(cleaned, null, karaf)).isEqualTo(cleaned);
+    void newInstallationDefaultsToPreferredDirectory() {
+        assertThat(DataDirectory.choose(null, null, karaf)).isEqualTo(preferred);
+        assertThat(DataDirectory.choose(preferred, null, karaf)).isEqualTo(preferred);
+        assertThat(DataDirectory.choose(legacy, null, karaf)).isEqualTo(legacy);
     }
 
     @Test
-    void dataThatAnEarlierVersionPutElsewhereIsFound() throws IOException {
-        Path named = base.resolve("m\u00FCller");
+    void findsDataInPathMisreadByEarlierRelease() throws IOException {
+        Path configured = base.resolve("m\u00FCller");
         Path misread = base.resolve("m\u00C3\u00BCller");
-        assertThat(DataDirectory.choose(named, misread, karaf)).isEqualTo(named);
+        assertThat(DataDirectory.choose(configured, misread, karaf)).isEqualTo(configured);
         fill(misread);
-        assertThat(DataDirectory.choose(named, misread, karaf)).isEqualTo(misread);
-        fill(named);
-        assertThat(DataDirectory.choose(named, misread, karaf)).isEqualTo(named);
+        assertThat(DataDirectory.choose(configured, misread, karaf)).isEqualTo(misread);
+        fill(configured);
+        assertThat(DataDirectory.choose(configured, misread, karaf)).isEqualTo(configured);
     }
 
     @Test
-    void theDataCountsWhereverTheFileLooks() throws IOException {
-        for (Path place : new Path[] {cleaned, kept}) {
-            fill(place);
-            assertThat(DataDirectory.choose(null, null, karaf)).isEqualTo(place);
-            assertThat(DataDirectory.choose(kept, null, karaf)).isEqualTo(place);
-            assertThat(DataDirectory.choose(cleaned, null, karaf)).isEqualTo(place);
-            Files.delete(place.resolve("identity"));
+    void existingDataTakesPrecedenceOverConfiguredLocation() throws IOException {
+        for (Path location : new Path[] {legacy, preferred}) {
+            fill(location);
+            assertThat(DataDirectory.choose(null, null, karaf)).isEqualTo(location);
+            assertThat(DataDirectory.choose(preferred, null, karaf)).isEqualTo(location);
+            assertThat(DataDirectory.choose(legacy, null, karaf)).isEqualTo(location);
+            Files.delete(location.resolve("identity"));
         }
     }
 
     @Test
-    void aVolumeWithoutANodesDataIsEmpty() throws IOException {
-        fill(cleaned);
-        Files.createDirectories(kept.resolve("lost+found"));
+    void volumeWithoutNodeDataCountsAsEmpty() throws IOException {
+        fill(legacy);
+        Files.createDirectories(preferred.resolve("lost+found"));
 
-        assertThat(DataDirectory.choose(kept, null, karaf)).isEqualTo(cleaned);
+        assertThat(DataDirectory.choose(preferred, null, karaf)).isEqualTo(legacy);
     }
 
     @Test
-    void ofTwoThatHoldDataTheFileHasToNameOne() throws IOException {
-        fill(kept);
-        fill(cleaned);
+    void requiresSettingWhenBothLocationsContainData() throws IOException {
+        fill(preferred);
+        fill(legacy);
 
-        assertThat(DataDirectory.choose(kept, null, karaf)).isEqualTo(kept);
-        assertThat(DataDirectory.choose(cleaned, null, karaf)).isEqualTo(cleaned);
+        assertThat(DataDirectory.choose(preferred, null, karaf)).isEqualTo(preferred);
+        assertThat(DataDirectory.choose(legacy, null, karaf)).isEqualTo(legacy);
         assertThatThrownBy(() -> DataDirectory.choose(null, null, karaf))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("both " + kept + " and " + cleaned + " hold data");
+                .hasMessageContaining("both " + preferred + " and " + legacy + " hold data");
     }
 
     @Test
-    void anyOtherDirectoryIsTakenAsItIs() throws IOException {
-        fill(cleaned);
+    void usesNonStandardDirectoryUnchanged() throws IOException {
+        fill(legacy);
 
         assertThat(DataDirectory.choose(base.resolve("mine"), null, karaf)).isEqualTo(base.resolve("mine"));
     }
 
     @Test
-    void theDataOfARealNodeIsRecognised() {
-        NGridConfig config = Timeouts.config().port(0).dataDirectory(cleaned).build();
+    void recognizesDataOfRealNode() {
+        NGridConfig config = Timeouts.config().port(0).dataDirectory(legacy).build();
         try (NGridNode node = NGridNodes.start(config)) {
             node.queue("q", Codecs.string()).offer("a");
         }
 
-        assertThat(DataDirectory.choose(kept, null, karaf)).isEqualTo(cleaned);
+        assertThat(DataDirectory.choose(preferred, null, karaf)).isEqualTo(legacy);
     }
 }

@@ -39,16 +39,16 @@ class NodeRunnerTest {
     private Dictionary<?, ?> properties;
     private final NodeRunner runner = new NodeRunner(
             context(),
-            part(TransportFactory.class),
-            part(ElectionFactory.class),
-            part(ReplicationFactory.class),
-            part(StorageFactory.class));
+            loadService(TransportFactory.class),
+            loadService(ElectionFactory.class),
+            loadService(ReplicationFactory.class),
+            loadService(StorageFactory.class));
 
-    private static <T> T part(Class<T> type) {
+    private static <T> T loadService(Class<T> type) {
         return ServiceLoader.load(type).findFirst().orElseThrow();
     }
 
-    /** A service registry that knows how to register and unregister. */
+    /** A minimal service registry that supports only registering and unregistering. */
     private BundleContext context() {
         return (BundleContext) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {BundleContext.class}, (proxy, method, args) -> {
@@ -106,9 +106,9 @@ class NodeRunnerTest {
     }
 
     @Test
-    void aNodeStartsAsSoonAsItsPortIsFree() throws Exception {
-        try (ServerSocket taken = new ServerSocket(Ports.free(1)[0], 1, InetAddress.getLoopbackAddress())) {
-            runner.follow(settings("port", "" + taken.getLocalPort()));
+    void retriesStartUntilPortIsFree() throws Exception {
+        try (ServerSocket occupied = new ServerSocket(Ports.free(1)[0], 1, InetAddress.getLoopbackAddress())) {
+            runner.follow(settings("port", "" + occupied.getLocalPort()));
 
             assertThat(registered).isEmpty();
             assertThat(refused)
@@ -116,7 +116,7 @@ class NodeRunnerTest {
                     .asString()
                     .startsWith("/etc/io.ngrid.node.cfg: ")
                     .contains("port")
-                    .contains("" + taken.getLocalPort());
+                    .contains("" + occupied.getLocalPort());
         }
         await().until(() -> !registered.isEmpty());
         await().until(refused::isEmpty);
@@ -125,9 +125,9 @@ class NodeRunnerTest {
     }
 
     @Test
-    void aCorrectedFileEndsTheAttemptsWithTheOldOne() throws Exception {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            runner.follow(settings("port", "" + taken.getLocalPort()));
+    void correctedFileCancelsRetries() throws Exception {
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            runner.follow(settings("port", "" + occupied.getLocalPort()));
             runner.follow(settings());
 
             assertThat(registered).hasSize(1);
@@ -136,7 +136,7 @@ class NodeRunnerTest {
     }
 
     @Test
-    void withoutAFileThereIsNoNode() {
+    void stopsNodeWhenFileIsDeleted() {
         runner.follow(settings());
         runner.forget();
 
@@ -144,18 +144,18 @@ class NodeRunnerTest {
     }
 
     @Test
-    void aDirectoryThatCannotBeMadeLeavesNoNode() throws Exception {
+    void doesNotStartWhenDirectoryCannotBeCreated() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "");
-        String wanted = file.resolve("data").toString();
+        String path = file.resolve("data").toString();
 
-        runner.follow(settings("data.directory", wanted));
+        runner.follow(settings("data.directory", path));
 
         assertThat(registered).isEmpty();
-        assertThat(refused).singleElement().asString().startsWith("/etc/io.ngrid.node.cfg: data.directory = " + wanted);
+        assertThat(refused).singleElement().asString().startsWith("/etc/io.ngrid.node.cfg: data.directory = " + path);
     }
 
     @Test
-    void theDirectoryOfAnotherNodeThatHoldsDataLeavesNoNode() {
+    void doesNotStartOnDataOfAnotherNode() {
         runner.follow(settings());
         registered.get(0).queue("q", Codecs.string()).offer("a");
         runner.forget();
@@ -171,7 +171,7 @@ class NodeRunnerTest {
     }
 
     @Test
-    void anInvalidChangeChangesNothing() {
+    void invalidChangeLeavesNodeRunning() {
         runner.follow(settings());
         NGridNode before = registered.get(0);
         runner.follow(settings("heartbeat", "fast"));
@@ -181,7 +181,7 @@ class NodeRunnerTest {
                 .singleElement()
                 .asString()
                 .startsWith("/etc/io.ngrid.node.cfg: heartbeat = fast is not allowed")
-                .endsWith("; the node keeps its present settings");
+                .endsWith("; the node keeps its current settings");
 
         runner.follow(settings());
 
@@ -190,7 +190,7 @@ class NodeRunnerTest {
     }
 
     @Test
-    void aChangeRestartsTheNodeAndKeepsItsData() throws Exception {
+    void changeRestartsNodeAndKeepsData() throws Exception {
         runner.follow(settings());
         NGridNode before = registered.get(0);
         before.queue("q", Codecs.string()).offer("a");
@@ -201,32 +201,32 @@ class NodeRunnerTest {
     }
 
     @Test
-    void aChangeThatCannotStartGoesBack() throws Exception {
+    void revertsChangeWhenNodeCannotStart() throws Exception {
         runner.follow(settings());
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            runner.follow(settings("port", "" + taken.getLocalPort()));
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            runner.follow(settings("port", "" + occupied.getLocalPort()));
         }
 
         assertThat(registered).hasSize(1);
-        assertThat(refused).singleElement().asString().endsWith("; the node starts with its former settings");
+        assertThat(refused).singleElement().asString().endsWith("; the node starts with its previous settings");
         assertThat(registered.get(0).queue("q", Codecs.string()).offer("a")).isTrue();
     }
 
     @Test
-    void anotherQuorumThanTheClustersIsNamedOnce() {
+    void warnsOnceAboutDifferentQuorum() {
         runner.follow(settings());
         NGridNode node = registered.get(0);
-        List<String> said = new CopyOnWriteArrayList<>();
-        node.addListener(new QuorumCheck("a.cfg", 1, said::add));
-        node.addListener(new QuorumCheck("b.cfg", 0, said::add));
-        QuorumCheck other = new QuorumCheck("c.cfg", 2, said::add);
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        node.addListener(new QuorumCheck("a.cfg", 1, warnings::add));
+        node.addListener(new QuorumCheck("b.cfg", 0, warnings::add));
+        QuorumCheck other = new QuorumCheck("c.cfg", 2, warnings::add);
         await().until(() -> node.state() == NodeState.LEADER);
         other.changed(node);
         other.changed(node);
 
-        assertThat(said)
-                .containsExactly("c.cfg: replication.quorum = 2 does not count: the cluster keeps 1 of 1;"
-                        + " correct the file, or run ngrid:quorum-set 2 at the leader");
+        assertThat(warnings)
+                .containsExactly("c.cfg: replication.quorum = 2 is ignored: the cluster uses 1 of 1;"
+                        + " correct the file, or run ngrid:quorum-set 2 on the leader");
     }
 
     private static List<String> threads() {

@@ -90,7 +90,7 @@ class NodeSettingsTest {
     }
 
     @Test
-    void whatIsMissingOrEmptyHasTheDefault() {
+    void missingAndEmptyKeysUseDefaults() {
         NGridConfig plain = parse();
         assertThat(parse("peers", "", "heartbeat", "")).isEqualTo(plain);
         assertThat(plain)
@@ -100,14 +100,14 @@ class NodeSettingsTest {
     }
 
     @Test
-    void theMetatypeShowsTheSameKeysAndDefaults() {
-        List<String> shown = new ArrayList<>();
+    void metatypeHasSameKeysAndDefaults() {
+        List<String> defaults = new ArrayList<>();
         for (Method method : NodeKeys.class.getDeclaredMethods()) {
-            shown.add(method.getName().replace('_', '.'));
-            shown.add(String.valueOf(method.getDefaultValue()));
+            defaults.add(method.getName().replace('_', '.'));
+            defaults.add(String.valueOf(method.getDefaultValue()));
         }
 
-        assertThat(parse(shown.toArray(String[]::new))).isEqualTo(parse());
+        assertThat(parse(defaults.toArray(String[]::new))).isEqualTo(parse());
     }
 
     @ParameterizedTest
@@ -133,33 +133,33 @@ class NodeSettingsTest {
                 "session.timeout | 1 year | a whole number and a unit",
                 "insecure | yes | true, false",
             })
-    void saysWhatIsWrong(String key, String value, String allowed) {
+    void reportsInvalidSetting(String key, String value, String allowed) {
         assertThatThrownBy(() -> parse(key, value))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith(FILE + ": " + key + " = " + value + " is not allowed; allowed: " + allowed);
     }
 
-    /** Who corrects the line only would start a node without its data. */
+    /** An operator who only corrected the line would start the node without its data. */
     @Test
-    void dataInAMisreadDirectoryIsNamed(@TempDir Path directory) throws IOException {
+    void reportsDataInMisreadDirectory(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("a.cfg"), "data.directory = " + directory + "/a\\data\n");
         Path misread = Files.createDirectories(directory.resolve("adata"));
         Map<String, String> delivered =
                 Map.of("felix.fileinstall.filename", file.toUri().toString(), "data.directory", misread.toString());
-        String refusal = file + ": data.directory = " + directory + "/a\\data is not allowed: such a file loses";
+        String error = file + ": data.directory = " + directory + "/a\\data is not allowed: such a file loses";
 
         assertThatThrownBy(() -> NodeSettings.parse(new ConfigFile(delivered)))
-                .hasMessageStartingWith(refusal)
+                .hasMessageStartingWith(error)
                 .hasMessageNotContaining(misread.toString());
         Files.writeString(misread.resolve("identity"), "");
         assertThatThrownBy(() -> NodeSettings.parse(new ConfigFile(delivered)))
-                .hasMessageStartingWith(refusal)
+                .hasMessageStartingWith(error)
                 .hasMessageEndingWith(". An earlier version read " + misread
-                        + " here, which holds the data of this node: name that directory, or move it");
+                        + " here, which holds the data of this node: configure that directory, or move it");
     }
 
     @Test
-    void settingsThatDoNotFitTogetherAreRefused() {
+    void rejectsInconsistentSettings() {
         assertThatThrownBy(() -> parse("heartbeat", "1s", "election.timeout", "2s"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith(FILE + ": election.timeout = ")
@@ -168,7 +168,7 @@ class NodeSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0.0", "::", "192.0.2.1"})
-    void beyondLoopbackIsRefused(String host) {
+    void rejectsPlaintextOnNonLoopbackAddress(String host) {
         assertThatThrownBy(() -> parse("host", host))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageStartingWith(FILE + ": host = " + host + " is not allowed: a loopback address")
@@ -176,7 +176,7 @@ class NodeSettingsTest {
     }
 
     @Test
-    void beyondLoopbackIsAllowedWhenAskedFor() {
+    void allowsNonLoopbackAddressWhenInsecure() {
         assertThat(parse("host", "0.0.0.0", "insecure", "true").host()).isEqualTo("0.0.0.0");
     }
 }

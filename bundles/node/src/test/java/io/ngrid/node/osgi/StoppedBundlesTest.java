@@ -46,7 +46,7 @@ class StoppedBundlesTest {
 
     @Test
     @SuppressWarnings("unchecked")
-    void onlyTheListenersOfTheStoppedBundleEnd(@TempDir Path directory) throws Exception {
+    void closesOnlyListenersOfStoppedBundle(@TempDir Path directory) throws Exception {
         BundleLoader stopping = new BundleLoader();
         BundleLoader other = new BundleLoader();
         StoppedBundles component =
@@ -55,24 +55,24 @@ class StoppedBundlesTest {
                 Timeouts.config().port(0).dataDirectory(directory).build())) {
             component.bindNode(node);
             var map = node.map("m", Codecs.string(), Codecs.string());
-            CompletableFuture<Thread> ofNode = new CompletableFuture<>();
-            CompletableFuture<Thread> ofMap = new CompletableFuture<>();
+            CompletableFuture<Thread> nodeListenerThread = new CompletableFuture<>();
+            CompletableFuture<Thread> mapListenerThread = new CompletableFuture<>();
             CompletableFuture<Thread> survivor = new CompletableFuture<>();
-            node.addListener(stopping.listener(NGridListener.class, ofNode));
-            map.addListener(stopping.listener(MapListener.class, ofMap));
+            node.addListener(stopping.listener(NGridListener.class, nodeListenerThread));
+            map.addListener(stopping.listener(MapListener.class, mapListenerThread));
             var queue = node.queue("q", Codecs.string());
-            CompletableFuture<Thread> ofWorker = new CompletableFuture<>();
-            QueueConsumer.start(queue, ConsumerSettings.DEFAULT, stopping.listener(QueueListener.class, ofWorker));
+            CompletableFuture<Thread> workerThread = new CompletableFuture<>();
+            QueueConsumer.start(queue, ConsumerSettings.DEFAULT, stopping.listener(QueueListener.class, workerThread));
             queue.offer("job");
             map.put("a", "1");
-            CompletableFuture.allOf(ofNode, ofMap, ofWorker).get();
+            CompletableFuture.allOf(nodeListenerThread, mapListenerThread, workerThread).get();
             map.addListener(other.listener(MapListener.class, survivor));
 
             component.bundleChanged(new BundleEvent(BundleEvent.STOPPED, stopping.getBundle()));
 
-            assertThat(ofWorker.get().isAlive()).isFalse();
-            ofNode.get().join();
-            ofMap.get().join();
+            assertThat(workerThread.get().isAlive()).isFalse();
+            nodeListenerThread.get().join();
+            mapListenerThread.get().join();
             map.put("a", "2");
             assertThat(survivor.get().getContextClassLoader()).isSameAs(other);
         }
