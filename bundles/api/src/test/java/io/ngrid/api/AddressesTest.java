@@ -7,16 +7,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@link NodeInfo} and {@link PeerAddress}. */
+/** Tests parsing and formatting of {@link NodeInfo} and {@link PeerAddress}. */
 class AddressesTest {
     @ParameterizedTest
     @ValueSource(strings = {"node-1@127.0.0.1:7401", "node-1@[::1]:7401", "a@host.example:1", "z_9@h:65535"})
-    void aNodesTextIsReadAndWritten(String text) {
+    void nodeInfoRoundTrips(String text) {
         assertThat(NodeInfo.parse(text)).hasToString(text);
     }
 
     @Test
-    void aNodesBracketsAreNotPartOfItsHost() {
+    void stripsIpv6BracketsFromHost() {
         assertThat(NodeInfo.parse("node-1@[fe80::1]:7401"))
                 .isEqualTo(new NodeInfo(new NodeId("node-1"), "fe80::1", 7401));
     }
@@ -38,18 +38,18 @@ class AddressesTest {
                 "no de@host:1",
                 "node-1@ :7401"
             })
-    void otherTextsAreNoNode(String text) {
+    void rejectsMalformedNodeInfo(String text) {
         assertThatThrownBy(() -> NodeInfo.parse(text)).isInstanceOf(ConfigurationException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:7401", "[::1]:7401", "node-1@host:7401", "node-1@[::1]:7401", "h:65535"})
-    void aPeersTextIsReadAndWritten(String text) {
+    void peerAddressRoundTrips(String text) {
         assertThat(PeerAddress.parse(text)).hasToString(text);
     }
 
     @Test
-    void aPeersIdIsOptional() {
+    void peerIdIsOptional() {
         assertThat(PeerAddress.parse("host:1")).isEqualTo(new PeerAddress(null, "host", 1));
         assertThat(PeerAddress.parse("n@host:1")).isEqualTo(new PeerAddress(new NodeId("n"), "host", 1));
     }
@@ -71,7 +71,7 @@ class AddressesTest {
                 "no de@host:1",
                 " :1"
             })
-    void otherTextsAreNoPeer(String text) {
+    void rejectsMalformedPeerAddress(String text) {
         assertThatThrownBy(() -> PeerAddress.parse(text)).isInstanceOf(ConfigurationException.class);
     }
 }

@@ -44,7 +44,7 @@ class CodecsTest {
 
     record Order(long id, List<Line> lines, Color color) {}
 
-    record Stranger(String name) {}
+    record Unregistered(String name) {}
 
     static final class Node {
         @SuppressWarnings("unused")
@@ -61,7 +61,7 @@ class CodecsTest {
         }
     }
 
-    static final class Sound {
+    static final class Healthy {
         @SuppressWarnings("unused")
         int number;
     }
@@ -74,18 +74,18 @@ class CodecsTest {
     }
 
     @Test
-    void bytesAreFreshCopiesBothWays() {
-        byte[] mine = {1, 2, 3};
-        byte[] stored = Codecs.bytes().encode(mine);
+    void bytesCodecCopiesInBothDirections() {
+        byte[] original = {1, 2, 3};
+        byte[] stored = Codecs.bytes().encode(original);
         byte[] read = Codecs.bytes().decode(stored);
-        mine[0] = 9;
+        original[0] = 9;
         assertThat(stored).containsExactly(1, 2, 3);
         stored[0] = 8;
         assertThat(read).containsExactly(1, 2, 3);
     }
 
     @Property(seed = "1")
-    void textComesBackOrIsRefused(@ForAll String text) {
+    void stringsRoundTripOrAreRejected(@ForAll String text) {
         try {
             assertThat(Codecs.string().decode(Codecs.string().encode(text))).isEqualTo(text);
         } catch (CodecException e) {
@@ -95,7 +95,7 @@ class CodecsTest {
     }
 
     @Test
-    void textIsUtf8AndNothingElse() {
+    void stringCodecIsStrictUtf8() {
         assertThat(Codecs.string().encode("aé€𝄞")).isEqualTo(HexFormat.of().parseHex("61c3a9e282acf09d849e"));
         assertThatThrownBy(() -> Codecs.string().decode(new byte[] {(byte) 0xC3}))
                 .isInstanceOf(CodecException.class);
@@ -103,16 +103,16 @@ class CodecsTest {
     }
 
     @Test
-    void recordsCollectionsAndEnumsComeBackEqualAndFresh() {
+    void recordsCollectionsAndEnumsRoundTrip() {
         Codec<Order> codec = Codecs.kryo(LOADER, Order.class, Line.class, Color.class);
         Order order = new Order(7, List.of(new Line("bolt", 3), new Line("nut", 4)), Color.GREEN);
-        Order back = codec.decode(codec.encode(order));
-        assertThat(back).isEqualTo(order).isNotSameAs(order);
-        assertThat(codec.encode(back)).isEqualTo(codec.encode(order));
+        Order decoded = codec.decode(codec.encode(order));
+        assertThat(decoded).isEqualTo(order).isNotSameAs(order);
+        assertThat(codec.encode(decoded)).isEqualTo(codec.encode(order));
     }
 
     @Test
-    void theJdkTypesThatAreRegisteredBeforehand() {
+    void preregisteredJdkTypesRoundTrip() {
         Codec<Object> codec = Codecs.kryo(LOADER);
         List<Object> values = List.of(
                 "text",
@@ -144,9 +144,9 @@ class CodecsTest {
     }
 
     @Test
-    void storedNumbersOfClassesNeverMove() {
+    void classIdsAreStable() {
         Codec<Object> codec = Codecs.kryo(LOADER, Line.class, Color.class);
-        // class 100 + 2, text "bolt", zigzag 3; class 101 + 2, name of the constant; UUID, last of the JDK's
+        // class ID 100 + 2, "bolt", zigzag 3; class ID 101 + 2, constant name; the last and the first JDK class ID
         assertThat(codec.encode(new Line("bolt", 3), 0)).asHexString().isEqualTo("66626F6CF406");
         assertThat(codec.encode(Color.GREEN, 0)).asHexString().isEqualTo("6747524545CE");
         assertThat(codec.encode(URI.create("a:b"), 0)[0]).isEqualTo((byte) (62 + 2));
@@ -154,17 +154,17 @@ class CodecsTest {
     }
 
     @Test
-    void anUnknownClassIsNamedBothWays() {
+    void reportsUnregisteredClassOnEncodeAndDecode() {
         Codec<Object> narrow = Codecs.kryo(LOADER, Line.class);
-        assertThatThrownBy(() -> narrow.encode(new Stranger("x")))
+        assertThatThrownBy(() -> narrow.encode(new Unregistered("x")))
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining(Stranger.class.getName())
+                .hasMessageContaining(Unregistered.class.getName())
                 .hasMessageContaining("add it at the end");
-        assertThatThrownBy(() -> narrow.encode(new ArrayList<>(List.of(new Stranger("x")))))
+        assertThatThrownBy(() -> narrow.encode(new ArrayList<>(List.of(new Unregistered("x")))))
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining(Stranger.class.getName());
-        Codec<Object> wide = Codecs.kryo(LOADER, Line.class, Stranger.class);
-        byte[] bytes = wide.encode(new Stranger("x"));
+                .hasMessageContaining(Unregistered.class.getName());
+        Codec<Object> wide = Codecs.kryo(LOADER, Line.class, Unregistered.class);
+        byte[] bytes = wide.encode(new Unregistered("x"));
         assertThatThrownBy(() -> narrow.decode(bytes))
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("class number 101");
@@ -172,13 +172,13 @@ class CodecsTest {
     }
 
     @Test
-    void theListGrowsAtItsEnd() {
+    void classesCanBeAppended() {
         byte[] old = Codecs.kryo(LOADER, Line.class).encode(new Line("bolt", 3));
-        assertThat(Codecs.kryo(LOADER, Line.class, Stranger.class).decode(old)).isEqualTo(new Line("bolt", 3));
+        assertThat(Codecs.kryo(LOADER, Line.class, Unregistered.class).decode(old)).isEqualTo(new Line("bolt", 3));
     }
 
     @Test
-    void brokenBytesAreACodecException() {
+    void corruptBytesCauseCodecException() {
         Codec<Object> codec = Codecs.kryo(LOADER, Line.class);
         byte[] good = codec.encode(new Line("bolt", 3));
         byte[] longer = java.util.Arrays.copyOf(good, good.length + 1);
@@ -190,8 +190,8 @@ class CodecsTest {
     }
 
     @Test
-    void aClassThatCannotBeInitializedIsACodecException() {
-        byte[] bytes = Codecs.kryo(LOADER, Sound.class).encode(new Sound());
+    void classInitializationFailureCausesCodecException() {
+        byte[] bytes = Codecs.kryo(LOADER, Healthy.class).encode(new Healthy());
         Codec<Object> broken = Codecs.kryo(LOADER, Broken.class);
         for (int i = 0; i < 2; i++) { // ExceptionInInitializerError, and then NoClassDefFoundError
             assertThatThrownBy(() -> broken.decode(bytes))
@@ -202,7 +202,7 @@ class CodecsTest {
     }
 
     @Test
-    void cyclesAreRefusedAndTheCodecGoesOn() {
+    void rejectsCyclesAndRemainsUsable() {
         Codec<Node> codec = Codecs.kryo(LOADER, Node.class);
         Node node = new Node();
         node.next = node;
@@ -221,7 +221,7 @@ class CodecsTest {
     }
 
     @Test
-    void aClassTwiceIsAConfigurationError() {
+    void rejectsDuplicateClass() {
         assertThatThrownBy(() -> Codecs.kryo(LOADER, Line.class, Line.class))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(Line.class.getName());
@@ -236,7 +236,7 @@ class CodecsTest {
     }
 
     @Test
-    void aCodecServesManyThreadsAtOnce() throws Exception {
+    void codecIsThreadSafe() throws Exception {
         Codec<Order> codec = Codecs.kryo(LOADER, Order.class, Line.class, Color.class);
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try {
@@ -261,19 +261,19 @@ class CodecsTest {
         }
     }
 
-    /** Two versions of one class: the name is not stored, only the position in the list. */
+    /** Simulates two versions of one class, which works because only the list position is stored, not the name. */
     @Test
-    void anElementOfAnOlderClassVersionIsRead() throws Exception {
+    void decodesOtherVersionsOfClass() throws Exception {
         Codec<Object> older = versions("io.ngrid.api.CodecsTest$CustomerV1");
         Codec<Object> newer = versions("io.ngrid.api.CodecsTest$CustomerV2");
         byte[] old = older.encode(customer("io.ngrid.api.CodecsTest$CustomerV1"));
         assertThat(newer.decode(old)).hasToString("Ann, vip=none, city=Rome");
-        byte[] fresh = newer.encode(customer("io.ngrid.api.CodecsTest$CustomerV2"));
-        assertThat(older.decode(fresh)).hasToString("Ann 0, city=Rome");
+        byte[] current = newer.encode(customer("io.ngrid.api.CodecsTest$CustomerV2"));
+        assertThat(older.decode(current)).hasToString("Ann 0, city=Rome");
     }
 
     @Test
-    void theThreadsClassLoaderIsNeverAsked() {
+    void neverUsesContextClassLoader() {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(new ClassLoader(null) {
@@ -322,7 +322,7 @@ class CodecsTest {
         }
     }
 
-    /** Lost its age, got a flag. */
+    /** Drops the age field and adds vip. */
     @SuppressWarnings("unused")
     static final class CustomerV2 {
         private String city;
@@ -341,9 +341,9 @@ class CodecsTest {
         }
     }
 
-    /** A codec that wraps another knows nothing of levels. */
+    /** A wrapping codec is unaware of levels. */
     @Test
-    void theLevelReachesACodecThatIsWrapped() {
+    void levelPropagatesToWrappedCodec() {
         Codec<Object> kryo = Codecs.kryo(LOADER, Line.class);
         Codec<Object> wrapper = new Codec<>() {
             @Override
@@ -364,6 +364,6 @@ class CodecsTest {
         Line line = new Line("bolt", 3);
         assertThat(wrapper.encode(line, 0)).isEqualTo(kryo.encode(line, 0)).isNotEqualTo(kryo.encode(line, 1));
         assertThat(wrapper.encode(line, 1)).isEqualTo(kryo.encode(line, 1));
-        assertThat(kryo.encode(line)).as("without a level, the latest").isEqualTo(kryo.encode(line, 1));
+        assertThat(kryo.encode(line)).as("the default is the latest level").isEqualTo(kryo.encode(line, 1));
     }
 }

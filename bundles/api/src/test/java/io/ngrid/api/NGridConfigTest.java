@@ -39,7 +39,7 @@ class NGridConfigTest {
     }
 
     @Test
-    void everySettingIsTaken() {
+    void builderAppliesEverySetting() {
         NGridConfig config = NGridConfig.builder()
                 .cluster("c")
                 .nodeId("n-7")
@@ -86,34 +86,34 @@ class NGridConfigTest {
     }
 
     @Test
-    void whatIsNotAllowedIsNamedWithItsValue() {
-        refuses(b -> b.cluster(""), "cluster name ''");
-        refuses(b -> b.cluster("a/b"), "cluster name 'a/b'");
-        refuses(b -> b.nodeId("node 1"), "node name 'node 1'");
-        refuses(b -> b.snapshotRate(65_535), "snapshot.rate = 65535");
-        refuses(b -> b.snapshotRate(-1), "snapshot.rate = -1");
-        refuses(b -> b.mapsMemoryMax(65_535), "maps.memory.max = 65535");
-        refuses(b -> b.mapsMemoryMax((1L << 40) + 1), "maps.memory.max = 1099511627777");
-        refuses(b -> b.replicationLagMax(65_535), "replication.lag.max = 65535");
-        refuses(b -> b.replicationLagMax((1L << 40) + 1), "replication.lag.max = 1099511627777");
-        refuses(b -> b.electionCatchupMax(-1), "election.catchup.max = -1");
-        refuses(b -> b.electionCatchupMax((8 << 20) + 1), "election.catchup.max = 8388609");
-        refuses(b -> b.handbackDelay(Duration.ZERO), "handback.delay = PT0S");
-        refuses(b -> b.handbackDelay(Duration.ofHours(2)), "handback.delay = PT2H");
-        refuses(b -> b.host(" "), "host = ");
-        refuses(b -> b.port(-1), "port = -1");
-        refuses(b -> b.port(65_536), "port = 65536");
-        refuses(b -> b.peers("nowhere"), "peer 'nowhere' has no port");
-        refuses(b -> b.replicationQuorum(-1), "replication.quorum = -1");
-        refuses(b -> b.heartbeat(Duration.ofMillis(9)), "heartbeat = PT0.009S");
-        refuses(b -> b.heartbeat(Duration.ZERO), "heartbeat = PT0S");
-        refuses(b -> b.operationTimeout(Duration.ZERO), "operation.timeout = PT0S");
+    void reportsInvalidSettingWithItsValue() {
+        assertRejected(b -> b.cluster(""), "cluster name ''");
+        assertRejected(b -> b.cluster("a/b"), "cluster name 'a/b'");
+        assertRejected(b -> b.nodeId("node 1"), "node name 'node 1'");
+        assertRejected(b -> b.snapshotRate(65_535), "snapshot.rate = 65535");
+        assertRejected(b -> b.snapshotRate(-1), "snapshot.rate = -1");
+        assertRejected(b -> b.mapsMemoryMax(65_535), "maps.memory.max = 65535");
+        assertRejected(b -> b.mapsMemoryMax((1L << 40) + 1), "maps.memory.max = 1099511627777");
+        assertRejected(b -> b.replicationLagMax(65_535), "replication.lag.max = 65535");
+        assertRejected(b -> b.replicationLagMax((1L << 40) + 1), "replication.lag.max = 1099511627777");
+        assertRejected(b -> b.electionCatchupMax(-1), "election.catchup.max = -1");
+        assertRejected(b -> b.electionCatchupMax((8 << 20) + 1), "election.catchup.max = 8388609");
+        assertRejected(b -> b.handbackDelay(Duration.ZERO), "handback.delay = PT0S");
+        assertRejected(b -> b.handbackDelay(Duration.ofHours(2)), "handback.delay = PT2H");
+        assertRejected(b -> b.host(" "), "host = ");
+        assertRejected(b -> b.port(-1), "port = -1");
+        assertRejected(b -> b.port(65_536), "port = 65536");
+        assertRejected(b -> b.peers("nowhere"), "peer 'nowhere' has no port");
+        assertRejected(b -> b.replicationQuorum(-1), "replication.quorum = -1");
+        assertRejected(b -> b.heartbeat(Duration.ofMillis(9)), "heartbeat = PT0.009S");
+        assertRejected(b -> b.heartbeat(Duration.ZERO), "heartbeat = PT0S");
+        assertRejected(b -> b.operationTimeout(Duration.ZERO), "operation.timeout = PT0S");
     }
 
     @Test
-    void anElectionTimeoutIsFiveHeartbeatsAtLeast() {
-        refuses(b -> b.electionTimeout(Duration.ofMillis(499)), "election.timeout = PT0.499S");
-        refuses(b -> b.heartbeat(Duration.ofMillis(201)), "at least 5 heartbeats (PT1.005S)");
+    void electionTimeoutMustBeAtLeastFiveHeartbeats() {
+        assertRejected(b -> b.electionTimeout(Duration.ofMillis(499)), "election.timeout = PT0.499S");
+        assertRejected(b -> b.heartbeat(Duration.ofMillis(201)), "at least 5 heartbeats (PT1.005S)");
         assertThat(NGridConfig.builder()
                         .electionTimeout(Duration.ofMillis(500))
                         .build()
@@ -122,22 +122,22 @@ class NGridConfigTest {
     }
 
     @Test
-    void aSessionTimeoutIsTenElectionTimeoutsAtLeast() {
-        refuses(b -> b.sessionTimeout(Duration.ofMillis(9_999)), "session.timeout = PT9.999S");
-        refuses(b -> b.electionTimeout(Duration.ofHours(1)), "at least 10 election time-outs (PT10H)");
+    void sessionTimeoutMustBeAtLeastTenElectionTimeouts() {
+        assertRejected(b -> b.sessionTimeout(Duration.ofMillis(9_999)), "session.timeout = PT9.999S");
+        assertRejected(b -> b.electionTimeout(Duration.ofHours(1)), "at least 10 election timeouts (PT10H)");
     }
 
-    /** Longer ones would overflow where they are multiplied. */
+    /** Longer durations would overflow when multiplied. */
     @Test
-    void noTimeIsLongerThanThirtyDays() {
+    void durationsAreLimitedToThirtyDays() {
         Duration over = Duration.ofDays(30).plusNanos(1);
-        refuses(b -> b.operationTimeout(over), "operation.timeout = PT720H0.000000001S is not allowed: 1 ms to 30 d");
-        refuses(b -> b.sessionTimeout(over), "session.timeout = PT720H0.000000001S");
-        refuses(b -> b.electionTimeout(over), "election.timeout = PT720H0.000000001S");
-        refuses(b -> b.heartbeat(over), "heartbeat = PT720H0.000000001S");
-        refuses(b -> b.heartbeat(Duration.ofSeconds(Long.MAX_VALUE)), "heartbeat = ");
-        refuses(b -> b.electionTimeout(Duration.ofSeconds(Long.MAX_VALUE)), "election.timeout = ");
-        refuses(b -> b.operationTimeout(Duration.ofSeconds(Long.MAX_VALUE)), "operation.timeout = ");
+        assertRejected(b -> b.operationTimeout(over), "operation.timeout = PT720H0.000000001S is not allowed: 1 ms to 30 d");
+        assertRejected(b -> b.sessionTimeout(over), "session.timeout = PT720H0.000000001S");
+        assertRejected(b -> b.electionTimeout(over), "election.timeout = PT720H0.000000001S");
+        assertRejected(b -> b.heartbeat(over), "heartbeat = PT720H0.000000001S");
+        assertRejected(b -> b.heartbeat(Duration.ofSeconds(Long.MAX_VALUE)), "heartbeat = ");
+        assertRejected(b -> b.electionTimeout(Duration.ofSeconds(Long.MAX_VALUE)), "election.timeout = ");
+        assertRejected(b -> b.operationTimeout(Duration.ofSeconds(Long.MAX_VALUE)), "operation.timeout = ");
         assertThat(NGridConfig.builder()
                         .operationTimeout(Duration.ofDays(30))
                         .sessionTimeout(Duration.ofDays(30))
@@ -147,7 +147,7 @@ class NGridConfigTest {
     }
 
     @Test
-    void thePeersAreCopied() {
+    void copiesPeerList() {
         List<PeerAddress> peers = new ArrayList<>(List.of(PeerAddress.parse("h:1")));
         NGridConfig config = NGridConfig.builder().peers(peers).build();
 
@@ -156,7 +156,7 @@ class NGridConfigTest {
         assertThat(config.peers()).hasSize(1);
     }
 
-    private static void refuses(UnaryOperator<NGridConfig.Builder> setting, String message) {
+    private static void assertRejected(UnaryOperator<NGridConfig.Builder> setting, String message) {
         assertThatThrownBy(() -> setting.apply(NGridConfig.builder()).build())
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(message);

@@ -10,14 +10,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"orders", "a", "A.b_c-9", ".hidden", "-", "0"})
-    void namesThatAreAllowed(String name) {
+    void acceptsValidNames(String name) {
         assertThat(Names.check("queue", name)).isEqualTo(name);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", " ", ".", "..", "../etc", "a/b", "a\\b", "a b", "a:b", "a,b", "a*", "a?", "é", "a\u0000"})
-    void namesThatAreNotSaySo(String name) {
+    void rejectsInvalidNames(String name) {
         assertThatThrownBy(() -> Names.check("queue", name))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("queue name '" + Printable.of(name) + "' is not allowed")
@@ -25,7 +25,7 @@ class NamesTest {
     }
 
     @Test
-    void theLengthIsLimited() {
+    void limitsLength() {
         assertThat(Names.check("map", "m".repeat(128))).hasSize(128);
         assertThatThrownBy(() -> Names.check("map", "m".repeat(129))).isInstanceOf(ConfigurationException.class);
     }

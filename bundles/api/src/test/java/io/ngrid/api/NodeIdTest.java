@@ -45,7 +45,7 @@ class NodeIdTest {
     }
 
     @Property(seed = "1")
-    void theOrderIsTotalAndConsistentWithEquals(
+    void orderIsTotalAndConsistentWithEquals(
             @ForAll("ids") NodeId a, @ForAll("ids") NodeId b, @ForAll("ids") NodeId c) {
         assertThat(a.compareTo(new NodeId(a.value()))).isZero();
         assertThat(Integer.signum(a.compareTo(b))).isEqualTo(-Integer.signum(b.compareTo(a)));
@@ -55,7 +55,7 @@ class NodeIdTest {
         }
     }
 
-    /** Few characters, so that IDs differ late and by leading zeros. */
+    /** A small alphabet, so that IDs share long prefixes and differ by leading zeros. */
     @Provide
     Arbitrary<NodeId> ids() {
         return Arbitraries.strings()
@@ -67,14 +67,14 @@ class NodeIdTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "node 1", "node/1", "knoten-ä", ".", "..", "a..b", "node:1", "node@1", "a\n"})
-    void otherNamesAreRefused(String name) {
+    void rejectsInvalidNames(String name) {
         assertThatThrownBy(() -> new NodeId(name))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("node name '" + Printable.of(name) + "'");
     }
 
     @Test
-    void theLengthIsLimited() {
+    void limitsLength() {
         assertThat(new NodeId("n".repeat(64)).value()).hasSize(64);
         assertThatThrownBy(() -> new NodeId("n".repeat(65)))
                 .isInstanceOf(ConfigurationException.class)

@@ -29,9 +29,9 @@ class PrintableTest {
         "U+DC00, \\udc00",
         "U+E0001, \\udb40\\udc01"
     })
-    void whatSteersATerminalOrALineIsEscaped(String character, String shown) {
+    void escapesControlAndFormatCharacters(String character, String escaped) {
         String text = new String(Character.toChars(Integer.parseInt(character.substring(2), 16)));
-        assertThat(Printable.of("a" + text + "b")).isEqualTo("a" + shown + "b");
+        assertThat(Printable.of("a" + text + "b")).isEqualTo("a" + escaped + "b");
     }
 
     @ParameterizedTest
@@ -45,19 +45,19 @@ class PrintableTest {
                 "\u0645\u0631",
                 "\ud83d\udc69\u200d\ud83d\ude80"
             })
-    void allElseStaysAsItIs(String text) {
+    void keepsPrintableText(String text) {
         assertThat(Printable.of(text)).isSameAs(text);
     }
 
     @Property(seed = "1", tries = 500)
-    void whatWasShownCanBeShownAgain(@ForAll String text) {
-        String shown = Printable.of(text);
-        assertThat(Printable.of(shown)).isEqualTo(shown);
-        assertThat(shown.codePoints()).allMatch(Printable::isPlain);
+    void escapingIsIdempotent(@ForAll String text) {
+        String escaped = Printable.of(text);
+        assertThat(Printable.of(escaped)).isEqualTo(escaped);
+        assertThat(escaped.codePoints()).allMatch(Printable::isPlain);
     }
 
     @Test
-    void longTextIsCutBetweenCharacters() {
+    void truncatesAtCodePointBoundary() {
         String smileys = "x" + "\ud83d\ude00".repeat(5_000);
         assertThat(Printable.value(smileys)).hasSize(Printable.MAX_VALUE + 2).endsWith("\ud83d\ude00...");
         assertThat(Printable.message(smileys))
@@ -67,7 +67,7 @@ class PrintableTest {
     }
 
     @Test
-    void anErrorFitsOnALineAndKeepsItsEndWhenANameIsLong() {
+    void messagesAreSingleLineAndSurviveLongNames() {
         assertThat(new NGridException("a\nb")).hasMessage("a\\nb");
         assertThat(new CodecException("\u001b[2J", new IllegalStateException("c\nd")))
                 .hasMessage("\\u001b[2J");
@@ -77,13 +77,13 @@ class PrintableTest {
                 .hasMessageEndingWith("and no '..'");
     }
 
-    /** They go into paths, object names of JMX, and lines of the log as they are. */
+    /** Names are used unquoted in paths, JMX object names and log lines. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "a,b", "a=b", "a:b", "a*", "a?", "\"a\"", "a\nb", "a/b", "../a", "a b", "\u202ea", "\u00e4", "'a'"
             })
-    void namesNeedNoQuotesAnywhere(String name) {
+    void rejectsNamesThatWouldNeedQuoting(String name) {
         assertThatThrownBy(() -> QueueSettings.of(name, "bytes")).isInstanceOf(ConfigurationException.class);
         assertThatThrownBy(() -> MapSettings.of(name, "bytes", "bytes")).isInstanceOf(ConfigurationException.class);
         assertThatThrownBy(() -> new NodeId(name)).isInstanceOf(ConfigurationException.class);
@@ -91,16 +91,16 @@ class PrintableTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "a b", "a\nb", "\u001b[31m", "a\u202eb", "a@b"})
-    void aHostIsOneWordThatCanBePrinted(String host) {
+    void hostMustBeOnePrintableWord(String host) {
         assertThatThrownBy(() -> new NodeInfo(new NodeId("node-1"), host, 1))
                 .isInstanceOf(ConfigurationException.class);
         assertThatThrownBy(() -> new PeerAddress(null, host, 1)).isInstanceOf(ConfigurationException.class);
     }
 
     @Test
-    void aTraceSaysTheSameWithoutControlCharacters() {
-        IllegalStateException fine = new IllegalStateException("all is well", new RuntimeException("here, too"));
-        assertThat(Printable.trace(fine)).isSameAs(fine);
+    void traceEscapesControlCharacters() {
+        IllegalStateException printable = new IllegalStateException("all is well", new RuntimeException("here, too"));
+        assertThat(Printable.trace(printable)).isSameAs(printable);
 
         IllegalStateException thrown =
                 new IllegalStateException("plain", new RuntimeException("\u001b[31m\n[main] ERROR forged"));
@@ -111,12 +111,12 @@ class PrintableTest {
                 .contains("java.lang.IllegalStateException: plain")
                 .contains("Caused by: java.lang.RuntimeException: \\u001b[31m\\n[main] ERROR forged")
                 .contains("\tSuppressed: java.lang.IllegalArgumentException: a\\rb")
-                .anyMatch(line -> line.startsWith("\tat io.ngrid.api.PrintableTest.aTrace"))
+                .anyMatch(line -> line.startsWith("\tat io.ngrid.api.PrintableTest.traceEscapes"))
                 .allMatch(line -> line.matches("(\t+(at|\\.\\.\\.|Suppressed:) |java\\.|Caused by: )\\P{Cntrl}*"));
     }
 
     @Test
-    void causesThatGoInCirclesEnd() {
+    void handlesCyclicCauses() {
         Exception one = new Exception("one\n");
         Exception two = new Exception("two", one);
         one.initCause(two);

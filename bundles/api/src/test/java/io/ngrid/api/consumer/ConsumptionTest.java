@@ -32,8 +32,8 @@ class ConsumptionTest {
     }
 
     private QueueConsumer consume(
-            ConsumerSettings settings, QueueListener<String> listener, Consumption.Patience patience) {
-        QueueConsumer consumer = Consumption.start(orders.queue(), settings, listener, patience);
+            ConsumerSettings settings, QueueListener<String> listener, Consumption.Patience timeouts) {
+        QueueConsumer consumer = Consumption.start(orders.queue(), settings, listener, timeouts);
         consumers.add(consumer);
         return consumer;
     }
@@ -51,16 +51,16 @@ class ConsumptionTest {
     }
 
     @Test
-    void what_the_listener_returns_from_is_acknowledged_in_order() {
-        List<String> seen = Collections.synchronizedList(new ArrayList<>());
-        consume(ConsumerSettings.DEFAULT, seen::add);
+    void acknowledgesInOrderWhenListenerReturns() {
+        List<String> received = Collections.synchronizedList(new ArrayList<>());
+        consume(ConsumerSettings.DEFAULT, received::add);
         orders.offer("a", "b", "c");
         awaitLog("ack a", "ack b", "ack c");
-        assertThat(seen).containsExactly("a", "b", "c");
+        assertThat(received).containsExactly("a", "b", "c");
     }
 
     @Test
-    void what_it_throws_at_comes_again_later_whatever_it_throws() {
+    void redeliversAfterAnyThrowable() {
         consume(ConsumerSettings.DEFAULT, element -> {
             throw new AssertionError("no " + element);
         });
@@ -71,7 +71,7 @@ class ConsumptionTest {
     }
 
     @Test
-    void it_works_on_as_many_at_once_as_it_may() {
+    void processesElementsConcurrently() {
         CyclicBarrier three = new CyclicBarrier(3);
         consume(ConsumerSettings.DEFAULT.withConcurrency(3), element -> three.await());
         orders.offer("a", "b", "c", "d", "e", "f");
@@ -79,52 +79,52 @@ class ConsumptionTest {
     }
 
     @Test
-    void nothing_waits_here_but_what_is_prefetched() {
-        CountDownLatch go = new CountDownLatch(1);
-        consume(ConsumerSettings.DEFAULT, element -> go.await());
+    void buffersNoMoreThanPrefetch() {
+        CountDownLatch proceed = new CountDownLatch(1);
+        consume(ConsumerSettings.DEFAULT, element -> proceed.await());
         orders.offer("a", "b", "c", "d");
         await().forever().until(() -> orders.lent().equals(List.of("a")));
         assertThat(orders.ready()).containsExactly("b", "c", "d");
 
-        consume(ConsumerSettings.DEFAULT.withPrefetch(2), element -> go.await());
+        consume(ConsumerSettings.DEFAULT.withPrefetch(2), element -> proceed.await());
         await().forever().until(() -> orders.lent().equals(List.of("a", "b", "c", "d")));
-        go.countDown();
+        proceed.countDown();
     }
 
     @Test
-    void closing_gives_back_what_has_not_begun_and_waits_for_what_has() throws Exception {
-        CountDownLatch begun = new CountDownLatch(1);
-        CountDownLatch go = new CountDownLatch(1);
+    void closeReleasesPrefetchedAndWaitsForRunningElements() throws Exception {
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch proceed = new CountDownLatch(1);
         QueueConsumer consumer = consume(ConsumerSettings.DEFAULT.withPrefetch(1), element -> {
-            begun.countDown();
-            go.await();
+            started.countDown();
+            proceed.await();
         });
         orders.offer("a", "b");
-        begun.await();
+        started.await();
         await().forever().until(() -> orders.lent().size() == 2);
         Thread closing = new Thread(consumer::close);
         closing.start();
         awaitLog("release b");
         assertThat(closing.isAlive()).isTrue();
-        go.countDown();
+        proceed.countDown();
         closing.join();
         assertThat(orders.log()).containsExactly("release b", "ack a");
         assertThat(orders.ready()).containsExactly("b");
     }
 
     @Test
-    void a_listener_that_does_not_end_in_time_is_interrupted_and_its_element_given_back_uncounted() {
+    void closeInterruptsSlowListenerWithoutCountingAttempt() {
         List<Integer> attempts = Collections.synchronizedList(new ArrayList<>());
         CountDownLatch never = new CountDownLatch(1);
-        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
         DeliveryListener<String> listener = delivery -> {
             attempts.add(delivery.attempt());
-            begun.countDown();
+            started.countDown();
             never.await();
         };
         QueueConsumer consumer = consume(ConsumerSettings.DEFAULT, listener, SHORT);
         orders.offer("a");
-        await().forever().until(() -> begun.getCount() == 0);
+        await().forever().until(() -> started.getCount() == 0);
         consumer.close();
         assertThat(orders.log()).containsExactly("release a");
         consume(ConsumerSettings.DEFAULT, listener, SHORT);
@@ -133,21 +133,21 @@ class ConsumptionTest {
     }
 
     @Test
-    void a_listener_that_ignores_the_interrupt_keeps_its_element_until_it_returns() {
-        CountDownLatch begun = new CountDownLatch(1);
-        CountDownLatch go = new CountDownLatch(1);
+    void listenerThatIgnoresInterruptKeepsElementUntilItReturns() {
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch proceed = new CountDownLatch(1);
         QueueConsumer consumer = consume(
                 ConsumerSettings.DEFAULT,
                 element -> {
-                    begun.countDown();
-                    awaitWithoutInterruption(go);
+                    started.countDown();
+                    awaitUninterruptibly(proceed);
                 },
                 new Consumption.Patience(Duration.ofMillis(20), Duration.ofMillis(20)));
         orders.offer("a");
-        await().forever().until(() -> begun.getCount() == 0);
+        await().forever().until(() -> started.getCount() == 0);
         consumer.close();
         List<String> lentAfterClose = orders.lent();
-        go.countDown();
+        proceed.countDown();
         assertThat(lentAfterClose).containsExactly("a");
         await().forever()
                 .until(() -> Thread.getAllStackTraces().keySet().stream()
@@ -155,34 +155,34 @@ class ConsumptionTest {
         assertThat(orders.log()).containsExactly("release a");
     }
 
-    private static void awaitWithoutInterruption(CountDownLatch latch) {
+    private static void awaitUninterruptibly(CountDownLatch latch) {
         while (true) {
             try {
                 latch.await();
                 return;
             } catch (InterruptedException e) {
-                // that is the point
+                // deliberately ignored
             }
         }
     }
 
     @Test
-    void a_listener_may_close_its_own_consumer() {
-        AtomicReference<QueueConsumer> own = new AtomicReference<>();
-        CountDownLatch known = new CountDownLatch(1);
-        own.set(consume(ConsumerSettings.DEFAULT, element -> {
-            known.await();
-            own.get().close();
+    void listenerMayCloseItsOwnConsumer() {
+        AtomicReference<QueueConsumer> self = new AtomicReference<>();
+        CountDownLatch published = new CountDownLatch(1);
+        self.set(consume(ConsumerSettings.DEFAULT, element -> {
+            published.await();
+            self.get().close();
         }));
-        known.countDown();
+        published.countDown();
         orders.offer("a", "b");
         awaitLog("ack a");
-        own.get().close();
+        self.get().close();
         assertThat(orders.ready()).containsExactly("b");
     }
 
     @Test
-    void work_that_was_done_while_the_cluster_did_not_answer_counts() {
+    void retriesAcknowledgementDuringOutage() {
         consume(ConsumerSettings.DEFAULT, element -> {
             orders.failNext(new NoQuorumException("not executed: no leader"));
             orders.failNext(new OperationTimeoutException("outcome unknown: no answer"));
@@ -192,7 +192,7 @@ class ConsumptionTest {
     }
 
     @Test
-    void it_goes_on_after_trouble_with_receiving() {
+    void retriesAfterReceiveFailures() {
         orders.failNext(new NoQuorumException("not executed: no leader"));
         orders.failNext(new UnsupportedOperationException("receive"));
         consume(ConsumerSettings.DEFAULT, element -> {});
@@ -201,21 +201,21 @@ class ConsumptionTest {
     }
 
     @Test
-    void a_delivery_whose_lease_ended_is_left_to_others() {
-        List<String> seen = Collections.synchronizedList(new ArrayList<>());
+    void expiredDeliveryIsRedelivered() {
+        List<String> received = Collections.synchronizedList(new ArrayList<>());
         consume(ConsumerSettings.DEFAULT, element -> {
-            if (seen.isEmpty()) {
+            if (received.isEmpty()) {
                 orders.endLeases();
             }
-            seen.add(element);
+            received.add(element);
         });
         orders.offer("a");
         awaitLog("ack a");
-        assertThat(seen).containsExactly("a", "a");
+        assertThat(received).containsExactly("a", "a");
     }
 
     @Test
-    void what_the_listener_has_settled_itself_stays_so() {
+    void keepsSettlementMadeByListener() {
         consume(ConsumerSettings.DEFAULT, (DeliveryListener<String>) delivery -> {
             delivery.reject("unreadable");
             throw new IllegalStateException("after all");
@@ -229,7 +229,7 @@ class ConsumptionTest {
     }
 
     @Test
-    void an_element_whose_step_did_not_happen_comes_again_uncounted() {
+    void redeliversWithoutCountingAttemptAfterAtomicConflict() {
         List<Integer> attempts = Collections.synchronizedList(new ArrayList<>());
         orders.letSteps(false);
         consume(ConsumerSettings.DEFAULT, (DeliveryListener<String>) delivery -> {
@@ -245,8 +245,8 @@ class ConsumptionTest {
     }
 
     @Test
-    void a_stale_delivery_tells_its_listener() {
-        List<Throwable> told = Collections.synchronizedList(new ArrayList<>());
+    void listenerSeesStaleDeliveryException() {
+        List<Throwable> errors = Collections.synchronizedList(new ArrayList<>());
         consume(ConsumerSettings.DEFAULT, (DeliveryListener<String>) delivery -> {
             if (delivery.attempt() == 1) {
                 orders.endLeases();
@@ -254,12 +254,12 @@ class ConsumptionTest {
             try {
                 delivery.ack();
             } catch (StaleDeliveryException e) {
-                told.add(e);
+                errors.add(e);
                 throw e;
             }
         });
         orders.offer("a");
         awaitLog("ack a");
-        assertThat(told).hasSize(1);
+        assertThat(errors).hasSize(1);
     }
 }

@@ -13,19 +13,21 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** A queue in memory with deliveries. Time does not pass here: leases and pauses end when a test says so. */
+/**
+ * An in-memory queue that supports deliveries. It has no clock: leases and delays expire only when a test expires them.
+ */
 public final class FakeQueue {
     private final TreeMap<Long, String> ready = new TreeMap<>();
-    private final TreeMap<Long, String> paused = new TreeMap<>();
-    private final TreeMap<Long, Lent> lent = new TreeMap<>();
+    private final TreeMap<Long, String> delayed = new TreeMap<>();
+    private final TreeMap<Long, FakeDelivery> lent = new TreeMap<>();
     private final TreeMap<Long, Integer> attempts = new TreeMap<>();
     private final List<String> log = new ArrayList<>();
-    private final List<RuntimeException> troubles = new ArrayList<>();
-    private boolean stepsAreInTheWay;
-    private long last;
+    private final List<RuntimeException> injectedFailures = new ArrayList<>();
+    private boolean conflicting;
+    private long lastSequence;
     private long receipts;
 
-    /** What a consumer sees. */
+    /** Returns the queue as a consumer sees it. */
     @SuppressWarnings("unchecked")
     public DistributedQueue<String> queue() {
         return (DistributedQueue<String>) Proxy.newProxyInstance(
@@ -47,21 +49,21 @@ public final class FakeQueue {
 
     public synchronized void offer(String... elements) {
         for (String element : elements) {
-            ready.put(++last, element);
+            ready.put(++lastSequence, element);
         }
         notifyAll();
     }
 
-    /** The next call of a consumer ends with this. */
-    public synchronized void failNext(RuntimeException trouble) {
-        troubles.add(trouble);
+    /** Makes the consumer's next call throw the given exception. */
+    public synchronized void failNext(RuntimeException error) {
+        injectedFailures.add(error);
     }
 
-    public synchronized void letSteps(boolean happen) {
-        stepsAreInTheWay = !happen;
+    public synchronized void letSteps(boolean allowed) {
+        conflicting = !allowed;
     }
 
-    /** What consumers did, in order: {@code ack a}, {@code nack b PT1S reason}, ... */
+    /** Returns the consumers' calls in order, such as {@code ack a} or {@code nack b reason}. */
     public synchronized List<String> log() {
         return List.copyOf(log);
     }
@@ -71,17 +73,17 @@ public final class FakeQueue {
     }
 
     public synchronized List<String> lent() {
-        return lent.values().stream().map(Lent::element).toList();
+        return lent.values().stream().map(FakeDelivery::element).toList();
     }
 
-    /** The pauses of elements that were given back for later are over. */
+    /** Makes all delayed elements available. */
     public synchronized void endPauses() {
-        ready.putAll(paused);
-        paused.clear();
+        ready.putAll(delayed);
+        delayed.clear();
         notifyAll();
     }
 
-    /** All leases are over. */
+    /** Expires all leases. */
     public synchronized void endLeases() {
         lent.forEach((sequence, delivery) -> ready.put(sequence, delivery.element()));
         lent.clear();
@@ -89,39 +91,39 @@ public final class FakeQueue {
     }
 
     private synchronized List<Delivery<String>> receive(int max, Duration wait) throws InterruptedException {
-        trouble();
+        throwInjectedFailure();
         long end = System.nanoTime() + wait.toNanos();
         while (ready.isEmpty()) {
-            long left = (end - System.nanoTime()) / 1_000_000;
-            if (left <= 0) {
+            long remainingMillis = (end - System.nanoTime()) / 1_000_000;
+            if (remainingMillis <= 0) {
                 return List.of();
             }
-            wait(left);
+            wait(remainingMillis);
         }
         List<Delivery<String>> received = new ArrayList<>();
         while (received.size() < max && !ready.isEmpty()) {
             var first = ready.pollFirstEntry();
             int attempt = attempts.merge(first.getKey(), 1, Integer::sum);
-            Lent delivery = new Lent(first.getKey(), ++receipts, attempt, first.getValue());
+            FakeDelivery delivery = new FakeDelivery(first.getKey(), ++receipts, attempt, first.getValue());
             lent.put(first.getKey(), delivery);
             received.add(delivery);
         }
         return received;
     }
 
-    private void trouble() {
-        if (!troubles.isEmpty()) {
-            throw troubles.remove(0);
+    private void throwInjectedFailure() {
+        if (!injectedFailures.isEmpty()) {
+            throw injectedFailures.remove(0);
         }
     }
 
-    private final class Lent implements Delivery<String> {
+    private final class FakeDelivery implements Delivery<String> {
         private final long sequence;
         private final long receipt;
         private final int attempt;
         private final String element;
 
-        Lent(long sequence, long receipt, int attempt, String element) {
+        FakeDelivery(long sequence, long receipt, int attempt, String element) {
             this.sequence = sequence;
             this.receipt = receipt;
             this.attempt = attempt;
@@ -151,7 +153,7 @@ public final class FakeQueue {
         @Override
         public void ack() {
             synchronized (FakeQueue.this) {
-                trouble();
+                throwInjectedFailure();
                 requireValid();
                 lent.remove(sequence);
                 log.add("ack " + element);
@@ -162,11 +164,11 @@ public final class FakeQueue {
         @Override
         public void nack(Duration delay, String reason) {
             synchronized (FakeQueue.this) {
-                trouble();
+                throwInjectedFailure();
                 if (lent.get(sequence) == this) {
                     lent.remove(sequence);
                     log.add("nack " + element + " " + reason);
-                    (delay.isZero() ? ready : paused).put(sequence, element);
+                    (delay.isZero() ? ready : delayed).put(sequence, element);
                     FakeQueue.this.notifyAll();
                 }
             }
@@ -175,12 +177,12 @@ public final class FakeQueue {
         @Override
         public void release(Duration delay) {
             synchronized (FakeQueue.this) {
-                trouble();
+                throwInjectedFailure();
                 if (lent.get(sequence) == this) {
                     lent.remove(sequence);
                     attempts.merge(sequence, -1, Integer::sum);
                     log.add("release " + element);
-                    (delay.isZero() ? ready : paused).put(sequence, element);
+                    (delay.isZero() ? ready : delayed).put(sequence, element);
                     FakeQueue.this.notifyAll();
                 }
             }
@@ -189,7 +191,7 @@ public final class FakeQueue {
         @Override
         public void extend(Duration lease) {
             synchronized (FakeQueue.this) {
-                trouble();
+                throwInjectedFailure();
                 requireValid();
                 log.add("extend " + element);
             }
@@ -198,7 +200,7 @@ public final class FakeQueue {
         @Override
         public void reject(String reason) {
             synchronized (FakeQueue.this) {
-                trouble();
+                throwInjectedFailure();
                 requireValid();
                 lent.remove(sequence);
                 log.add("reject " + element + " " + reason);
@@ -235,11 +237,11 @@ public final class FakeQueue {
             }
         }
 
-        /** The step happens if the element may leave. */
+        /** Acknowledges unless the test has enabled conflicts. */
         @Override
         public AtomicResult ackWith(AtomicPart... others) {
             synchronized (FakeQueue.this) {
-                if (stepsAreInTheWay) {
+                if (conflicting) {
                     return new AtomicResult(AtomicResult.Status.CHANGED, 0);
                 }
                 ack();

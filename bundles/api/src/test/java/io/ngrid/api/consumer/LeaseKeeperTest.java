@@ -18,13 +18,13 @@ class LeaseKeeperTest {
     private List<Held<String>> receive(int count, long now) throws InterruptedException {
         List<Delivery<String>> received = orders.queue().receive(count, Duration.ZERO, Duration.ofSeconds(30));
         List<Held<String>> held =
-                received.stream().map(one -> new Held<>(one, now)).toList();
+                received.stream().map(delivery -> new Held<>(delivery, now)).toList();
         keeper.add(held);
         return held;
     }
 
     @Test
-    void every_third_of_a_lease_all_are_extended_those_that_wait_too() throws Exception {
+    void extendsRunningAndPrefetchedEveryThirdOfLease() throws Exception {
         orders.offer("a", "b");
         receive(2, 0).get(0).begin(0);
         assertThat(keeper.periodNanos()).isEqualTo(10 * SECOND);
@@ -39,7 +39,7 @@ class LeaseKeeperTest {
     }
 
     @Test
-    void one_that_fails_is_made_up_for_by_the_next() throws Exception {
+    void retriesFailedExtensionOnNextTick() throws Exception {
         orders.offer("a");
         receive(1, 0);
         orders.failNext(new NoQuorumException("not executed: no leader"));
@@ -50,7 +50,7 @@ class LeaseKeeperTest {
     }
 
     @Test
-    void a_hung_listener_loses_its_element() throws Exception {
+    void stopsExtendingForHungListener() throws Exception {
         orders.offer("a");
         receive(1, 0).get(0).begin(0);
         keeper.tick(3600 * SECOND);
@@ -61,7 +61,7 @@ class LeaseKeeperTest {
     }
 
     @Test
-    void nobody_begins_with_what_was_lost_while_it_waited() throws Exception {
+    void dropsPrefetchedElementWhoseLeaseExpired() throws Exception {
         orders.offer("a", "b");
         List<Held<String>> held = receive(2, 0);
         held.get(0).begin(0);

@@ -18,7 +18,7 @@ class WorkersTest {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofMillis(20);
 
-    /** Longer than the timeout of the test: a wait for it is a failure. */
+    /** Longer than the test timeout, so waiting for it fails the test. */
     private static final Duration NEVER = Duration.ofHours(1);
 
     private final Workers<String> workers = new Workers<>();
@@ -75,7 +75,7 @@ class WorkersTest {
     }
 
     @Test
-    void aListenerThatExceedsTheGraceTimeOfADrainKeepsItsElement() throws Exception {
+    void listenerThatExceedsDrainGracePeriodKeepsItsElement() throws Exception {
         orders.offer("a");
         consume(orders, 0, SHORT, this::block);
         started.await();
@@ -109,7 +109,7 @@ class WorkersTest {
     }
 
     @Test
-    void aListenerMayDrainAndCloseAllWorkers() {
+    void listenerMayDrainAndCloseAllWorkers() {
         consume(orders, 0, NEVER, element -> {
             workers.drain();
             workers.closeAll();
@@ -119,7 +119,7 @@ class WorkersTest {
     }
 
     @Test
-    void aListenerMayCloseAnotherConsumerWhileBothAreBeingClosed() throws Exception {
+    void listenerMayCloseAnotherConsumerWhileBothAreClosing() throws Exception {
         QueueConsumer other = consume(new FakeQueue(), 0, NEVER, element -> {});
         orders.offer("a", "b");
         consume(orders, 1, NEVER, element -> {
@@ -138,14 +138,14 @@ class WorkersTest {
     }
 
     @Test
-    void aConsumerThatIsAddedAfterCloseAllIsClosed() {
+    void closesConsumerAddedAfterCloseAll() {
         workers.closeAll();
         workers.add(() -> gate.complete(true), "owner");
         assertThat(gate).isDone();
     }
 
     @Test
-    void aClosedConsumerIsForgotten() {
+    void stopsTrackingClosedConsumer() {
         QueueConsumer consumer = consume(orders, 0, NEVER, element -> {});
         assertThat(workers.hasAny("owner")).isTrue();
         consumer.close();

@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One object for each way in which a class or a field affects the stored bytes, which are kept in fields.txt. */
+/** One sample for each way in which a class or field affects the encoding. The golden bytes are in fields.txt. */
 @SuppressWarnings("UnusedVariable") // the codec reads the fields
 final class FieldSamples {
     static final Class<?>[] CLASSES = {

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The first format: its bytes are for ever, and what it would lose or change is refused. */
+/** Verifies that the level 0 format never changes, and that it rejects values it would not preserve. */
 class Level0FormatTest {
     private static final ClassLoader LOADER = Level0FormatTest.class.getClassLoader();
 
@@ -47,20 +47,20 @@ class Level0FormatTest {
 
     @Test
     void whatTheFirstVersionWroteIsReadAndWrittenTheSame() throws IOException {
-        Map<String, byte[]> kept = Samples.kept("level0.txt").stream()
+        Map<String, byte[]> golden = Samples.kept("level0.txt").stream()
                 .collect(
                         Collectors.toMap(part -> part[0], part -> HexFormat.of().parseHex(part[1])));
         Map<String, Object> samples = Samples.all();
-        assertThat(kept).containsOnlyKeys(samples.keySet());
+        assertThat(golden).containsOnlyKeys(samples.keySet());
         samples.forEach((name, sample) -> {
-            assertThat(codec.decode(kept.get(name))).as(name).isEqualTo(sample);
-            assertThat(codec.encode(sample, 0)).as(name).isEqualTo(kept.get(name));
-            assertThat(codec.forKeys().encode(sample, 0)).as(name).isEqualTo(kept.get(name));
+            assertThat(codec.decode(golden.get(name))).as(name).isEqualTo(sample);
+            assertThat(codec.encode(sample, 0)).as(name).isEqualTo(golden.get(name));
+            assertThat(codec.forKeys().encode(sample, 0)).as(name).isEqualTo(golden.get(name));
         });
     }
 
     @Test
-    void aNullComesBackThoughTheConstructorGivesAValue() {
+    void storedNullOverridesConstructorDefault() {
         Codec<Job> jobs = Codecs.kryo(LOADER, Job.class);
         Job job = new Job();
         job.retries = null;
@@ -69,40 +69,40 @@ class Level0FormatTest {
     }
 
     @Test
-    void whatWouldComeBackChangedIsRefused() {
-        Codec<Object> own = Codecs.kryo(LOADER, Invoice.class, Basket.class);
+    void rejectsValuesThatWouldChange() {
+        Codec<Object> custom = Codecs.kryo(LOADER, Invoice.class, Basket.class);
         Invoice invoice = new Invoice();
-        assertThat(own.decode(own.encode(invoice, 0))).isInstanceOf(Invoice.class);
+        assertThat(custom.decode(custom.encode(invoice, 0))).isInstanceOf(Invoice.class);
         invoice.name = "I-1";
         Basket basket = new Basket();
-        assertThat(own.decode(own.encode(basket, 0))).isEqualTo(basket);
+        assertThat(custom.decode(custom.encode(basket, 0))).isEqualTo(basket);
         basket.owner = "Ann";
-        ZonedDateTime repeated = ZonedDateTime.ofStrict(
+        ZonedDateTime ambiguous = ZonedDateTime.ofStrict(
                 LocalDateTime.of(2024, 10, 27, 2, 30), ZoneOffset.ofHours(1), ZoneId.of("Europe/Berlin"));
-        for (Object value : List.of(invoice, basket, repeated, Locale.forLanguageTag("sr-Latn-RS"))) {
-            assertThatThrownBy(() -> own.encode(value, 0))
+        for (Object value : List.of(invoice, basket, ambiguous, Locale.forLanguageTag("sr-Latn-RS"))) {
+            assertThatThrownBy(() -> custom.encode(value, 0))
                     .isInstanceOf(CodecException.class)
-                    .hasMessageContaining("it would come back changed")
+                    .hasMessageContaining("it would be decoded with a different value")
                     .hasMessageContaining("upgrade all nodes");
         }
     }
 
     @Test
-    void whatCouldNotBeReadIsRefused() {
+    void rejectsValuesThatCannotBeDecoded() {
         Object view = Collections.unmodifiableList(new ArrayList<>(List.of("bolt")));
-        Codec<Object> own = Codecs.kryo(LOADER, view.getClass());
-        assertThatThrownBy(() -> own.encode(view, 0))
+        Codec<Object> custom = Codecs.kryo(LOADER, view.getClass());
+        assertThatThrownBy(() -> custom.encode(view, 0))
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining("could not be read back")
+                .hasMessageContaining("could not be decoded again")
                 .hasMessageContaining("java.util.ArrayList");
-        assertThatThrownBy(() -> own.encode(Stream.of("a", null).toList(), 0)).isInstanceOf(CodecException.class);
+        assertThatThrownBy(() -> custom.encode(Stream.of("a", null).toList(), 0)).isInstanceOf(CodecException.class);
     }
 
     @Test
-    void theAdviceNamesTheEntryThatHelps() {
-        Codec<Object> own = Codecs.kryo(LOADER, Samples.Line.class);
+    void errorNamesClassToRegister() {
+        Codec<Object> custom = Codecs.kryo(LOADER, Samples.Line.class);
         Samples.Line[] lines = {new Samples.Line("bolt", 1)};
-        assertThatThrownBy(() -> own.encode(lines, 0))
+        assertThatThrownBy(() -> custom.encode(lines, 0))
                 .hasMessageEndingWith("add it at the end of the codec's classes: io.ngrid.api.kryo.Samples$Line[]");
         assertThat((Object[]) codec.decode(codec.encode(lines, 0))).containsExactly(lines[0]);
     }

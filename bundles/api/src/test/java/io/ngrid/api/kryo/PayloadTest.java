@@ -46,7 +46,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The format of feature level 1: what it takes comes back equal, the rest is refused with what to do. */
+/** Verifies that the level 1 format round-trips every value that it accepts, and rejects the rest with a remedy. */
 class PayloadTest {
     private static final ClassLoader LOADER = PayloadTest.class.getClassLoader();
 
@@ -112,12 +112,12 @@ class PayloadTest {
         private static final long serialVersionUID = 1L;
     }
 
-    static class Moody {
-        Moody() {
+    static class FailingConstructor {
+        FailingConstructor() {
             throw new IllegalStateException("not today");
         }
 
-        Moody(int any) {}
+        FailingConstructor(int any) {}
     }
 
     private final Codec<Object> codec = Codecs.kryo(
@@ -130,10 +130,10 @@ class PayloadTest {
             Basket.class,
             Pages.class,
             Typed.class,
-            Moody.class);
+            FailingConstructor.class);
 
     @SuppressWarnings("unchecked")
-    private <T> T throughBytes(T value) {
+    private <T> T roundTrip(T value) {
         byte[] bytes = codec.encode(value, 1);
         assertThat(bytes[0]).isEqualTo((byte) 1);
         assertThat(codec.decode(codec.forKeys().encode(value, 1))).isNotNull();
@@ -141,7 +141,7 @@ class PayloadTest {
     }
 
     @Test
-    void whatTheFirstFormatTakesIsTakenToo() {
+    void acceptsAllLevel0Samples() {
         Codec<Object> samples = Codecs.kryo(LOADER, Samples.CLASSES);
         Samples.all().forEach((name, sample) -> {
             assertThat(samples.decode(samples.encode(sample, 1))).as(name).isEqualTo(sample);
@@ -155,9 +155,9 @@ class PayloadTest {
     void theStoredBytesNeverChange() throws IOException {
         Codec<Object> samples = Codecs.kryo(LOADER, Samples.CLASSES);
         Map<String, Object> all = Samples.all();
-        List<String[]> kept = Samples.kept("level1.txt");
-        assertThat(kept).hasSameSizeAs(all.keySet());
-        for (String[] line : kept) {
+        List<String[]> golden = Samples.kept("level1.txt");
+        assertThat(golden).hasSameSizeAs(all.keySet());
+        for (String[] line : golden) {
             Object sample = all.get(line[0]);
             assertThat(samples.encode(sample, 1)).as(line[0]).asHexString().isEqualToIgnoringCase(line[1]);
             assertThat(samples.forKeys().encode(sample, 1))
@@ -170,7 +170,7 @@ class PayloadTest {
     }
 
     @Test
-    void viewsComeBackAsPlainCollections() {
+    void viewsDecodeAsPlainCollections() {
         Map<String, Integer> map = new HashMap<>(Map.of("a", 1));
         List<Object> views = List.of(
                 Collections.unmodifiableList(new ArrayList<>(List.of("x"))),
@@ -186,10 +186,10 @@ class PayloadTest {
                 Collections.nCopies(3, "x"),
                 Map.entry("a", 1));
         for (Object view : views) {
-            assertThat(throughBytes(view)).as(view.getClass().getName()).isEqualTo(view);
-            assertThat(throughBytes(new Order(List.of(view), view))).isEqualTo(new Order(List.of(view), view));
+            assertThat(roundTrip(view)).as(view.getClass().getName()).isEqualTo(view);
+            assertThat(roundTrip(new Order(List.of(view), view))).isEqualTo(new Order(List.of(view), view));
         }
-        assertThat(throughBytes(map.values())).containsExactly(1);
+        assertThat(roundTrip(map.values())).containsExactly(1);
     }
 
     @Test
@@ -204,26 +204,26 @@ class PayloadTest {
                 new EnumMap<>(Map.of(Color.GREEN, 1)),
                 new EnumMap<>(Color.class));
         for (Object collection : collections) {
-            assertThat(throughBytes(collection)).isEqualTo(collection).hasSameClassAs(collection);
+            assertThat(roundTrip(collection)).isEqualTo(collection).hasSameClassAs(collection);
         }
         List<Collection<Integer>> queues = List.of(
                 new PriorityQueue<>(List.of(3, 1, 2)),
                 new ConcurrentLinkedDeque<>(List.of(1, 2)),
                 new LinkedBlockingQueue<>(List.of(1, 2)));
         for (Collection<Integer> queue : queues) {
-            assertThat(throughBytes(queue)).hasSameClassAs(queue).containsExactlyElementsOf(queue);
+            assertThat(roundTrip(queue)).hasSameClassAs(queue).containsExactlyElementsOf(queue);
         }
-        assertThat(throughBytes(new ArrayBlockingQueue<>(7, false, List.of(1))).remainingCapacity())
+        assertThat(roundTrip(new ArrayBlockingQueue<>(7, false, List.of(1))).remainingCapacity())
                 .isEqualTo(6);
     }
 
     @Test
-    void comparatorsAreKeptOrRefused() {
+    void comparatorsArePreservedOrRejected() {
         for (Comparator<String> order : List.of(Comparator.<String>reverseOrder(), String.CASE_INSENSITIVE_ORDER)) {
             TreeSet<String> set = new TreeSet<>(order);
             set.addAll(List.of("a", "B", "c"));
-            assertThat(throughBytes(set)).containsExactlyElementsOf(set);
-            assertThat(throughBytes(set).comparator()).isSameAs(order);
+            assertThat(roundTrip(set)).containsExactlyElementsOf(set);
+            assertThat(roundTrip(set).comparator()).isSameAs(order);
         }
         TreeSet<String> byLength = new TreeSet<>(Comparator.comparing(String::length));
         assertThatThrownBy(() -> codec.encode(byLength, 1))
@@ -233,68 +233,68 @@ class PayloadTest {
     }
 
     @Test
-    void fieldsComeBackWhateverTheConstructorAndTheSuperclassSay() {
+    void preservesFieldsDespiteDefaultsAndHiding() {
         Job job = new Job();
         job.retries = null;
-        assertThat(throughBytes(job).retries).isNull();
+        assertThat(roundTrip(job).retries).isNull();
         Invoice invoice = new Invoice();
         invoice.name = "I-1";
         ((Document) invoice).name = "D-1";
-        assertThat(throughBytes(invoice).name).isEqualTo("I-1");
-        assertThat(((Document) throughBytes(invoice)).name).isEqualTo("D-1");
+        assertThat(roundTrip(invoice).name).isEqualTo("I-1");
+        assertThat(((Document) roundTrip(invoice)).name).isEqualTo("D-1");
         Basket basket = new Basket();
         basket.owner = "Ann";
         basket.add("bolt");
-        assertThat(throughBytes(basket)).containsExactly("bolt");
-        assertThat(throughBytes(basket).owner).isEqualTo("Ann");
-        assertThat(throughBytes(new Pages(List.of("1", "2")))).containsExactly("1", "2");
+        assertThat(roundTrip(basket)).containsExactly("bolt");
+        assertThat(roundTrip(basket).owner).isEqualTo("Ann");
+        assertThat(roundTrip(new Pages(List.of("1", "2")))).containsExactly("1", "2");
         Typed typed = new Typed();
         typed.lines.put("a", new Line[] {new Line("x", 1), null});
         typed.lines.put("b", new Line[0]);
-        assertThat(throughBytes(typed)).usingRecursiveComparison().isEqualTo(typed);
-        assertThat(throughBytes(typed).lines.firstKey()).isEqualTo("b");
+        assertThat(roundTrip(typed)).usingRecursiveComparison().isEqualTo(typed);
+        assertThat(roundTrip(typed).lines.firstKey()).isEqualTo("b");
     }
 
     @Test
-    void timesAndLocalesKeepAll() {
-        LocalDateTime repeated = LocalDateTime.of(2024, 10, 27, 2, 30);
+    void timesAndLocalesAreLossless() {
+        LocalDateTime ambiguous = LocalDateTime.of(2024, 10, 27, 2, 30);
         for (int hours : new int[] {1, 2}) {
             ZonedDateTime time =
-                    ZonedDateTime.ofStrict(repeated, ZoneOffset.ofHours(hours), ZoneId.of("Europe/Berlin"));
-            assertThat(throughBytes(time)).isEqualTo(time);
-            assertThat(throughBytes(time).getOffset()).isEqualTo(time.getOffset());
+                    ZonedDateTime.ofStrict(ambiguous, ZoneOffset.ofHours(hours), ZoneId.of("Europe/Berlin"));
+            assertThat(roundTrip(time)).isEqualTo(time);
+            assertThat(roundTrip(time).getOffset()).isEqualTo(time.getOffset());
         }
         for (String tag : List.of("zh-Hant-TW", "th-TH-u-nu-thai", "de-DE", "sl-rozaj")) {
-            assertThat(throughBytes(Locale.forLanguageTag(tag))).isEqualTo(Locale.forLanguageTag(tag));
+            assertThat(roundTrip(Locale.forLanguageTag(tag))).isEqualTo(Locale.forLanguageTag(tag));
         }
     }
 
     @Test
-    void arraysOfKnownClassesNeedNoEntry() {
+    void arraysOfKnownClassesNeedNoRegistration() {
         Line bolt = new Line("bolt", 1);
         for (Object[] array : List.of(
                 new Line[] {bolt, null}, new Line[][] {{bolt}, null}, new Integer[] {1, null}, new List<?>[] {List.of(1)
                 })) {
-            assertThat(throughBytes((Object) array))
+            assertThat(roundTrip((Object) array))
                     .hasSameClassAs(array)
-                    .matches(back -> Arrays.deepEquals((Object[]) back, array));
+                    .matches(decoded -> Arrays.deepEquals((Object[]) decoded, array));
         }
-        assertThat(throughBytes(new int[][] {{1, 2}, {}})).isDeepEqualTo(new int[][] {{1, 2}, {}});
+        assertThat(roundTrip(new int[][] {{1, 2}, {}})).isDeepEqualTo(new int[][] {{1, 2}, {}});
     }
 
     @Test
-    void theRestIsRefusedWithWhatToDo() {
-        refused(new Order(List.of(new Order(null, new Samples.Line("x", 1))), null))
+    void rejectsUnsupportedValuesWithRemedy() {
+        assertRejected(new Order(List.of(new Order(null, new Samples.Line("x", 1))), null))
                 .hasMessageContaining("field lines.extra: class io.ngrid.api.kryo.Samples$Line is not registered")
                 .hasMessageEndingWith("add it at the end of the codec's classes: io.ngrid.api.kryo.Samples$Line");
-        refused(new Samples.Line[0]).hasMessageEndingWith("classes: io.ngrid.api.kryo.Samples$Line");
-        refused(new AtomicInteger(1)).hasMessageContaining("use a field of int");
-        refused(new WeakHashMap<>()).hasMessageContaining("use java.util.HashMap");
-        refused(new IdentityHashMap<>()).hasMessageContaining("use java.util.HashMap");
-        refused(new Thread()).hasMessageContaining("of the JDK is not stored");
-        refused((Runnable) () -> {}).hasMessageContaining("lambda");
-        refused(new HashMap<>() {}).hasMessageContaining("copy it into a collection of java.util");
-        refused(new Properties(new Properties() {
+        assertRejected(new Samples.Line[0]).hasMessageEndingWith("classes: io.ngrid.api.kryo.Samples$Line");
+        assertRejected(new AtomicInteger(1)).hasMessageContaining("use a field of int");
+        assertRejected(new WeakHashMap<>()).hasMessageContaining("use java.util.HashMap");
+        assertRejected(new IdentityHashMap<>()).hasMessageContaining("use java.util.HashMap");
+        assertRejected(new Thread()).hasMessageContaining("is an unsupported JDK class");
+        assertRejected((Runnable) () -> {}).hasMessageContaining("lambda");
+        assertRejected(new HashMap<>() {}).hasMessageContaining("copy it into a collection of java.util");
+        assertRejected(new Properties(new Properties() {
                     private static final long serialVersionUID = 1L;
 
                     {
@@ -302,20 +302,20 @@ class PayloadTest {
                     }
                 }))
                 .hasMessageContaining("defaults, such as a");
-        refused(new Moody(1)).hasMessageContaining("its constructor fails").hasMessageContaining("not today");
+        assertRejected(new FailingConstructor(1)).hasMessageContaining("its constructor fails").hasMessageContaining("not today");
         Object deep = "x";
         for (int i = 0; i < 1_000; i++) {
             deep = Collections.singletonList(deep);
         }
-        refused(deep).hasMessageContaining("a cycle, or is nested more than 500 deep");
+        assertRejected(deep).hasMessageContaining("a cycle, or is nested more than 500 deep");
     }
 
-    private org.assertj.core.api.AbstractThrowableAssert<?, ? extends Throwable> refused(Object value) {
+    private org.assertj.core.api.AbstractThrowableAssert<?, ? extends Throwable> assertRejected(Object value) {
         return assertThatThrownBy(() -> codec.encode(value, 1)).isInstanceOf(CodecException.class);
     }
 
     @Test
-    void theDeepestObjectIsReadByAThreadWithLittleStack() throws Exception {
+    void deepestObjectDecodesOnSmallStack() throws Exception {
         Object deep = "x";
         for (int i = 0; i < 498; i++) {
             deep = i % 2 == 0 ? new Order(null, deep) : Collections.singletonList(deep);
@@ -328,9 +328,9 @@ class PayloadTest {
         assertThat(read).hasSize(1);
     }
 
-    /** A count or length is held against the bytes that are left. */
+    /** Counts and lengths are validated against the remaining bytes. */
     @Test
-    void nothingIsAllocatedForACountThatCannotBe() {
+    void doesNotAllocateForImpossibleCount() {
         Codec<Object> samples = Codecs.kryo(LOADER, Samples.CLASSES);
         ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         for (int number = 2; number < 112; number++) {
@@ -357,12 +357,12 @@ class PayloadTest {
         }
     }
 
-    /** Bytes with faults are refused, or read as something else; nothing else may happen, in either format. */
+    /** In both formats, corrupt bytes must either be rejected or decode to some other value. */
     @Test
-    void damagedBytesAreACodecException() {
+    void corruptBytesCauseCodecException() {
         Codec<Object> samples = Codecs.kryo(LOADER, Samples.CLASSES);
         Random random = new Random(7);
-        int refused = 0;
+        int rejected = 0;
         for (Object sample : Samples.all().values()) {
             for (int i = 0; i < 100; i++) {
                 byte[] bytes = samples.encode(sample, i % 2);
@@ -372,25 +372,25 @@ class PayloadTest {
                 try {
                     samples.decode(i % 5 == 0 ? Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)) : bytes);
                 } catch (CodecException e) {
-                    refused++;
+                    rejected++;
                 }
             }
         }
-        assertThat(refused).isGreaterThan(500);
+        assertThat(rejected).isGreaterThan(500);
     }
 
     record Image(String name, byte[] pixels) {}
 
-    /** The count that Kryo stores is one more, which no byte stands for where the array ends the object. */
+    /** Kryo stores the length plus one, which exceeds the remaining bytes when the array comes last. */
     @Test
-    void largeArraysComeBackWhereverTheyAre() {
+    void largeArraysRoundTripInAnyPosition() {
         Codec<Object> images = Codecs.kryo(getClass().getClassLoader(), Image.class);
         for (int level = 0; level <= 1; level++) {
             for (int length : new int[] {(1 << 20) - 1, 1 << 20, (1 << 20) + 1, 5 << 20}) {
                 byte[] pixels = new byte[length];
                 assertThat((byte[]) images.decode(images.encode(pixels, level))).hasSize(length);
-                Image back = (Image) images.decode(images.encode(new Image("x", pixels), level));
-                assertThat(back.pixels()).hasSize(length);
+                Image decoded = (Image) images.decode(images.encode(new Image("x", pixels), level));
+                assertThat(decoded.pixels()).hasSize(length);
             }
         }
         assertThat((int[]) images.decode(images.encode(new int[2 << 20], 1))).hasSize(2 << 20);
@@ -408,28 +408,28 @@ class PayloadTest {
         SUBTRACT {}
     }
 
-    static class Trouble extends RuntimeException {
+    static class CustomException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
     @Test
-    void aCycleWithALargeFieldIsRefusedAndDoesNotFillTheMemory() {
+    void rejectsCycleWithLargeFieldWithoutExhaustingMemory() {
         Codec<Object> parents = Codecs.kryo(getClass().getClassLoader(), Parent.class);
         Parent parent = new Parent();
         parent.children.add(parent);
         assertThatThrownBy(() -> parents.encode(parent, 1))
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining("holds a cycle");
+                .hasMessageContaining("contains a cycle");
     }
 
     @Test
-    void theAdviceForAConstantWithABodyAndForAnExceptionCanBeFollowed() {
+    void suggestsUsableRemedyForEnumBodyAndException() {
         Codec<Object> none = Codecs.kryo(getClass().getClassLoader());
         assertThatThrownBy(() -> none.encode(Operation.ADD, 1))
                 .hasMessageEndingWith("classes: " + Operation.class.getName());
         Codec<Object> operations = Codecs.kryo(getClass().getClassLoader(), Operation.class);
         assertThat(operations.decode(operations.encode(Operation.ADD, 1))).isEqualTo(Operation.ADD);
-        assertThatThrownBy(() -> none.encode(new Trouble(), 1)).hasMessageContaining("extends nothing of the JDK");
+        assertThatThrownBy(() -> none.encode(new CustomException(), 1)).hasMessageContaining("does not extend a JDK class");
     }
 
     static class FirstBase {
@@ -449,9 +449,9 @@ class PayloadTest {
         int count = 1;
     }
 
-    /** Each class may gain a field that the other one has. */
+    /** A class and its superclass may each gain a field that the other already declares. */
     @Test
-    void aFieldThatASubclassGainsIsNotTakenForItsSuperclasss() {
+    void newSubclassFieldIsNotConfusedWithInheritedOne() {
         Codec<Object> first = Codecs.kryo(getClass().getClassLoader(), FirstItem.class);
         Codec<Object> later = Codecs.kryo(getClass().getClassLoader(), LaterItem.class);
         FirstItem ann = new FirstItem();

@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** Random objects of given classes, and objects taken apart for comparison. */
-@SuppressWarnings({"unchecked", "rawtypes"}) // types are known when it runs only
+/** Generates random instances of given classes, and flattens objects for comparison. */
+@SuppressWarnings({"unchecked", "rawtypes"}) // types are known only at run time
 final class RandomObjects {
     private final Random random;
     private int budget;
@@ -48,26 +48,26 @@ final class RandomObjects {
         if (type instanceof ParameterizedType generic) {
             return generic((Class<?>) generic.getRawType(), generic.getActualTypeArguments());
         }
-        Class<?> wanted = (Class<?>) type;
-        if (!wanted.isPrimitive() && (random.nextInt(6) == 0 || budget-- < 0)) {
+        Class<?> rawType = (Class<?>) type;
+        if (!rawType.isPrimitive() && (random.nextInt(6) == 0 || budget-- < 0)) {
             return null;
         }
-        if (wanted == Object.class) {
+        if (rawType == Object.class) {
             return value(List.of(String.class, Integer.class, UUID.class, int[].class)
                     .get(random.nextInt(4)));
         }
-        if (wanted.isEnum()) {
-            return wanted.getEnumConstants()[random.nextInt(wanted.getEnumConstants().length)];
+        if (rawType.isEnum()) {
+            return rawType.getEnumConstants()[random.nextInt(rawType.getEnumConstants().length)];
         }
-        if (wanted.isArray()) {
-            Object array = Array.newInstance(wanted.getComponentType(), random.nextInt(4));
+        if (rawType.isArray()) {
+            Object array = Array.newInstance(rawType.getComponentType(), random.nextInt(4));
             for (int i = 0; i < Array.getLength(array); i++) {
-                Array.set(array, i, value(wanted.getComponentType()));
+                Array.set(array, i, value(rawType.getComponentType()));
             }
             return array;
         }
-        Object simple = simple(wanted);
-        return simple != null ? simple : object(wanted);
+        Object simple = simple(rawType);
+        return simple != null ? simple : object(rawType);
     }
 
     private Object simple(Class<?> type) {
@@ -81,7 +81,7 @@ final class RandomObjects {
             case "UUID" -> new UUID(number, number);
             case "Instant" -> Instant.ofEpochSecond(number, 5);
             case "ZonedDateTime" ->
-                // within the hour that Berlin repeats
+                // within the hour that repeats when Berlin leaves daylight saving time
                 Instant.ofEpochSecond(1729985400 + random.nextInt(7200)).atZone(ZoneId.of("Europe/Berlin"));
             default -> null;
         };
@@ -125,30 +125,30 @@ final class RandomObjects {
         }
         if (Map.class.isAssignableFrom(type)) {
             Map map = type == EnumMap.class ? new EnumMap((Class) arguments[0]) : new HashMap<>();
-            for (int left = random.nextInt(4); left > 0; left--) {
+            for (int remaining = random.nextInt(4); remaining > 0; remaining--) {
                 Object key = value(arguments[0]);
                 if (key != null) {
                     map.put(key, value(arguments[1]));
                 }
             }
-            return type == EnumMap.class ? map : one(map, new TreeMap<>(map), Collections.unmodifiableMap(map));
+            return type == EnumMap.class ? map : anyOf(map, new TreeMap<>(map), Collections.unmodifiableMap(map));
         }
         List<Object> list = new ArrayList<>();
-        for (int left = random.nextInt(4); left > 0; left--) {
+        for (int remaining = random.nextInt(4); remaining > 0; remaining--) {
             list.add(value(arguments[0]));
         }
         if (type == Set.class) {
             list.removeIf(element -> element == null);
-            return one(new HashSet<>(list), new LinkedHashSet<>(list), new TreeSet<>(list));
+            return anyOf(new HashSet<>(list), new LinkedHashSet<>(list), new TreeSet<>(list));
         }
-        return one(list, Collections.unmodifiableList(list), list.stream().toList(), list.subList(0, list.size()));
+        return anyOf(list, Collections.unmodifiableList(list), list.stream().toList(), list.subList(0, list.size()));
     }
 
-    private Object one(Object... choice) {
+    private Object anyOf(Object... choice) {
         return choice[random.nextInt(choice.length)];
     }
 
-    /** Objects as maps of their fields, so that versions of a class can be compared. */
+    /** Converts an object to nested maps of its fields, so that different versions of a class can be compared. */
     static Object parts(Object value) {
         if (value == null || value instanceof Enum) {
             return String.valueOf(value);
@@ -185,7 +185,7 @@ final class RandomObjects {
         return parts;
     }
 
-    /** Whether two objects taken apart agree in all fields that both versions have. */
+    /** Whether two flattened objects are equal in all fields that both versions have. */
     static boolean agree(Object one, Object other) {
         if (one instanceof Map<?, ?> a && other instanceof Map<?, ?> b) {
             return a.keySet().stream().allMatch(key -> !b.containsKey(key) || agree(a.get(key), b.get(key)));

@@ -40,7 +40,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Objects whose bytes in the first format are kept in level0.txt. Neither may change. */
+/** Samples whose golden bytes in the level 0 format are in level0.txt. Neither may change. */
 final class Samples {
     static final Class<?>[] CLASSES = {
         Order.class,
@@ -131,7 +131,7 @@ final class Samples {
 
     private Samples() {}
 
-    /** The lines of a file that keeps samples, in parts. */
+    /** Reads a golden file and splits each line into its columns. */
     static List<String[]> kept(String file) throws IOException {
         try (InputStream lines = Samples.class.getResourceAsStream(file)) {
             return new String(lines.readAllBytes(), StandardCharsets.UTF_8)

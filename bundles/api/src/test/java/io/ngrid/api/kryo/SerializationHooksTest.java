@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Objects that customize Java serialization come back equal or are refused, in both formats. */
+/** Verifies that objects that customize Java serialization either round-trip or are rejected, in both formats. */
 @SuppressWarnings({
     "serial",
     "UnusedVariable",
@@ -153,7 +153,7 @@ class SerializationHooksTest {
         }
     }
 
-    /** Its transient fields hold nothing that needs to be stored. */
+    /** Its transient fields hold no state that must be stored. */
     static final class Harmless implements Serializable {
         Object value;
         transient String cache;
@@ -198,7 +198,7 @@ class SerializationHooksTest {
 
     static final class Deadline extends Date {}
 
-    /** A codec for the given objects and the classes within Guava's ranges. */
+    /** Returns a codec for the given objects and the internal classes of Guava's ranges. */
     private static Codec<Object> codec(Object... samples) {
         Set<Class<?>> classes = new LinkedHashSet<>();
         Stream.of(samples).forEach(sample -> classes.add(sample.getClass()));
@@ -215,7 +215,7 @@ class SerializationHooksTest {
                 value, new Holder(value), new ArrayList<>(List.of(value)), Map.of("k", new Holder(Optional.of(value))));
     }
 
-    private static void assertRefused(Codec<Object> codec, Object value, int level) {
+    private static void assertRejected(Codec<Object> codec, Object value, int level) {
         for (Object nested : nestings(value)) {
             for (Codec<Object> each : List.of(codec, codec.forKeys())) {
                 assertThatThrownBy(() -> each.encode(nested, level), "%s", value.getClass())
@@ -234,19 +234,19 @@ class SerializationHooksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aFilledMultimapIsRefusedAfterAnEmptyOneWasAccepted(int level) {
+    void rejectsNonEmptyMultimapAfterAcceptingEmptyOne(int level) {
         Multimap<Object, Object> multimap = LinkedListMultimap.create();
         Codec<Object> codec = codec(multimap);
         assertThat(codec.decode(codec.encode(multimap, level))).isEqualTo(multimap);
         multimap.put("a", 1);
-        assertRefused(codec, multimap, level);
+        assertRejected(codec, multimap, level);
         multimap.clear();
         assertThat(codec.decode(codec.encode(multimap, level))).isEqualTo(multimap);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void stateThatOnlyJavaSerializationKeepsIsRefused(int level) {
+    void rejectsStateThatOnlyJavaSerializationPreserves(int level) {
         External external = new External();
         external.hidden = 1;
         Multimap<String, Integer> content = ImmutableListMultimap.of("a", 1);
@@ -266,18 +266,18 @@ class SerializationHooksTest {
                 new Replaced("express"),
                 new Derived("express"),
                 external)) {
-            assertRefused(codec(value), value, level);
+            assertRejected(codec(value), value, level);
         }
     }
 
     @Test
-    void aSubclassOfDateIsRefused() {
-        assertRefused(codec(new Deadline()), new Deadline(), 1);
+    void rejectsSubclassOfDate() {
+        assertRejected(codec(new Deadline()), new Deadline(), 1);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void constantsComeBackEqual(int level) {
+    void constantsRoundTrip(int level) {
         for (Object value : List.of(
                 Constant.PLAIN,
                 com.google.common.base.Optional.absent(),
@@ -297,7 +297,7 @@ class SerializationHooksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void otherGuavaCollectionsAreEqualOrRefused(int level) {
+    void otherGuavaCollectionsRoundTripOrAreRejected(int level) {
         Table<Integer, Integer, Integer> table = HashBasedTable.create();
         table.put(1, 2, 3);
         for (Object value : List.of(
@@ -318,8 +318,8 @@ class SerializationHooksTest {
             byte[] bytes;
             try {
                 bytes = codec.encode(value, level);
-            } catch (CodecException refused) {
-                assertThat(refused).hasMessageContaining(value.getClass().getName());
+            } catch (CodecException rejected) {
+                assertThat(rejected).hasMessageContaining(value.getClass().getName());
                 continue;
             }
             assertThat(codec.decode(bytes)).isEqualTo(value);
@@ -328,7 +328,7 @@ class SerializationHooksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void hooksThatLoseNothingAreAccepted(int level) {
+    void acceptsHooksThatLoseNothing(int level) {
         Harmless harmless = new Harmless();
         harmless.cache = "filled";
         harmless.value = List.of(new Plain(), new int[] {1}, Set.of(new Plain(), new Plain()));
@@ -355,7 +355,7 @@ class SerializationHooksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void theBytesAreThoseOfAClassWithoutHooks(int level) {
+    void hooksDoNotAffectEncoding(int level) {
         byte[] stored = codec(new Plain()).encode(new Plain(), level);
 
         assertThat(codec(Constant.PLAIN).encode(Constant.PLAIN, level)).isEqualTo(stored);

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** A family of classes in three versions. Each has its classes at the same positions; later ones have more. */
+/**
+ * A family of classes in three versions. Each version registers its classes at the same positions, and later versions
+ * append more.
+ */
 @SuppressWarnings("unused") // filled and read by reflection
 final class Versions {
     static final Class<?>[] OLDER = {Older.Order.class, Older.Line.class, Older.Color.class, Older.Invoice.class};

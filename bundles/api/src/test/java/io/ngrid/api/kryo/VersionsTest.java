@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random objects, written by one version of their classes and read by another. */
+/** Encodes random objects with one version of their classes and decodes them with another. */
 class VersionsTest {
     private static final ClassLoader LOADER = VersionsTest.class.getClassLoader();
     private static final int OBJECTS = 1_500;
@@ -32,7 +32,7 @@ class VersionsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 20_261_218, -7})
-    void comeBackEqualInEachVersion(long seed) {
+    void roundTripsAcrossVersions(long seed) {
         RandomObjects objects = new RandomObjects(seed);
         List<Codec<Object>> codecs = VERSIONS.stream()
                 .map(classes -> Codecs.<Object>kryo(LOADER, classes))
@@ -41,9 +41,9 @@ class VersionsTest {
             Class<?>[] writer = VERSIONS.get(i % 3);
             Object object = objects.of(writer[i % 2 == 0 ? 0 : 3]);
             byte[] bytes = codecs.get(i % 3).encode(object, 1);
-            Object back = codecs.get(i / 3 % 3).decode(bytes);
+            Object decoded = codecs.get(i / 3 % 3).decode(bytes);
             Object written = RandomObjects.parts(object);
-            Object read = RandomObjects.parts(back);
+            Object read = RandomObjects.parts(decoded);
             assertThat(i % 3 == i / 3 % 3 ? written.equals(read) : RandomObjects.agree(written, read))
                     .as("seed %d, object %d:%n%s%n%s", seed, i, written, read)
                     .isTrue();
@@ -51,12 +51,12 @@ class VersionsTest {
     }
 
     @Test
-    void aMissingFieldKeepsWhatTheConstructorGivesAndAMissingComponentIsNull() {
+    void missingFieldKeepsDefaultAndMissingComponentIsNull() {
         byte[] bytes = Codecs.kryo(LOADER, Versions.OLDER).encode(new Versions.Older.Order(), 1);
         Versions.Newer.Order order =
                 (Versions.Newer.Order) Codecs.kryo(LOADER, Versions.NEWER).decode(bytes);
         assertThat(order.label).isEqualTo(new Versions.Newer.Label("new", null));
-        assertThat(order.lines).isNull(); // the older one had null
+        assertThat(order.lines).isNull(); // the older version stored null
         byte[] line = Codecs.kryo(LOADER, Versions.OLDER).encode(new Versions.Older.Line("bolt", 3, null), 1);
         assertThat(Codecs.kryo(LOADER, Versions.NEWER).decode(line))
                 .isEqualTo(new Versions.Newer.Line(null, null, 3, null, null, "bolt"));
@@ -69,21 +69,21 @@ class VersionsTest {
     record Worded(int amount, String note) {}
 
     @Test
-    void aComponentThatCannotTakeWhatIsStoredIsNamed() {
+    void reportsComponentWithIncompatibleType() {
         Codec<Object> noted = Codecs.kryo(LOADER, Noted.class);
         assertThatThrownBy(() -> Codecs.kryo(LOADER, Numbered.class).decode(noted.encode(new Noted(3, "late"), 1)))
                 .hasMessageContaining("field note of " + Numbered.class.getName()
-                        + " is a long and cannot take the stored java.lang.String");
+                        + " is a long and cannot hold the stored java.lang.String");
         assertThatThrownBy(() -> Codecs.kryo(LOADER, Worded.class).decode(noted.encode(new Noted(3, 4L), 1)))
                 .hasMessageContaining("field note of " + Worded.class.getName()
-                        + " is a java.lang.String and cannot take the stored java.lang.Long");
+                        + " is a java.lang.String and cannot hold the stored java.lang.Long");
     }
 
     record Key(String id, List<?> path, Map<?, ?> tags, Set<?> groups) {}
 
     record WiderKey(long tenant, Map<?, ?> tags, Set<?> groups, String id, String region, List<?> path) {}
 
-    /** Equal keys have equal bytes, whatever their collections are made of, before and after the class gained fields. */
+    /** Holds regardless of the collection implementations, and after the key class gains fields. */
     @Test
     void equalKeysHaveEqualBytes() {
         Codec<Object> keys = Codecs.<Object>kryo(LOADER, Key.class).forKeys();
@@ -91,7 +91,7 @@ class VersionsTest {
         Random random = new Random(5);
         for (int i = 0; i < 3_000; i++) {
             List<Object> values = new ArrayList<>();
-            for (int left = random.nextInt(6); left > 0; left--) {
+            for (int remaining = random.nextInt(6); remaining > 0; remaining--) {
                 values.add(random.nextBoolean() ? "v" + random.nextInt(90) : "w");
             }
             String id = random.nextInt(5) == 0 ? null : "k" + i;

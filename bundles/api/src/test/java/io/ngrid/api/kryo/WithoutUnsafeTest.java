@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The codec reads and writes the same bytes, and prints nothing, in a JVM that denies {@code sun.misc.Unsafe}. */
+/**
+ * Verifies that the codec reads and writes the same bytes, and prints nothing, in a JVM that denies
+ * {@code sun.misc.Unsafe}.
+ */
 class WithoutUnsafeTest {
     private static final ClassLoader LOADER = WithoutUnsafeTest.class.getClassLoader();
     private static final String DENY = "--sun-misc-unsafe-memory-access=deny";
@@ -34,9 +37,9 @@ class WithoutUnsafeTest {
     void theStoredBytesNeverChange() throws IOException {
         Codec<Object> codec = Codecs.kryo(LOADER, FieldSamples.CLASSES);
         Map<String, Object> samples = FieldSamples.all();
-        List<String[]> kept = Samples.kept("fields.txt");
-        assertThat(kept).hasSameSizeAs(samples.keySet());
-        for (String[] line : kept) {
+        List<String[]> golden = Samples.kept("fields.txt");
+        assertThat(golden).hasSameSizeAs(samples.keySet());
+        for (String[] line : golden) {
             Object sample = samples.get(line[0]);
             for (int level = 0; level <= 1; level++) {
                 byte[] bytes = HexFormat.of().parseHex(line[1 + level]);
@@ -50,27 +53,27 @@ class WithoutUnsafeTest {
 
     @Test
     @EnabledForJreRange(minVersion = 23)
-    void theBytesAreTheSameWhereUnsafeIsDenied() throws Exception {
+    void bytesAreUnchangedWhenUnsafeIsDenied() throws Exception {
         assertThat(run(SameBytes.class, DENY)).isEmpty();
     }
 
     @Test
-    void nothingIsPrintedWithoutAnyOption() throws Exception {
+    void printsNothingByDefault() throws Exception {
         assertThat(run(SameBytes.class)).isEmpty();
-        assertThat(run(OwnFieldSerializer.class)).isEmpty();
+        assertThat(run(UsesFieldSerializer.class)).isEmpty();
     }
 
     @Test
     @EnabledForJreRange(minVersion = 24)
-    void aClassWhoseBytesDependOnUnsafeNeverChangesThem() throws Exception {
+    void rejectsClassWhoseEncodingDependsOnUnsafe() throws Exception {
         assertThat(run(BoundString.class, "--sun-misc-unsafe-memory-access=allow"))
-                .contains("classes names " + BoundString.class.getName(), "-Dkryo.unsafe=true");
+                .contains("classes lists " + BoundString.class.getName(), "-Dkryo.unsafe=true");
         assertThat(run(BoundString.class, "--sun-misc-unsafe-memory-access=allow", "-Dkryo.unsafe=true"))
                 .isEmpty();
     }
 
     @Test
-    void theBytesAreTheSameWhereKryoAvoidsUnsafe() throws Exception {
+    void bytesAreUnchangedWhenKryoAvoidsUnsafe() throws Exception {
         assertThat(run(SameBytes.class, KRYO_WITHOUT_UNSAFE)).isEmpty();
     }
 
@@ -83,15 +86,15 @@ class WithoutUnsafeTest {
 
     @Test
     @EnabledForJreRange(minVersion = 23)
-    void aSerializerThatNeedsUnsafeIsRefusedWithAnOptionThatHelps() throws Exception {
-        assertThat(run(OwnFieldSerializer.class, DENY, "-Dkryo.unsafe=true"))
+    void rejectsSerializerThatNeedsUnsafeAndSuggestsOption() throws Exception {
+        assertThat(run(UsesFieldSerializer.class, DENY, "-Dkryo.unsafe=true"))
                 .contains(
-                        "classes names " + OwnFieldSerializer.class.getName(), "sun.misc.Unsafe", KRYO_WITHOUT_UNSAFE);
-        assertThat(run(OwnFieldSerializer.class, DENY, KRYO_WITHOUT_UNSAFE)).isEmpty();
+                        "classes lists " + UsesFieldSerializer.class.getName(), "sun.misc.Unsafe", KRYO_WITHOUT_UNSAFE);
+        assertThat(run(UsesFieldSerializer.class, DENY, KRYO_WITHOUT_UNSAFE)).isEmpty();
     }
 
     @Test
-    void aSuperclassWithInaccessibleFieldsIsRefused() {
+    void rejectsSuperclassWithInaccessibleFields() {
         assertThatThrownBy(() -> Codecs.kryo(LOADER, JdkFields.class))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("java.util.concurrent.atomic");
@@ -107,11 +110,11 @@ class WithoutUnsafeTest {
         Path output = directory.resolve("output");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        // The JVM announces these variables.
+        // The JVM prints a notice for each of these variables.
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("ended").isTrue();
+            assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("process exited").isTrue();
         } finally {
             process.destroyForcibly();
         }
@@ -144,18 +147,18 @@ class WithoutUnsafeTest {
         String text = "";
 
         public static void main(String[] arguments) {
-            Codecs.kryo(LOADER, OwnFieldSerializer.class);
+            Codecs.kryo(LOADER, UsesFieldSerializer.class);
             Codecs.kryo(LOADER, BoundString.class);
         }
     }
 
     @DefaultSerializer(FieldSerializer.class)
-    static final class OwnFieldSerializer {
+    static final class UsesFieldSerializer {
         private int number;
 
         public static void main(String[] arguments) {
-            Codec<OwnFieldSerializer> codec = Codecs.kryo(LOADER, OwnFieldSerializer.class);
-            OwnFieldSerializer object = new OwnFieldSerializer();
+            Codec<UsesFieldSerializer> codec = Codecs.kryo(LOADER, UsesFieldSerializer.class);
+            UsesFieldSerializer object = new UsesFieldSerializer();
             object.number = 7;
             assertThat(codec.decode(codec.encode(object, 1)).number).isEqualTo(7);
         }

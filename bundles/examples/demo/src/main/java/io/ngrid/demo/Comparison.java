@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares what was acknowledged to a producer with what a consumer took. Run as a process of its own, it prints one line
- * and ends with 0 only if nothing is wrong.
+ * Compares the offers that were acknowledged to a producer with the elements that a consumer received. As a program, it
+ * prints a one-line summary and exits with status 0 only if the check passes.
  *
- * @param offered elements acknowledged, and those of unknown outcome that were delivered
- * @param delivered elements taken, each counted once
- * @param lost acknowledged, but never taken
- * @param duplicated taken more than once, or never offered
- * @param reordered taken before an element that the same producer thread had offered earlier
- * @param unknownOffers offers of unknown outcome
- * @param unknownPolls polls of unknown outcome: each may have cost an element
- * @param failoverMillis longest gap between two acknowledged offers
+ * @param offered the number of acknowledged offers, plus offers of unknown outcome that were delivered
+ * @param delivered the number of distinct elements received
+ * @param lost the number of elements that were acknowledged but never received
+ * @param duplicated the number of elements received more than once or never offered
+ * @param reordered the number of elements received out of their producer thread's order
+ * @param unknownOffers the number of offers of unknown outcome
+ * @param unknownPolls the number of polls of unknown outcome, each of which may have lost an element
+ * @param failoverMillis the longest gap between two acknowledged offers
  */
 public record Comparison(
         long offered,
@@ -31,41 +31,41 @@ public record Comparison(
         long unknownPolls,
         long failoverMillis) {
     /**
-     * Compares.
+     * Compares two ledgers.
      *
      * @param producer the producer's ledger
      * @param consumer the consumer's ledger
-     * @return what differs
+     * @return the result
      */
     public static Comparison of(Ledger producer, Ledger consumer) {
         List<String> acked = producer.elements("ok");
         List<String> unknown = producer.elements("unknown");
-        List<String> taken = consumer.elements("ok");
+        List<String> received = consumer.elements("ok");
         Set<String> offered = new HashSet<>(acked);
         offered.addAll(unknown);
 
         Set<String> seen = new HashSet<>();
-        Map<String, Long> lastOf = new HashMap<>();
+        Map<String, Long> lastByThread = new HashMap<>();
         long duplicated = 0;
         long reordered = 0;
-        for (String element : taken) {
+        for (String element : received) {
             if (!offered.contains(element) || !seen.add(element)) {
                 duplicated++;
                 continue;
             }
             String thread = element.substring(0, element.lastIndexOf('-'));
             long number = Long.parseLong(element.substring(element.lastIndexOf('-') + 1));
-            Long last = lastOf.get(thread);
+            Long last = lastByThread.get(thread);
             if (last != null && number < last) {
                 reordered++;
             } else {
-                lastOf.put(thread, number);
+                lastByThread.put(thread, number);
             }
         }
         long lost = acked.stream().filter(element -> !seen.contains(element)).count();
-        long late = unknown.stream().filter(seen::contains).count();
+        long deliveredUnknown = unknown.stream().filter(seen::contains).count();
         return new Comparison(
-                acked.size() + late,
+                acked.size() + deliveredUnknown,
                 seen.size(),
                 lost,
                 duplicated,
@@ -90,10 +90,10 @@ public record Comparison(
     }
 
     /**
-     * Whether nothing was lost, doubled or reordered, and everything was delivered. A poll of unknown outcome may have
-     * taken one element.
+     * Returns whether elements were delivered and none was lost, duplicated or reordered. One loss is tolerated for
+     * each poll of unknown outcome.
      *
-     * @return true if so
+     * @return {@code true} if the check passes
      */
     public boolean passed() {
         return lost <= unknownPolls && duplicated == 0 && reordered == 0 && delivered > 0;
@@ -106,10 +106,10 @@ public record Comparison(
     }
 
     /**
-     * Compares two files.
+     * Compares two ledger files.
      *
-     * @param args the producer's ledger, the consumer's ledger
-     * @throws IOException if one cannot be read
+     * @param args the producer's ledger and the consumer's ledger
+     * @throws IOException if a file cannot be read
      */
     public static void main(String[] args) throws IOException {
         Comparison comparison = of(Ledger.read(Path.of(args[0])), Ledger.read(Path.of(args[1])));

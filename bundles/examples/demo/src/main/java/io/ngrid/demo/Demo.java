@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code ngrid-demo}: three Karaf processes on loopback. Messages are offered on one follower and taken on the other; in
- * the middle of it the leader is killed with -9, and later started again; at the end a separate process compares what was
- * acknowledged with what was taken. All processes end with the demo, also on Ctrl-C and on failure.
+ * The {@code ngrid-demo} program. It starts three Karaf processes on loopback, offers messages on one follower and
+ * polls them on the other. Midway it kills the leader with SIGKILL and later restarts it. Finally, a separate process
+ * compares the acknowledged messages with the received ones. All processes terminate with the demo, including on Ctrl-C
+ * or failure.
  */
 public final class Demo {
     private static final String QUEUE = "demo";
@@ -45,8 +46,8 @@ public final class Demo {
     /**
      * Runs the demo.
      *
-     * @param args {@code --messages N}, {@code --plant lost|doubled|swapped} (may be repeated), {@code --keep DIRECTORY}
-     * @throws Exception if it cannot run; its processes are ended
+     * @param args {@code --messages N}, {@code --plant lost|doubled|swapped} (repeatable), {@code --keep DIRECTORY}
+     * @throws Exception if the demo cannot run; its processes are stopped first
      */
     public static void main(String[] args) throws Exception {
         Path home = Path.of(System.getProperty("ngrid.home"));
@@ -87,7 +88,7 @@ public final class Demo {
         Path keep = null;
         for (int i = 0; i < args.length; i += 2) {
             if (i + 1 == args.length) {
-                throw new IllegalArgumentException(args[i] + " needs a value, or is unknown");
+                throw new IllegalArgumentException(args[i] + " requires a value or is not a known option");
             }
             String value = args[i + 1];
             switch (args[i]) {
@@ -107,7 +108,7 @@ public final class Demo {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // refused below, like a number that is too small
+            // rejected below, like a number that is too small
         }
         throw new IllegalArgumentException("--messages " + value + " is not allowed: a number from 100");
     }
@@ -134,8 +135,8 @@ public final class Demo {
         KarafInstance producer = followers.get(0);
         KarafInstance consumer = followers.get(1);
         Path offered = directory.resolve("offered.ledger");
-        Path taken = directory.resolve("taken.ledger");
-        consumer.edit("io.ngrid.example.consumer.cfg", Map.of("queue.target", TARGET, "ledger", taken.toString()));
+        Path received = directory.resolve("taken.ledger");
+        consumer.edit("io.ngrid.example.consumer.cfg", Map.of("queue.target", TARGET, "ledger", received.toString()));
         producer.edit(
                 "io.ngrid.example.producer.cfg",
                 Map.of("queue.target", TARGET, "messages", "" + options.messages(), "ledger", offered.toString()));
@@ -143,7 +144,7 @@ public final class Demo {
                 + consumer.nodeId());
 
         long killAt = options.messages() * (40 + random.nextInt(21)) / 100;
-        awaitCounts(offered, taken, killAt, "");
+        awaitCounts(offered, received, killAt, "");
         KarafInstance leader = leader();
         long pid = leader.pid();
         leader.kill();
@@ -151,22 +152,22 @@ public final class Demo {
                 "killed the leader " + leader.nodeId() + " with -9 (pid " + pid + ") after " + killAt + " offers");
         LineCount count = new LineCount(offered);
         long before = count.lines();
-        awaitCounts(offered, taken, Math.min(options.messages(), before + 1_000), "without " + leader.nodeId());
+        awaitCounts(offered, received, Math.min(options.messages(), before + 1_000), "without " + leader.nodeId());
         showCluster("after the kill");
         leader.start();
         screen.line("started " + leader.nodeId() + " again");
-        awaitCounts(offered, taken, options.messages() + 1, ""); // and the line that says "end"
+        awaitCounts(offered, received, options.messages() + 1, ""); // plus the "end" line
         awaitCluster();
-        awaitDrained(taken);
+        awaitDrained(received);
         showCluster("at the end");
         cluster.stop();
-        return compare(offered, taken);
+        return compare(offered, received);
     }
 
     private KarafInstance leader() {
         KarafInstance leader = cluster.leader();
         if (leader == null) {
-            throw new IllegalStateException("no node says that it leads");
+            throw new IllegalStateException("no node reports that it is the leader");
         }
         return leader;
     }
@@ -176,37 +177,37 @@ public final class Demo {
                 ready -> screen.line(ready + " of " + cluster.instances().size() + " nodes have a leader"));
     }
 
-    /** Waits until so many lines are in the producer's ledger. */
-    private void awaitCounts(Path offered, Path taken, long wantOffered, String note) {
+    /** Waits until the producer's ledger has at least {@code minOffered} lines. */
+    private void awaitCounts(Path offered, Path received, long minOffered, String note) {
         LineCount offers = new LineCount(offered);
-        LineCount takes = new LineCount(taken);
+        LineCount receipts = new LineCount(received);
         long lastSum = -1;
         long changedNanos = System.nanoTime();
         while (true) {
             long done = offers.lines();
-            long delivered = takes.lines();
+            long delivered = receipts.lines();
             screen.progress(Math.min(done, options.messages()), delivered, options.messages(), note);
-            if (done >= wantOffered) {
+            if (done >= minOffered) {
                 return;
             }
             if (done + delivered != lastSum) {
                 lastSum = done + delivered;
                 changedNanos = System.nanoTime();
             } else if (System.nanoTime() - changedNanos > TimeUnit.SECONDS.toNanos(STALL_SECONDS)) {
-                throw new IllegalStateException("nothing moved for " + STALL_SECONDS + " s: offered " + done
+                throw new IllegalStateException("no progress for " + STALL_SECONDS + " s: offered " + done
                         + ", delivered " + delivered + " of " + options.messages());
             }
-            LockSupport.parkNanos(wantOffered - done < 2_000 ? POLL_NANOS / 20 : POLL_NANOS);
+            LockSupport.parkNanos(minOffered - done < 2_000 ? POLL_NANOS / 20 : POLL_NANOS);
         }
     }
 
-    /** Waits until the queue is empty and the consumer has written nothing more for two seconds. */
-    private void awaitDrained(Path taken) {
-        LineCount takes = new LineCount(taken);
-        long last = takes.lines();
+    /** Waits until the queue is empty and the consumer has recorded nothing for two seconds. */
+    private void awaitDrained(Path received) {
+        LineCount receipts = new LineCount(received);
+        long last = receipts.lines();
         long changedNanos = System.nanoTime();
         while (true) {
-            long delivered = takes.lines();
+            long delivered = receipts.lines();
             if (delivered != last) {
                 last = delivered;
                 changedNanos = System.nanoTime();
@@ -251,9 +252,9 @@ public final class Demo {
         screen.table(List.of("node", "state", "leader", "epoch", "commit", "applied", "peers", "queue"), rows);
     }
 
-    private int compare(Path offered, Path taken) throws IOException, InterruptedException {
+    private int compare(Path offered, Path received) throws IOException, InterruptedException {
         for (Plant plant : options.plants()) {
-            plant.spoil(taken);
+            plant.spoil(received);
         }
         Process comparison = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -261,7 +262,7 @@ public final class Demo {
                         System.getProperty("java.class.path"),
                         Comparison.class.getName(),
                         offered.toString(),
-                        taken.toString())
+                        received.toString())
                 .inheritIO()
                 .start();
         return comparison.waitFor();

@@ -16,10 +16,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Karaf processes of an NGrid distribution whose nodes form one cluster on loopback. */
+/** A set of Karaf processes from an NGrid distribution whose nodes form one cluster on loopback. */
 public final class KarafCluster {
-    private static final long UP_SECONDS = 180;
-    private static final int PORT_TRIES = 1_000;
+    private static final long STARTUP_TIMEOUT_SECONDS = 180;
+    private static final int MAX_PORT_ATTEMPTS = 1_000;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Path home;
@@ -28,10 +28,10 @@ public final class KarafCluster {
     private final List<NodeProbe> probes = new ArrayList<>();
 
     /**
-     * Makes a cluster; {@link #layOut} gives it its nodes.
+     * Creates an empty cluster; {@link #layOut} adds the nodes.
      *
      * @param home the distribution
-     * @param directory gets a base directory {@code node-<n>} for each node
+     * @param directory the directory in which each node gets a base directory {@code node-<n>}
      */
     public KarafCluster(Path home, Path directory) {
         this.home = home;
@@ -39,11 +39,11 @@ public final class KarafCluster {
     }
 
     /**
-     * Lays out the base directories, on free ports; nothing is started yet.
+     * Creates the base directories and assigns free ports, without starting anything.
      *
-     * @param count how many nodes
-     * @param queue name of a queue of strings that each node's files ask for
-     * @throws IOException if files cannot be written
+     * @param count the number of nodes
+     * @param queue the name of a string queue to declare on every node
+     * @throws IOException if the files cannot be written
      */
     public void layOut(int count, String queue) throws IOException {
         int[] ports = freePorts(count * 4);
@@ -74,17 +74,17 @@ public final class KarafCluster {
     }
 
     /**
-     * Out of a range from which the system takes no ports for outgoing connections: one of those would take a port before
-     * its container is up, or while it is down.
+     * Picks ports below the ephemeral range, where an outgoing connection could take a port before its container starts
+     * or while it is down.
      */
     private static int[] freePorts(int count) throws IOException {
         Set<Integer> ports = new LinkedHashSet<>();
-        for (int i = 0; i < PORT_TRIES && ports.size() < count; i++) {
+        for (int i = 0; i < MAX_PORT_ATTEMPTS && ports.size() < count; i++) {
             int port = ThreadLocalRandom.current().nextInt(12_000, 31_000);
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 ports.add(socket.getLocalPort());
             } catch (BindException e) {
-                // taken: another one
+                // in use; try another
             }
         }
         if (ports.size() < count) {
@@ -94,16 +94,16 @@ public final class KarafCluster {
     }
 
     /**
-     * The containers, in the order of their node IDs.
+     * Returns the containers.
      *
-     * @return the containers
+     * @return the containers in node ID order
      */
     public List<KarafInstance> instances() {
         return List.copyOf(instances);
     }
 
     /**
-     * Reads a container's MBeans.
+     * Returns the probe that reads a container's MBeans.
      *
      * @param instance one of the containers
      * @return its probe
@@ -113,9 +113,9 @@ public final class KarafCluster {
     }
 
     /**
-     * Starts all of them; they need some seconds.
+     * Starts all containers without waiting for them to come up.
      *
-     * @throws IOException if one cannot be started
+     * @throws IOException if a container cannot be started
      */
     public void start() throws IOException {
         for (KarafInstance instance : instances) {
@@ -126,16 +126,16 @@ public final class KarafCluster {
     /**
      * Waits until every node knows a leader.
      *
-     * @param progress hears how many do, whenever that changes
-     * @throws IllegalStateException if a process has ended, or it takes longer than three minutes
+     * @param progress receives the number of such nodes whenever it changes
+     * @throws IllegalStateException if a process exits or the wait exceeds three minutes
      */
     public void awaitLeader(LongConsumer progress) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(UP_SECONDS);
-        long up = -1;
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(STARTUP_TIMEOUT_SECONDS);
+        long lastReady = -1;
         while (true) {
             long ready = probes.stream().filter(KarafCluster::hasLeader).count();
-            if (ready != up) {
-                up = ready;
+            if (ready != lastReady) {
+                lastReady = ready;
                 progress.accept(ready);
             }
             if (ready == instances.size()) {
@@ -143,11 +143,11 @@ public final class KarafCluster {
             }
             for (KarafInstance instance : instances) {
                 if (!instance.isAlive()) {
-                    throw new IllegalStateException(instance.nodeId() + " has ended by itself");
+                    throw new IllegalStateException(instance.nodeId() + " exited unexpectedly");
                 }
             }
             if (System.nanoTime() > end) {
-                throw new IllegalStateException("the cluster did not form within " + UP_SECONDS + " s");
+                throw new IllegalStateException("the cluster did not form within " + STARTUP_TIMEOUT_SECONDS + " s");
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
@@ -159,9 +159,9 @@ public final class KarafCluster {
     }
 
     /**
-     * The node that says that it leads.
+     * Finds the node that reports itself as the leader.
      *
-     * @return its container, or null if none does
+     * @return its container, or null if there is none
      */
     public @Nullable KarafInstance leader() {
         for (KarafInstance instance : instances) {
@@ -173,14 +173,14 @@ public final class KarafCluster {
         return null;
     }
 
-    /** Ends all processes; may be called again. */
+    /** Stops all processes. Idempotent. */
     public synchronized void stop() {
         probes.forEach(NodeProbe::close);
         instances.forEach(KarafInstance::askToStop);
         instances.forEach(KarafInstance::stop);
     }
 
-    /** Shows the end of each container's log on the standard error. */
+    /** Prints the end of each container's log to standard error. */
     public void showLogs() {
         for (KarafInstance instance : instances) {
             System.err.println("---- last lines of " + instance.nodeId());

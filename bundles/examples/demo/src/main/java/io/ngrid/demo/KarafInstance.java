@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Karaf process of an NGrid distribution, with a base directory of its own (etc, data, deploy) beside the shared
- * installation. Started by {@code bin/karaf server} so that the process started is the JVM itself.
+ * A Karaf process with its own base directory (etc, data, deploy) on a shared NGrid installation. It is started with
+ * {@code bin/karaf server}, so that the child process is the JVM itself.
  */
 public final class KarafInstance {
     private final Path home;
@@ -28,15 +28,15 @@ public final class KarafInstance {
     private @Nullable Process process;
 
     /**
-     * Lays out a base directory.
+     * Creates a base directory.
      *
      * @param home the distribution
-     * @param base the new base directory, or the distribution itself, which is then used as it is
-     * @param nodeId the node's ID
-     * @param rmiRegistryPort port of the RMI registry
-     * @param rmiServerPort port of the JMX server
-     * @param sshPort port of the remote shell
-     * @throws IOException if files cannot be copied
+     * @param base the new base directory, or the distribution itself to run it in place
+     * @param nodeId the ID of the node
+     * @param rmiRegistryPort the port of the RMI registry
+     * @param rmiServerPort the port of the JMX server
+     * @param sshPort the port of the remote shell
+     * @throws IOException if the files cannot be copied
      */
     public KarafInstance(Path home, Path base, String nodeId, int rmiRegistryPort, int rmiServerPort, int sshPort)
             throws IOException {
@@ -71,11 +71,11 @@ public final class KarafInstance {
     }
 
     /**
-     * Sets keys of a configuration file in etc, which is made if missing. A running Karaf notices.
+     * Sets keys in a configuration file in etc, creating the file if necessary. A running Karaf picks up the change.
      *
-     * @param file the file's name
-     * @param values keys and values
-     * @throws IOException if it cannot be written
+     * @param file the file name
+     * @param values the keys and values to set
+     * @throws IOException if the file cannot be written
      */
     public void edit(String file, Map<String, String> values) throws IOException {
         Path path = base.resolve("etc").resolve(file);
@@ -98,15 +98,15 @@ public final class KarafInstance {
         values.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(entry -> lines.add(entry.getKey() + " = " + entry.getValue()));
-        Path fresh = path.resolveSibling("." + file + ".new");
-        Files.write(fresh, lines);
-        Files.move(fresh, path, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
+        Path temporary = path.resolveSibling("." + file + ".new");
+        Files.write(temporary, lines);
+        Files.move(temporary, path, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
     }
 
     /**
-     * Adds a feature to those that Karaf installs when it starts for the first time.
+     * Adds a feature to those that Karaf installs on its first start.
      *
-     * @param feature the feature's name
+     * @param feature the name of the feature
      * @throws IOException if the file cannot be written
      */
     public void bootFeature(String feature) throws IOException {
@@ -116,24 +116,24 @@ public final class KarafInstance {
     }
 
     /**
-     * Chooses another JVM than this one's; Karaf does not run on every JVM.
+     * Selects a JVM other than the current one, because Karaf does not support every Java version.
      *
-     * @param home a JDK's directory
+     * @param home the JDK directory
      */
     public void runOn(Path home) {
         javaHome = home;
     }
 
     /**
-     * Starts the process; it takes some seconds until the node is up.
+     * Starts the process without waiting for the node to come up.
      *
-     * @throws IOException if it cannot be started
+     * @throws IOException if the process cannot be started
      */
     public void start() throws IOException {
         ProcessBuilder builder = script("karaf", "server");
         Map<String, String> env = builder.environment();
         env.put("KARAF_EXEC", "exec");
-        env.put("CHECK_ROOT_INSTANCE_RUNNING", "false"); // they share an installation
+        env.put("CHECK_ROOT_INSTANCE_RUNNING", "false"); // instances share one installation
         env.put("EXTRA_JAVA_OPTS", "-Xms64m -Xmx192m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         File out = base.resolve("console.log").toFile();
         builder.redirectErrorStream(true)
@@ -143,11 +143,11 @@ public final class KarafInstance {
     }
 
     /**
-     * Runs a script of the installation for this base directory.
+     * Prepares a script of the installation to run against this base directory.
      *
-     * @param name its name in bin
-     * @param arguments its arguments
-     * @return what starts it
+     * @param name the name of the script in bin
+     * @param arguments the arguments of the script
+     * @return the process builder
      */
     public ProcessBuilder script(String name, String... arguments) {
         List<String> command = new ArrayList<>();
@@ -163,7 +163,7 @@ public final class KarafInstance {
         return builder;
     }
 
-    /** kill -9. Returns when the process is gone. */
+    /** Kills the process with SIGKILL and waits for it to exit. */
     public void kill() {
         Process running = process;
         if (running != null) {
@@ -172,7 +172,7 @@ public final class KarafInstance {
         }
     }
 
-    /** Asks the process to end, and kills it if it does not within half a minute. */
+    /** Stops the process gracefully, and kills it if it has not exited after 30 seconds. */
     public void stop() {
         Process running = process;
         if (running != null && running.isAlive()) {
@@ -183,7 +183,7 @@ public final class KarafInstance {
         }
     }
 
-    /** Asks the process to end, without waiting. */
+    /** Requests a graceful stop without waiting. */
     public void askToStop() {
         Process running = process;
         if (running != null) {
@@ -210,9 +210,9 @@ public final class KarafInstance {
     }
 
     /**
-     * Whether the process runs.
+     * Returns whether the process is running.
      *
-     * @return true if it does
+     * @return {@code true} if it is running
      */
     public boolean isAlive() {
         Process running = process;
@@ -220,9 +220,9 @@ public final class KarafInstance {
     }
 
     /**
-     * The process's ID.
+     * Returns the process ID.
      *
-     * @return the ID, -1 if it was never started
+     * @return the ID, or -1 if the process was never started
      */
     public long pid() {
         Process running = process;
@@ -230,16 +230,16 @@ public final class KarafInstance {
     }
 
     /**
-     * The node's ID.
+     * Returns the ID of the node.
      *
-     * @return the ID
+     * @return the node ID
      */
     public String nodeId() {
         return nodeId;
     }
 
     /**
-     * The base directory.
+     * Returns the base directory.
      *
      * @return the directory
      */
@@ -248,7 +248,7 @@ public final class KarafInstance {
     }
 
     /**
-     * The port of its remote shell.
+     * Returns the port of the remote shell.
      *
      * @return the port
      */
@@ -257,7 +257,7 @@ public final class KarafInstance {
     }
 
     /**
-     * Where its JMX server answers.
+     * Returns the address of the JMX server.
      *
      * @return the service URL
      */
@@ -267,16 +267,16 @@ public final class KarafInstance {
     }
 
     /**
-     * The last lines of its log, for when something went wrong.
+     * Returns the end of the log, for diagnosing failures.
      *
-     * @param count how many
+     * @param count the maximum number of lines
      * @return the lines
      */
     public List<String> lastLogLines(int count) {
         Path log = base.resolve("data/log/karaf.log");
         try {
-            Path shown = Files.exists(log) ? log : base.resolve("console.log");
-            List<String> lines = Files.exists(shown) ? Files.readAllLines(shown) : List.of();
+            Path source = Files.exists(log) ? log : base.resolve("console.log");
+            List<String> lines = Files.exists(source) ? Files.readAllLines(source) : List.of();
             return lines.subList(Math.max(0, lines.size() - count), lines.size());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -284,10 +284,10 @@ public final class KarafInstance {
     }
 
     /**
-     * Writes a line to the container's console log, to find one's way in it.
+     * Appends a marker line to the container's console log.
      *
      * @param line the line
-     * @throws IOException if it cannot be written
+     * @throws IOException if the log cannot be written
      */
     public void mark(String line) throws IOException {
         Files.writeString(

@@ -8,29 +8,35 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a producer or consumer wrote down, in its order: lines {@code <milliseconds> <event> <element>}. The milliseconds
- * are of a monotonic clock. The event is {@code ok} (acknowledged to the producer, or received by the consumer),
- * {@code unknown} (an offer of unknown outcome, or a poll, then with the element {@code -}), or {@code end} (a producer
- * thread is done). A last line without its end was being written when the process died, and does not count.
+ * The events that a producer or consumer recorded, in order. Each line is {@code <milliseconds> <event> <element>},
+ * with the time taken from a monotonic clock. The event is one of:
+ *
+ * <ul>
+ *   <li>{@code ok}: an offer was acknowledged, or an element was received
+ *   <li>{@code unknown}: an offer or poll had an unknown outcome; for a poll the element is {@code -}
+ *   <li>{@code end}: a producer thread finished
+ * </ul>
+ *
+ * <p>An unterminated last line was being written when the process died, and is ignored.
  *
  * @param lines the lines
  */
 public record Ledger(List<Line> lines) {
     /**
-     * A line.
+     * One event.
      *
-     * @param millis when, by the writer's monotonic clock
-     * @param event what
-     * @param element which element
+     * @param millis the time on the writer's monotonic clock
+     * @param event the event type
+     * @param element the element
      */
     public record Line(long millis, String event, String element) {}
 
     /**
      * Reads a ledger.
      *
-     * @param file the file; a missing one is empty
+     * @param file the file; a missing file yields an empty ledger
      * @return the ledger
-     * @throws IOException if it cannot be read, or a line is of another form
+     * @throws IOException if the file cannot be read or contains a malformed line
      */
     public static Ledger read(Path file) throws IOException {
         List<Line> lines = new ArrayList<>();
@@ -50,15 +56,15 @@ public record Ledger(List<Line> lines) {
         try {
             return new Line(Long.parseLong(parts[0]), parts[1], parts[2]);
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            throw new IOException(file + " has a line of another form: '" + line + "'", e);
+            throw new IOException(file + " has a malformed line: '" + line + "'", e);
         }
     }
 
     /**
-     * Elements of an event, in order.
+     * Returns the elements recorded with the given event type.
      *
-     * @param event the event
-     * @return the elements
+     * @param event the event type
+     * @return the elements in order
      */
     public List<String> elements(String event) {
         return lines.stream()

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Counts the lines of a file that grows, reading each byte once. */
+/** Counts the lines of a growing file incrementally. */
 final class LineCount {
     private final Path file;
     private final byte[] buffer = new byte[1 << 16];

@@ -12,13 +12,13 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a node's MBeans over a JMX connection, as JConsole does. Keeps the connection while it works. */
+/** Reads a node's MBeans over JMX. The connection is reused until it fails. */
 public final class NodeProbe implements AutoCloseable {
     private final KarafInstance instance;
     private @Nullable JMXConnector connector;
 
     /**
-     * Makes a probe; it connects when it is first used.
+     * Creates a probe that connects on first use.
      *
      * @param instance the container
      */
@@ -27,21 +27,21 @@ public final class NodeProbe implements AutoCloseable {
     }
 
     /**
-     * Attributes of the node's MBean.
+     * Reads attributes of the node's MBean.
      *
-     * @param names the attributes
-     * @return their values, or null if the node does not answer
+     * @param names the attribute names
+     * @return the values by name, or null if the node does not respond
      */
     public @Nullable Map<String, Object> node(String... names) {
         return attributes("io.ngrid:type=Node,node=" + instance.nodeId(), names);
     }
 
     /**
-     * Attributes of a queue's MBean.
+     * Reads attributes of a queue's MBean.
      *
-     * @param queue the queue's name
-     * @param names the attributes
-     * @return their values, or null if the node does not answer
+     * @param queue the name of the queue
+     * @param names the attribute names
+     * @return the values by name, or null if the node does not respond
      */
     public @Nullable Map<String, Object> queue(String queue, String... names) {
         return attributes("io.ngrid:type=Queue,node=" + instance.nodeId() + ",name=" + queue, names);
@@ -61,10 +61,10 @@ public final class NodeProbe implements AutoCloseable {
             }
             return values.size() == names.length ? values : null;
         } catch (IOException | SecurityException e) {
-            close(); // not up yet, or just killed: the next call connects anew
+            close(); // not up yet, or just killed; the next call reconnects
             return null;
         } catch (JMException e) {
-            return null; // the MBean is not there yet
+            return null; // the MBean is not registered yet
         }
     }
 
@@ -88,7 +88,7 @@ public final class NodeProbe implements AutoCloseable {
             try {
                 open.close();
             } catch (IOException e) {
-                // the other end is gone: nothing left to close
+                // the server is gone, so there is nothing left to close
             }
         }
     }

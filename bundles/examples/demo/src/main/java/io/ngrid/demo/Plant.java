@@ -6,22 +6,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Spoils a consumer's ledger, to show that the comparison sees it. */
+/** A fault to inject into a consumer's ledger, to demonstrate that the comparison detects it. */
 enum Plant {
-    /** One element is missing. */
+    /** Removes one element. */
     LOST,
-    /** One element is there twice. */
+    /** Duplicates one element. */
     DOUBLED,
-    /** Two neighbours have changed places. */
+    /** Swaps two adjacent elements. */
     SWAPPED;
 
     void spoil(Path ledger) throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(ledger));
-        int at = lines.size() * (ordinal() + 1) / (values().length + 1); // a place for each, as several may be planted
+        // distinct positions, since faults can be combined
+        int position = lines.size() * (ordinal() + 1) / (values().length + 1);
         switch (this) {
-            case LOST -> lines.remove(at);
-            case DOUBLED -> lines.add(at, lines.get(at));
-            case SWAPPED -> lines.add(at - 1, lines.remove(at));
+            case LOST -> lines.remove(position);
+            case DOUBLED -> lines.add(position, lines.get(position));
+            case SWAPPED -> lines.add(position - 1, lines.remove(position));
         }
         Files.write(ledger, lines);
     }

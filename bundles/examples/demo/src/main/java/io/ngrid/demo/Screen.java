@@ -3,9 +3,9 @@ package io.ngrid.demo;
 import java.util.List;
 import java.util.Locale;
 
-/** What people see: lines, a progress line that is redrawn on a terminal only, and tables. Colour only on a terminal. */
+/** Console output: lines, tables and a progress indicator. Uses color and redrawing only on a terminal. */
 final class Screen {
-    private static final int BAR = 30;
+    private static final int BAR_WIDTH = 30;
 
     private final boolean terminal = Boolean.getBoolean("ngrid.terminal");
     private final long startNanos = System.nanoTime();
@@ -21,16 +21,16 @@ final class Screen {
         line(terminal ? "\u001b[33m" + text + "\u001b[0m" : text);
     }
 
-    /** On a terminal a bar that moves; elsewhere a line each tenth. */
-    void progress(long done, long delivered, long of, String note) {
-        long percent = of == 0 ? 100 : 100 * done / of;
+    /** Redraws a progress bar on a terminal. Otherwise prints a line every ten percent. */
+    void progress(long done, long delivered, long total, String note) {
+        long percent = total == 0 ? 100 : 100 * done / total;
         if (terminal) {
-            int full = (int) (BAR * done / Math.max(1, of));
+            int full = (int) (BAR_WIDTH * done / Math.max(1, total));
             System.out.printf(
                     Locale.ROOT,
                     "\r\u001b[K        [%s%s] %3d %%  offered %,d  delivered %,d  %s",
-                    "#".repeat(Math.min(full, BAR)),
-                    ".".repeat(BAR - Math.min(full, BAR)),
+                    "#".repeat(Math.min(full, BAR_WIDTH)),
+                    ".".repeat(BAR_WIDTH - Math.min(full, BAR_WIDTH)),
                     percent,
                     done,
                     delivered,

@@ -1,4 +1,4 @@
-/** The demo: three Karaf processes, a leader killed with -9, and a count of what arrived. */
+/** A failover demo that runs three Karaf processes, kills the leader and verifies that every message arrives. */
 @NullMarked
 package io.ngrid.demo;
 

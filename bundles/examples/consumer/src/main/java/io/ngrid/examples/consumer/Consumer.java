@@ -22,7 +22,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes messages from a queue and keeps a ledger of them. */
+/** Polls messages from a queue and records them in a ledger. */
 @Component(
         service = {},
         immediate = true,
@@ -32,18 +32,18 @@ import org.slf4j.LoggerFactory;
 @Designate(ocd = Consumer.Config.class)
 public final class Consumer {
     private static final Logger LOG = LoggerFactory.getLogger(Consumer.class);
-    private static final Duration WAIT = Duration.ofSeconds(1);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
     private static final long RETRY_MILLIS = 20;
-    private static final long STOP_MILLIS = 15_000;
+    private static final long STOP_TIMEOUT_MILLIS = 15_000;
 
     @ObjectClassDefinition(
             name = "NGrid example consumer",
-            description = "Takes messages. Another queue: queue.target = (ngrid.queue=orders)")
+            description = "Polls messages. To use another queue, set queue.target = (ngrid.queue=orders)")
     @interface Config {
-        @AttributeDefinition(description = "How many threads take; with one, the ledger shows the order.")
+        @AttributeDefinition(description = "Number of polling threads. With one thread, the ledger reflects the queue order.")
         int threads() default 1;
 
-        @AttributeDefinition(description = "File that gets a line for each message.")
+        @AttributeDefinition(description = "File in which each message is recorded.")
         String ledger() default "data/example-consumer.ledger";
     }
 
@@ -56,7 +56,7 @@ public final class Consumer {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
 
-    /** A method: for a field bnd takes a queue, which is a Collection, for many services. */
+    /** Injected through a method, because bnd treats a field of a Collection type as a list of services. */
     @Reference(name = "queue", target = "(ngrid.queue=default)")
     void setQueue(DistributedQueue<String> queue) {
         this.queue = queue;
@@ -69,7 +69,7 @@ public final class Consumer {
         this.ledger = new Ledger(Path.of(config.ledger()));
     }
 
-    /** Starts to take. */
+    /** Starts the polling threads. */
     @Activate
     public void start() {
         for (int i = 1; i <= config.threads(); i++) {
@@ -80,46 +80,46 @@ public final class Consumer {
 
     private void run() {
         try {
-            while (!stopped(0)) {
-                take();
+            while (!awaitStop(0)) {
+                pollOnce();
             }
         } catch (RuntimeException e) {
-            LOG.error("a consumer thread ends", e);
+            LOG.error("consumer thread failed", e);
         }
     }
 
-    private void take() {
+    private void pollOnce() {
         try {
-            String message = queue.poll(WAIT);
+            String message = queue.poll(POLL_TIMEOUT);
             if (message != null) {
                 ledger.write("ok", message);
             }
-        } catch (NotExecutedException e) { // nothing was taken
-            LOG.debug("nothing taken: {}", e.getMessage());
-            stopped(RETRY_MILLIS);
-        } catch (OutcomeUnknownException e) { // a message may have been taken for nobody
+        } catch (NotExecutedException e) { // no message was removed
+            LOG.debug("poll not executed: {}", e.getMessage());
+            awaitStop(RETRY_MILLIS);
+        } catch (OutcomeUnknownException e) { // a message may have been removed without reaching this thread
             LOG.warn("a message may be lost: {}", e.getMessage());
             ledger.write("unknown", "-");
-        } catch (InterruptedException e) { // nothing was taken
+        } catch (InterruptedException e) { // no message was removed
             stop.countDown();
         }
     }
 
-    private boolean stopped(long waitMillis) {
+    private boolean awaitStop(long waitMillis) {
         try {
             return stop.await(waitMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            stop.countDown(); // nobody but a container that loses patience interrupts this thread
+            stop.countDown(); // only a container that is forcing a shutdown interrupts this thread
             return true;
         }
     }
 
-    /** Ends after the polls under way. */
+    /** Waits for the polls in flight, then closes the ledger. */
     @Deactivate
     public void stop() throws InterruptedException, IOException {
         stop.countDown();
         for (Thread thread : threads) {
-            thread.join(STOP_MILLIS);
+            thread.join(STOP_TIMEOUT_MILLIS);
         }
         ledger.close();
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
-/** What was received, one line an event; the format is in bundles/examples/README.md. */
+/** Records received messages, one event per line. The format is described in bundles/examples/README.md. */
 final class Ledger implements AutoCloseable {
     private final Path file;
     private final BufferedWriter writer;
@@ -19,7 +19,7 @@ final class Ledger implements AutoCloseable {
         if (directory != null) {
             Files.createDirectories(directory);
         }
-        if (Files.exists(file)) { // a crash may have cut the last line short
+        if (Files.exists(file)) { // a crash may have truncated the last line
             String text = Files.readString(file);
             Files.writeString(file, text.substring(0, text.lastIndexOf('\n') + 1));
         }

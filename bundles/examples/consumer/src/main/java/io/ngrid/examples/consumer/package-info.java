@@ -1,4 +1,4 @@
-/** A bundle that takes from a distributed queue, as a user would write it. */
+/** An example application bundle that consumes from a distributed queue. */
 @NullMarked
 package io.ngrid.examples.consumer;
 

@@ -20,13 +20,13 @@ class ConsumerTest {
     Path directory;
 
     @Test
-    void writesWhatItReceivesInItsOrder() throws Exception {
+    void recordsMessagesInOrder() throws Exception {
         Path ledger = directory.resolve("ledger");
-        Iterator<Object> answers = List.<Object>of(
+        Iterator<Object> responses = List.<Object>of(
                         "p-1-1", new NoQuorumException("1 of 3"), "p-1-2", new OperationTimeoutException("?"), "p-1-3")
                 .iterator();
         Consumer consumer = new Consumer(config(ledger));
-        consumer.setQueue(queue(answers));
+        consumer.setQueue(queue(responses));
         consumer.start();
         Awaitility.await().forever().until(() -> Files.readAllLines(ledger).size() == 4);
         consumer.stop();
@@ -37,14 +37,14 @@ class ConsumerTest {
     }
 
     @SuppressWarnings("unchecked")
-    private DistributedQueue<String> queue(Iterator<Object> answers) {
+    private DistributedQueue<String> queue(Iterator<Object> responses) {
         return (DistributedQueue<String>) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {DistributedQueue.class}, (proxy, method, args) -> {
-                    Object answer = answers.hasNext() ? answers.next() : new NoQuorumException("over");
-                    if (answer instanceof RuntimeException trouble) {
-                        throw trouble;
+                    Object response = responses.hasNext() ? responses.next() : new NoQuorumException("over");
+                    if (response instanceof RuntimeException error) {
+                        throw error;
                     }
-                    return answer;
+                    return response;
                 });
     }
 

@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What became of each message, one line an event; the format is in bundles/examples/README.md. */
+/** Records the outcome of each message, one event per line. The format is described in bundles/examples/README.md. */
 final class Ledger implements AutoCloseable {
     private final Path file;
     private final BufferedWriter writer;
@@ -20,14 +20,14 @@ final class Ledger implements AutoCloseable {
         if (directory != null) {
             Files.createDirectories(directory);
         }
-        if (Files.exists(file)) { // a crash may have cut the last line short
+        if (Files.exists(file)) { // a crash may have truncated the last line
             String text = Files.readString(file);
             Files.writeString(file, text.substring(0, text.lastIndexOf('\n') + 1));
         }
         writer = Files.newBufferedWriter(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    /** The number of the last message of a thread, 0 if there is none; -1 if the thread came to its end. */
+    /** Returns the number of a thread's last message: 0 if it has none, or -1 if the thread has finished. */
     long lastOf(String thread) throws IOException {
         long last = 0;
         List<String> lines = Files.readAllLines(file);

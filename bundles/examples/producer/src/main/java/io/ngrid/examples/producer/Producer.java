@@ -21,7 +21,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Offers numbered messages to a queue, in order, and keeps a ledger of what became of them. */
+/** Offers numbered messages to a queue in order, and records each outcome in a ledger. */
 @Component(
         service = {},
         immediate = true,
@@ -32,25 +32,25 @@ import org.slf4j.LoggerFactory;
 public final class Producer {
     private static final Logger LOG = LoggerFactory.getLogger(Producer.class);
     private static final long RETRY_MILLIS = 20;
-    private static final long STOP_MILLIS = 15_000;
+    private static final long STOP_TIMEOUT_MILLIS = 15_000;
 
     @ObjectClassDefinition(
             name = "NGrid example producer",
-            description = "Offers numbered messages. Another queue: queue.target = (ngrid.queue=orders)")
+            description = "Offers numbered messages. To use another queue, set queue.target = (ngrid.queue=orders)")
     @interface Config {
-        @AttributeDefinition(description = "First part of the messages.")
+        @AttributeDefinition(description = "Prefix of the messages.")
         String producer() default "producer";
 
-        @AttributeDefinition(description = "How many messages each thread offers; 0 for no end.")
+        @AttributeDefinition(description = "Number of messages per thread; 0 for no limit.")
         long messages() default 1000;
 
-        @AttributeDefinition(description = "How many threads offer, each in its own order.")
+        @AttributeDefinition(description = "Number of threads, each with its own message sequence.")
         int threads() default 1;
 
         @AttributeDefinition(description = "Milliseconds between two messages of a thread.")
         long pause() default 0;
 
-        @AttributeDefinition(description = "File that gets a line for each message.")
+        @AttributeDefinition(description = "File in which each message is recorded.")
         String ledger() default "data/example-producer.ledger";
     }
 
@@ -63,7 +63,7 @@ public final class Producer {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
 
-    /** A method: for a field bnd takes a queue, which is a Collection, for many services. */
+    /** Injected through a method, because bnd treats a field of a Collection type as a list of services. */
     @Reference(name = "queue", target = "(ngrid.queue=default)")
     void setQueue(DistributedQueue<String> queue) {
         this.queue = queue;
@@ -76,7 +76,7 @@ public final class Producer {
         this.ledger = new Ledger(Path.of(config.ledger()));
     }
 
-    /** Starts to offer. */
+    /** Starts the producer threads. */
     @Activate
     public void start() throws IOException {
         for (int i = 1; i <= config.threads(); i++) {
@@ -91,12 +91,12 @@ public final class Producer {
 
     private void run(String name, long last) {
         long n = last + 1;
-        if (last > 0) { // it may have been offered just before the end of an earlier life
+        if (last > 0) { // the next message may have been offered just before the previous run ended
             ledger.write("unknown", name + "-" + n);
             n++;
         }
         try {
-            while ((config.messages() == 0 || n <= config.messages()) && !stopped(config.pause())) {
+            while ((config.messages() == 0 || n <= config.messages()) && !awaitStop(config.pause())) {
                 if (offer(name + "-" + n)) {
                     n++;
                 }
@@ -105,11 +105,11 @@ public final class Producer {
                 ledger.write("end", name);
             }
         } catch (RuntimeException e) {
-            LOG.error("thread {} ends", name, e);
+            LOG.error("thread {} failed", name, e);
         }
     }
 
-    /** True when the outcome is known, or known to be unknown; false to offer the same message again. */
+    /** Returns false if the offer definitely had no effect and must be retried. */
     private boolean offer(String message) {
         try {
             if (queue.offer(message)) {
@@ -117,32 +117,32 @@ public final class Producer {
                 return true;
             }
             LOG.debug("the queue {} is full", queue.name());
-        } catch (NotExecutedException e) { // safe to repeat
-            LOG.debug("{} again: {}", message, e.getMessage());
-        } catch (OutcomeUnknownException e) { // to repeat it might double it
+        } catch (NotExecutedException e) { // safe to retry
+            LOG.debug("retrying {}: {}", message, e.getMessage());
+        } catch (OutcomeUnknownException e) { // a retry could create a duplicate
             LOG.warn("{} may have been offered: {}", message, e.getMessage());
             ledger.write("unknown", message);
             return true;
         }
-        stopped(RETRY_MILLIS);
+        awaitStop(RETRY_MILLIS);
         return false;
     }
 
-    private boolean stopped(long waitMillis) {
+    private boolean awaitStop(long waitMillis) {
         try {
             return stop.await(waitMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            stop.countDown(); // nobody but a container that loses patience interrupts this thread
+            stop.countDown(); // only a container that is forcing a shutdown interrupts this thread
             return true;
         }
     }
 
-    /** Ends after the messages under way. */
+    /** Waits for the offers in flight, then closes the ledger. */
     @Deactivate
     public void stop() throws InterruptedException, IOException {
         stop.countDown();
         for (Thread thread : threads) {
-            thread.join(STOP_MILLIS);
+            thread.join(STOP_TIMEOUT_MILLIS);
         }
         ledger.close();
     }

@@ -1,4 +1,4 @@
-/** A bundle that offers to a distributed queue, as a user would write it. */
+/** An example application bundle that produces to a distributed queue. */
 @NullMarked
 package io.ngrid.examples.producer;
 

@@ -35,7 +35,7 @@ class ProducerTest {
     }
 
     @Test
-    void repeatsWhatWasNotExecutedAndNotesWhatIsUnknown() throws Exception {
+    void retriesUnexecutedOffersAndRecordsUnknownOutcomes() throws Exception {
         Path ledger = directory.resolve("ledger");
         Producer producer = start(
                 queue(message -> {
@@ -55,7 +55,7 @@ class ProducerTest {
     }
 
     @Test
-    void goesOnBehindAnEarlierLedger() throws Exception {
+    void resumesAfterExistingLedger() throws Exception {
         Path ledger = directory.resolve("ledger");
         Files.writeString(ledger, "1 ok p-1-1\n2 ok p-1-2\n3 ok p-1");
         Producer producer = start(queue(message -> true), config(5, ledger));
@@ -89,11 +89,11 @@ class ProducerTest {
     }
 
     @SuppressWarnings("unchecked")
-    private DistributedQueue<String> queue(Predicate<String> answer) {
+    private DistributedQueue<String> queue(Predicate<String> response) {
         return (DistributedQueue<String>) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {DistributedQueue.class}, (proxy, method, args) -> {
                     offered.add((String) args[0]);
-                    return answer.test((String) args[0]);
+                    return response.test((String) args[0]);
                 });
     }
 
