@@ -25,37 +25,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue or map that outlives its node: a call goes to the node of the moment, waits within its time-out while there is
- * none, and is made again on the next one if a node closed without executing it. Every other outcome is the caller's.
- *
- * <p>An {@link InvocationHandler}, because the eighty-odd methods of both interfaces differ in nothing that matters here
- * but time-out, interruption and asynchrony, which their signatures tell.
+ * Implements the proxy for a queue, map, map view or delivery that survives node restarts. A call goes to the current
+ * node, waits up to its timeout while there is none, and is retried on the next node if a node closed without executing
+ * it. Any other outcome is passed to the caller. {@link CallPolicy} defines the differences between methods.
  */
 final class RetryingInvocationHandler implements InvocationHandler {
-    /** More than one operation each, or elements handed to the caller on the way: a part may have been done. */
-    private static final Set<String> NOT_REPEATED = Set.of(
-            "addAll", "drainTo", "forEach", "putAll", "redrive", "removeAll", "removeIf", "replaceAll", "retainAll");
-
-    /** Live views of a map: they outlive the node as the map does. */
-    private static final Set<String> VIEWS = Set.of("keySet", "values", "entrySet");
-
-    /** Of a queue: both would never end with the queue itself. */
-    private static final Set<String> TAKES_OTHERS = Set.of("addAll", "drainTo");
-
-    /** Of a queue: has a lease behind its time-out. */
-    private static final Set<String> LENDS = Set.of("receive");
-
-    /** Of a queue, a delivery and a map: the time at their end is no time-out. */
-    private static final Set<String> TELLS_TIMES =
-            Set.of("offerDelayed", "offering", "nack", "release", "extend", "extendAsync", "put");
-
     private static final long FOREVER = Long.MAX_VALUE / 2;
-    private static final Duration LONGEST = Duration.ofNanos(FOREVER);
+    private static final Duration MAX_TIMEOUT = Duration.ofNanos(FOREVER);
 
     private final Target target;
     private final CurrentNode nodes;
     private final boolean view;
-    private final Map<String, Object> views = new ConcurrentHashMap<>();
+    private final Map<Method, Object> views = new ConcurrentHashMap<>();
     private final Set<LastingSubscription> subscriptions = ConcurrentHashMap.newKeySet();
     private volatile boolean released;
 
@@ -76,45 +57,52 @@ final class RetryingInvocationHandler implements InvocationHandler {
         if (method.getDeclaringClass() == Object.class) {
             return objectMethod(proxy, method, args);
         }
-        if (args.length == 0 && method.getName().equals("name")) {
-            return target.name();
-        }
-        if (args.length == 0 && VIEWS.contains(method.getName())) {
-            return views.computeIfAbsent(method.getName(), name -> view(method));
-        }
-        if (args.length == 2
-                && args[0] instanceof QueueConsumer worker
-                && method.getName().equals("closeOnBundleStop")) {
-            nodes.workers().add(worker, target);
-            if (released) {
-                worker.close();
+        CallPolicy policy = CallPolicy.of(method);
+        return switch (policy) {
+            case NAME -> target.name();
+            case VIEW -> views.computeIfAbsent(method, this::view);
+            case REGISTER_CONSUMER -> {
+                register((QueueConsumer) Objects.requireNonNull(args[0], "consumer"));
+                yield null;
             }
-            return null;
+            case TRANSFER -> {
+                rejectSelf(args[0]);
+                yield forward(method, policy, args);
+            }
+            case NO_WAIT, RETRY, TIMED, TIMED_WITH_LEASE, NO_RETRY -> forward(method, policy, args);
+        };
+    }
+
+    private void register(QueueConsumer consumer) {
+        nodes.workers().add(consumer, target);
+        if (released) {
+            consumer.close();
         }
+    }
+
+    private @Nullable Object forward(Method method, CallPolicy policy, @Nullable Object[] args) throws Throwable {
         if (released && method.getReturnType() == MapSubscription.class) {
             throw new IllegalStateException(
                     "cannot add a listener: the service of " + target + " was released; get the service again");
         }
-        if (TAKES_OTHERS.contains(method.getName())) {
-            refuseItself(args[0]);
-        }
-        if (method.getReturnType() == CompletableFuture.class || hasOwnTimeout(method)) {
+        boolean async = method.getReturnType() == CompletableFuture.class;
+        if (async || policy.hasTimeoutParameter()) {
             for (Object argument : args) {
                 Objects.requireNonNull(argument);
             }
         }
-        if (method.getReturnType() == CompletableFuture.class) {
-            AsyncCall call = new AsyncCall(
-                    nodes,
-                    node -> (CompletableFuture<?>) Objects.requireNonNull(made(node, method, args)),
-                    timeout(method, args));
-            nodes.submit(call, null);
-            return call.result();
+        if (!async) {
+            return callBlocking(method, policy, args);
         }
-        return waiting(method, args);
+        AsyncCall call = new AsyncCall(
+                nodes,
+                node -> (CompletableFuture<?>) Objects.requireNonNull(invokeOn(node, method, args)),
+                timeoutNanos(method, policy, args));
+        nodes.submit(call, null);
+        return call.result();
     }
 
-    /** Maps and sets are compared by what they hold, as java.util says; queues, and the values of a map, by identity. */
+    /** Maps and sets compare by content, as java.util requires. Queues and map value views compare by identity. */
     private @Nullable Object objectMethod(Object proxy, Method method, @Nullable Object[] args) throws Throwable {
         boolean comparesContents = isComparedByContents(proxy);
         return switch (method.getName()) {
@@ -122,9 +110,9 @@ final class RetryingInvocationHandler implements InvocationHandler {
                 proxy == args[0]
                         || (comparesContents
                                 && isComparedByContents(args[0])
-                                && Boolean.TRUE.equals(waiting(method, args)));
-            case "hashCode" -> comparesContents ? waiting(method, args) : System.identityHashCode(proxy);
-            default -> view ? waiting(method, args) : target.toString();
+                                && Boolean.TRUE.equals(callBlocking(method, CallPolicy.RETRY, args)));
+            case "hashCode" -> comparesContents ? callBlocking(method, CallPolicy.RETRY, args) : System.identityHashCode(proxy);
+            default -> view ? callBlocking(method, CallPolicy.RETRY, args) : target.toString();
         };
     }
 
@@ -132,8 +120,8 @@ final class RetryingInvocationHandler implements InvocationHandler {
         return object instanceof Map || object instanceof Set;
     }
 
-    /** Services of one container are of one cluster: those of one name are the same queue, whichever bundle has them. */
-    private void refuseItself(@Nullable Object elements) {
+    /** All services in a container use one cluster, so proxies with the same name refer to the same queue. */
+    private void rejectSelf(@Nullable Object elements) {
         if (!view
                 && elements instanceof DistributedQueue<?>
                 && Proxy.isProxyClass(elements.getClass())
@@ -144,8 +132,8 @@ final class RetryingInvocationHandler implements InvocationHandler {
         }
     }
 
-    private @Nullable Object waiting(Method method, @Nullable Object[] args) throws Throwable {
-        long deadline = System.nanoTime() + timeout(method, args);
+    private @Nullable Object callBlocking(Method method, CallPolicy policy, @Nullable Object[] args) throws Throwable {
+        long deadline = System.nanoTime() + timeoutNanos(method, policy, args);
         boolean interruptible = List.of(method.getExceptionTypes()).contains(InterruptedException.class);
         boolean interrupted = false;
         NGridNode failed = null;
@@ -162,13 +150,13 @@ final class RetryingInvocationHandler implements InvocationHandler {
                     continue;
                 }
                 try {
-                    return lasting(made(node, method, withRemaining(method, args, deadline)), node, args);
+                    return wrapResult(invokeOn(node, method, withRemainingTimeout(method, policy, args, deadline)), node, args);
                 } catch (NotExecutedException e) {
-                    if (!closed(e) || NOT_REPEATED.contains(method.getName())) {
+                    if (!isNodeClosed(e) || !policy.allowsRetry()) {
                         throw e;
                     }
                     failed = node;
-                    if (interruptible && !hasOwnTimeout(method)) { // put and take: only each attempt is bounded
+                    if (interruptible && !policy.hasTimeoutParameter()) { // put and take: only each attempt is bounded
                         deadline = System.nanoTime() + nodes.operationTimeoutNanos();
                     }
                 }
@@ -181,9 +169,9 @@ final class RetryingInvocationHandler implements InvocationHandler {
     }
 
     @SuppressWarnings("unchecked")
-    private @Nullable Object lasting(@Nullable Object result, NGridNode node, @Nullable Object[] args) {
+    private @Nullable Object wrapResult(@Nullable Object result, NGridNode node, @Nullable Object[] args) {
         if (!(result instanceof MapSubscription first)) {
-            return lasting(result);
+            return wrapResult(result);
         }
         MapListener<Object, Object> listener = (MapListener<Object, Object>) Objects.requireNonNull(args[0]);
         MapSubscription subscription = new LastingSubscription(first, node, target, nodes, listener, subscriptions);
@@ -204,46 +192,46 @@ final class RetryingInvocationHandler implements InvocationHandler {
         nodes.workers().close(target::equals);
     }
 
-    /** Deliveries outlive the node too. */
-    private @Nullable Object lasting(@Nullable Object result) {
+    /** Wraps deliveries so that they survive node restarts too. */
+    private @Nullable Object wrapResult(@Nullable Object result) {
         if (result instanceof Optional<?> optional) {
-            return optional.map(this::lasting);
+            return optional.map(this::wrapResult);
         } else if (result instanceof Delivery<?> delivery) {
             return new LastingDelivery<>(delivery, target, nodes);
         } else if (result instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Delivery<?>) {
-            return list.stream().map(this::lasting).toList();
+            return list.stream().map(this::wrapResult).toList();
         }
         return result;
     }
 
-    /** Makes a call; once more if the settings turn out to be others than the file's. */
-    private @Nullable Object made(NGridNode node, Method method, @Nullable Object[] args) throws Throwable {
+    /** Invokes the method, and retries if it failed because the cluster's settings differ from the cached ones. */
+    private @Nullable Object invokeOn(NGridNode node, Method method, @Nullable Object[] args) throws Throwable {
         try {
             return method.invoke(target.on(node), args);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof ConfigurationException && target.learn(node)) {
-                return made(node, method, args);
+                return invokeOn(node, method, args);
             }
             throw Objects.requireNonNull(e.getCause());
         }
     }
 
-    /** Whether a call failed because its node closed, be it only before the queue or map was created. */
-    static boolean closed(Throwable trouble) {
-        return trouble instanceof NodeClosedException
-                || trouble instanceof NotExecutedException && trouble.getCause() instanceof NodeClosedException;
+    /** Whether a call failed because its node closed, including while the queue or map was being created. */
+    static boolean isNodeClosed(Throwable error) {
+        return error instanceof NodeClosedException
+                || error instanceof NotExecutedException && error.getCause() instanceof NodeClosedException;
     }
 
     private Object view(Method method) {
         Class<?> type = method.getReturnType();
-        Target set = new Target() {
+        Target viewTarget = new Target() {
             @Override
             public Object on(NGridNode node) {
                 try {
                     return Objects.requireNonNull(method.invoke(target.on(node)));
                 } catch (InvocationTargetException e) {
-                    if (e.getCause() instanceof RuntimeException trouble) {
-                        throw trouble;
+                    if (e.getCause() instanceof RuntimeException error) {
+                        throw error;
                     }
                     throw new IllegalStateException(method + " failed", e.getCause());
                 } catch (IllegalAccessException e) {
@@ -264,52 +252,36 @@ final class RetryingInvocationHandler implements InvocationHandler {
         return Proxy.newProxyInstance(
                 RetryingInvocationHandler.class.getClassLoader(),
                 new Class<?>[] {type},
-                new RetryingInvocationHandler(set, nodes, true));
+                new RetryingInvocationHandler(viewTarget, nodes, true));
     }
 
-    /** The call's own time-out, or that of operations. */
-    private long timeout(Method method, @Nullable Object[] args) {
-        if (method.getName().equals("getLocal")) { // never waits
-            return 0;
+    private long timeoutNanos(Method method, CallPolicy policy, @Nullable Object[] args) {
+        if (!policy.hasTimeoutParameter()) {
+            return policy == CallPolicy.NO_WAIT ? 0 : nodes.operationTimeoutNanos();
         }
-        int own = ownTimeout(method);
-        if (own >= 0 && args[own] instanceof Duration duration) {
-            return duration.isNegative() ? 0 : duration.compareTo(LONGEST) > 0 ? FOREVER : duration.toNanos();
+        int index = policy.timeoutIndex(method);
+        Object timeout = Objects.requireNonNull(args[index]);
+        if (timeout instanceof Duration duration) {
+            return duration.isNegative() ? 0 : duration.compareTo(MAX_TIMEOUT) > 0 ? FOREVER : duration.toNanos();
         }
-        if (own >= 1 && args[own] instanceof TimeUnit unit && args[own - 1] instanceof Long time) {
-            return Math.min(unit.toNanos(time), FOREVER);
-        }
-        return nodes.operationTimeoutNanos();
+        return Math.min(((TimeUnit) timeout).toNanos((Long) Objects.requireNonNull(args[index - 1])), FOREVER);
     }
 
-    private static boolean hasOwnTimeout(Method method) {
-        return ownTimeout(method) >= 0;
-    }
-
-    /** Position of the Duration or TimeUnit that says how long a call may wait, or -1. Leases and delays are none. */
-    private static int ownTimeout(Method method) {
-        Class<?>[] types = method.getParameterTypes();
-        int last = types.length - 1;
-        if (LENDS.contains(method.getName())) {
-            return last - 1; // before the lease
-        }
-        boolean ends = last >= 0 && (types[last] == Duration.class || types[last] == TimeUnit.class);
-        return ends && !TELLS_TIMES.contains(method.getName()) ? last : -1;
-    }
-
-    /** The arguments, with a time-out less what has passed of it. */
-    private static @Nullable Object[] withRemaining(Method method, @Nullable Object[] args, long deadline) {
-        if (!hasOwnTimeout(method)) {
+    /** Returns the arguments with the timeout replaced by the time that remains until the deadline. */
+    private static @Nullable Object[] withRemainingTimeout(
+            Method method, CallPolicy policy, @Nullable Object[] args, long deadline) {
+        if (!policy.hasTimeoutParameter()) {
             return args;
         }
-        int own = ownTimeout(method);
-        Class<?>[] types = method.getParameterTypes();
-        @Nullable Object[] rest = args.clone();
-        long left = Math.max(0, deadline - System.nanoTime());
-        rest[own] = types[own] == Duration.class ? Duration.ofNanos(left) : TimeUnit.NANOSECONDS;
-        if (types[own] == TimeUnit.class) {
-            rest[own - 1] = left;
+        int index = policy.timeoutIndex(method);
+        long remainingNanos = Math.max(0, deadline - System.nanoTime());
+        @Nullable Object[] updated = args.clone();
+        if (args[index] instanceof Duration) {
+            updated[index] = Duration.ofNanos(remainingNanos);
+        } else {
+            updated[index - 1] = remainingNanos;
+            updated[index] = TimeUnit.NANOSECONDS;
         }
-        return rest;
+        return updated;
     }
 }
