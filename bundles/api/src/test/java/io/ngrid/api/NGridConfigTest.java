@@ -3,6 +3,7 @@ package io.ngrid.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,21 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class NGridConfigTest {
+    /** Any change to the api bundle restarts every application bundle, so new settings must not touch it. */
+    @Test
+    void componentsAreFrozen() {
+        assertThat(NGridConfig.class.getRecordComponents())
+                .extracting(RecordComponent::getName)
+                .as("NGridConfig is frozen; define a new setting in NodeOptions in the node bundle")
+                .containsExactly("cluster", "nodeId", "host", "port", "peers", "dataDirectory", "replicationQuorum", "durability", "heartbeat", "electionTimeout", "electionCatchupMax", "replicationLagMax", "snapshotRate", "mapsMemoryMax", "handback", "handbackDelay", "operationTimeout", "sessionTimeout", "upgradeSettle", "membership", "tls", "insecure", "options");
+        assertThat(Membership.class.getRecordComponents())
+                .extracting(RecordComponent::getName)
+                .containsExactly("promote", "replace", "replaceAfter");
+        assertThat(Tls.class.getRecordComponents())
+                .extracting(RecordComponent::getName)
+                .containsExactly("certificate", "key", "trusted", "passwordFile", "verify", "protocols", "ciphers");
+    }
+
     @Test
     void everySettingHasADefault() {
         NGridConfig config = NGridConfig.builder().build();

@@ -8,6 +8,7 @@ import io.ngrid.api.Durability;
 import io.ngrid.api.Handback;
 import io.ngrid.api.NGridConfig;
 import io.ngrid.api.PeerAddress;
+import io.ngrid.node.loop.NodeOptions;
 import io.ngrid.spi.settings.ConfigFile;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -97,6 +98,14 @@ class NodeSettingsTest {
                 .isEqualTo(NGridConfig.builder()
                         .dataDirectory(Path.of(System.getProperty("karaf.data", "data"), "ngrid"))
                         .build());
+    }
+
+    /** Without a metatype entry, an option could not be set through an environment variable. */
+    @Test
+    void metatypeDeclaresEveryOption() {
+        assertThat(NodeKeys.class.getDeclaredMethods())
+                .extracting(method -> method.getName().replace('_', '.'))
+                .containsAll(NodeOptions.ALL.stream().map(NodeOptions.Option::key).toList());
     }
 
     @Test
