@@ -131,7 +131,11 @@ public record NGridConfig(
                 "handback.delay",
                 handbackDelay,
                 "1 ms to 1 h");
-        require(isInRange(operationTimeout, Duration.ofMillis(1)), "operation.timeout", operationTimeout, "1 ms to 30 d");
+        require(
+                isInRange(operationTimeout, Duration.ofMillis(1)),
+                "operation.timeout",
+                operationTimeout,
+                "1 ms to 30 d");
         require(
                 isInRange(sessionTimeout, electionTimeout.multipliedBy(10)),
                 "session.timeout",

@@ -174,7 +174,8 @@ class CodecsTest {
     @Test
     void classesCanBeAppended() {
         byte[] old = Codecs.kryo(LOADER, Line.class).encode(new Line("bolt", 3));
-        assertThat(Codecs.kryo(LOADER, Line.class, Unregistered.class).decode(old)).isEqualTo(new Line("bolt", 3));
+        assertThat(Codecs.kryo(LOADER, Line.class, Unregistered.class).decode(old))
+                .isEqualTo(new Line("bolt", 3));
     }
 
     @Test

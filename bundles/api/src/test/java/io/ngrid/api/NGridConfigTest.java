@@ -18,7 +18,30 @@ class NGridConfigTest {
         assertThat(NGridConfig.class.getRecordComponents())
                 .extracting(RecordComponent::getName)
                 .as("NGridConfig is frozen; define a new setting in NodeOptions in the node bundle")
-                .containsExactly("cluster", "nodeId", "host", "port", "peers", "dataDirectory", "replicationQuorum", "durability", "heartbeat", "electionTimeout", "electionCatchupMax", "replicationLagMax", "snapshotRate", "mapsMemoryMax", "handback", "handbackDelay", "operationTimeout", "sessionTimeout", "upgradeSettle", "membership", "tls", "insecure", "options");
+                .containsExactly(
+                        "cluster",
+                        "nodeId",
+                        "host",
+                        "port",
+                        "peers",
+                        "dataDirectory",
+                        "replicationQuorum",
+                        "durability",
+                        "heartbeat",
+                        "electionTimeout",
+                        "electionCatchupMax",
+                        "replicationLagMax",
+                        "snapshotRate",
+                        "mapsMemoryMax",
+                        "handback",
+                        "handbackDelay",
+                        "operationTimeout",
+                        "sessionTimeout",
+                        "upgradeSettle",
+                        "membership",
+                        "tls",
+                        "insecure",
+                        "options");
         assertThat(Membership.class.getRecordComponents())
                 .extracting(RecordComponent::getName)
                 .containsExactly("promote", "replace", "replaceAfter");
@@ -147,7 +170,8 @@ class NGridConfigTest {
     @Test
     void durationsAreLimitedToThirtyDays() {
         Duration over = Duration.ofDays(30).plusNanos(1);
-        assertRejected(b -> b.operationTimeout(over), "operation.timeout = PT720H0.000000001S is not allowed: 1 ms to 30 d");
+        assertRejected(
+                b -> b.operationTimeout(over), "operation.timeout = PT720H0.000000001S is not allowed: 1 ms to 30 d");
         assertRejected(b -> b.sessionTimeout(over), "session.timeout = PT720H0.000000001S");
         assertRejected(b -> b.electionTimeout(over), "election.timeout = PT720H0.000000001S");
         assertRejected(b -> b.heartbeat(over), "heartbeat = PT720H0.000000001S");

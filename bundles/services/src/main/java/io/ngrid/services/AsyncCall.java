@@ -87,8 +87,7 @@ final class AsyncCall {
     }
 
     private void onCompletion(NGridNode node, @Nullable Object value, @Nullable Throwable error) {
-        Throwable cause =
-                error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+        Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
         if (cause != null && RetryingInvocationHandler.isNodeClosed(cause)) { // not executed, so it is safe to retry
             failedOn = node;
             result.discardAttempt();

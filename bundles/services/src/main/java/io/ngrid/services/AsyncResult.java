@@ -74,7 +74,8 @@ final class AsyncResult extends CompletableFuture<@Nullable Object> {
         return this;
     }
 
-    private boolean finish(Predicate<CompletableFuture<@Nullable Object>> onNode, BooleanSupplier locally, boolean retry) {
+    private boolean finish(
+            Predicate<CompletableFuture<@Nullable Object>> onNode, BooleanSupplier locally, boolean retry) {
         CompletableFuture<CompletableFuture<@Nullable Object>> current;
         synchronized (lock) {
             current = attempt;

@@ -33,9 +33,9 @@ record Consumer(String bundle, ClassLoader loader) {
             case "kryo" ->
                 Codecs.kryo(loader, classes.stream().map(this::resolve).toArray(Class<?>[]::new));
             default ->
-                throw new CodecException(
-                        "codec " + name + " is a custom codec that is available only to the application that defines it; a service supports "
-                                + SettingsFile.CODEC.allowed());
+                throw new CodecException("codec " + name
+                        + " is a custom codec that is available only to the application that defines it; a service supports "
+                        + SettingsFile.CODEC.allowed());
         };
     }
 

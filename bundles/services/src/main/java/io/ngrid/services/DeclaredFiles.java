@@ -72,8 +72,8 @@ abstract class DeclaredFiles<S> implements ManagedService, ManagedServiceFactory
             rejected.remove(file);
             refused.accept(file);
         } catch (ConfigurationException e) {
-            String reason =
-                    e.getMessage() + (previous == null ? "; the file is ignored" : "; its previous settings remain in effect");
+            String reason = e.getMessage()
+                    + (previous == null ? "; the file is ignored" : "; its previous settings remain in effect");
             if (rejected.put(file, content) != content) {
                 LOG.error(reason);
                 refused.refuse(file, reason);

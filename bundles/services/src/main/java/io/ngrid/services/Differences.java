@@ -37,7 +37,8 @@ final class Differences {
         String requested = text(file);
         String actual = text(cluster);
         if (!requested.equals(actual)) {
-            keys.add(describe(key, requested) + " (cluster: " + (isUnset(actual) ? "not set" : Printable.value(actual)) + ")");
+            keys.add(describe(key, requested) + " (cluster: " + (isUnset(actual) ? "not set" : Printable.value(actual))
+                    + ")");
             options.append(option(key, requested));
         }
         return this;
@@ -130,6 +131,8 @@ final class Differences {
             return null;
         }
         int power = Math.min(Long.numberOfTrailingZeros(bytes) / 10, SIZE_PREFIXES.length());
-        return power == 0 ? bytes.toString() : (bytes >> (10 * power)) + SIZE_PREFIXES.substring(power - 1, power) + "B";
+        return power == 0
+                ? bytes.toString()
+                : (bytes >> (10 * power)) + SIZE_PREFIXES.substring(power - 1, power) + "B";
     }
 }

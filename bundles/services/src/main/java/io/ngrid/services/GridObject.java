@@ -145,8 +145,8 @@ final class GridObject<S> {
             throw new ConfigurationException(String.valueOf(disagreement.getMessage()), disagreement);
         }
         if (agreed == null) {
-            throw new ConfigurationException(kind.word() + " " + name
-                    + " was deleted or never existed: declare it in a file, or create it");
+            throw new ConfigurationException(
+                    kind.word() + " " + name + " was deleted or never existed: declare it in a file, or create it");
         }
         return agreed;
     }

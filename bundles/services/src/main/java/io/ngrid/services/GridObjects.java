@@ -116,8 +116,7 @@ final class GridObjects<S> {
         proposals.submit(() -> {
             try {
                 kind.create(node, settings);
-                if (!kind.of(node)
-                        .contains(settings)) { // not applied locally yet, or not supported by older nodes
+                if (!kind.of(node).contains(settings)) { // not applied locally yet, or not supported by older nodes
                     object.notProposed();
                     proposals.muchLater(refresh);
                 }

@@ -170,7 +170,10 @@ interface Kind<S> {
                             Differences.size(existing.capacityBytes()))
                     .compare("element.ttl", requested.elementTtl(), existing.elementTtl())
                     .compare("max.deliveries", requested.maxDeliveries(), existing.maxDeliveries())
-                    .compareFixed("dead.letters", deadLetterQueue(file.name(), requested), deadLetterQueue(file.name(), existing))
+                    .compareFixed(
+                            "dead.letters",
+                            deadLetterQueue(file.name(), requested),
+                            deadLetterQueue(file.name(), existing))
                     .compare("order", order(requested), order(existing));
         }
 

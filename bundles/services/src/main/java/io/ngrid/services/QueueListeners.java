@@ -115,7 +115,9 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             LOG.error(
                     "{}; {}",
                     e.getMessage(),
-                    running.consumer == null ? "the listener gets no elements" : "its previous settings remain in effect");
+                    running.consumer == null
+                            ? "the listener gets no elements"
+                            : "its previous settings remain in effect");
         }
     }
 

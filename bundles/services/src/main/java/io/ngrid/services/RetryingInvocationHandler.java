@@ -111,7 +111,8 @@ final class RetryingInvocationHandler implements InvocationHandler {
                         || (comparesContents
                                 && isComparedByContents(args[0])
                                 && Boolean.TRUE.equals(callBlocking(method, CallPolicy.RETRY, args)));
-            case "hashCode" -> comparesContents ? callBlocking(method, CallPolicy.RETRY, args) : System.identityHashCode(proxy);
+            case "hashCode" ->
+                comparesContents ? callBlocking(method, CallPolicy.RETRY, args) : System.identityHashCode(proxy);
             default -> view ? callBlocking(method, CallPolicy.RETRY, args) : target.toString();
         };
     }
@@ -150,7 +151,8 @@ final class RetryingInvocationHandler implements InvocationHandler {
                     continue;
                 }
                 try {
-                    return wrapResult(invokeOn(node, method, withRemainingTimeout(method, policy, args, deadline)), node, args);
+                    return wrapResult(
+                            invokeOn(node, method, withRemainingTimeout(method, policy, args, deadline)), node, args);
                 } catch (NotExecutedException e) {
                     if (!isNodeClosed(e) || !policy.allowsRetry()) {
                         throw e;

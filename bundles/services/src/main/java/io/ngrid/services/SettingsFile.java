@@ -39,7 +39,8 @@ final class SettingsFile {
     @ObjectClassDefinition(
             id = "io.ngrid.queue",
             name = "NGrid queue",
-            description = "A queue that is replicated to all nodes. It is created with the settings of the first" + " node that declares it.")
+            description = "A queue that is replicated to all nodes. It is created with the settings of the first"
+                    + " node that declares it.")
     @interface QueueKeys {
         @AttributeDefinition(description = "Name of the queue: letters, digits, dot, underscore, hyphen.")
         String name();
@@ -52,7 +53,8 @@ final class SettingsFile {
         @AttributeDefinition(
                 required = false,
                 description =
-                        "For codec kryo: class names, separated by commas. Classes are identified by position, so only" + " append. For a renamed or moved class, write: old name = new name.")
+                        "For codec kryo: class names, separated by commas. Classes are identified by position, so only"
+                                + " append. For a renamed or moved class, write: old name = new name.")
         String classes() default "";
 
         @AttributeDefinition(required = false, description = "Maximum number of elements; empty for no limit.")
@@ -85,8 +87,7 @@ final class SettingsFile {
         @AttributeDefinition(
                 name = "dead.letters",
                 required = false,
-                description =
-                        "Name of the dead-letter queue; empty for the name of this queue followed by .dlq.")
+                description = "Name of the dead-letter queue; empty for the name of this queue followed by .dlq.")
         String dead_letters() default "";
 
         @AttributeDefinition(
@@ -98,7 +99,8 @@ final class SettingsFile {
     @ObjectClassDefinition(
             id = "io.ngrid.map",
             name = "NGrid map",
-            description = "A map that is replicated to all nodes. It is created with the settings of the first" + " node that declares it.")
+            description = "A map that is replicated to all nodes. It is created with the settings of the first"
+                    + " node that declares it.")
     @interface MapKeys {
         @AttributeDefinition(description = "Name of the map: letters, digits, dot, underscore, hyphen.")
         String name();

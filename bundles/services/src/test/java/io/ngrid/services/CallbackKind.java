@@ -123,7 +123,9 @@ enum CallbackKind {
                 new Installed(
                         offer,
                         QueueConsumer.start(
-                                grid.node().queue(name, new HookedCodec(() -> {}, code)), SHORT_TIMEOUTS, element -> {}));
+                                grid.node().queue(name, new HookedCodec(() -> {}, code)),
+                                SHORT_TIMEOUTS,
+                                element -> {}));
             case BLOCKING_DECODER -> new Installed(() -> decodingMap.put("key", "value"));
             case ENCODER ->
                 new Installed(() -> grid.node()

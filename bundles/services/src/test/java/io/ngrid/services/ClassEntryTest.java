@@ -54,9 +54,7 @@ class ClassEntryTest {
         String oldLine = OldLine.class.getName();
         QueueSettings file = QueueSettings.of("lines", "kryo");
         try (OneNode grid = new OneNode(directory)) {
-            grid.node()
-                    .queue("lines", Codecs.kryo(client.loader(), Line.class))
-                    .offer(new Line("bolt"));
+            grid.node().queue("lines", Codecs.kryo(client.loader(), Line.class)).offer(new Line("bolt"));
 
             DistributedQueue<Object> reordered =
                     grid.service(Kind.QUEUE, "lines", file.withClasses(List.of(oldLine, line)));

@@ -98,7 +98,8 @@ class DeclaredFilesTest {
         queues.refresh(context(), nodes);
         assertThat(refused)
                 .containsExactly("/etc/a.cfg: classes has com.acme.Parcel at position 1, where the cluster has"
-                        + " com.acme.Parcl, so calls from this container fail; allowed: the cluster's list, optionally followed" + " by more classes; for a class that was renamed or moved: com.acme.Parcl = com.acme.Parcel; to correct"
+                        + " com.acme.Parcl, so calls from this container fail; allowed: the cluster's list, optionally followed"
+                        + " by more classes; for a class that was renamed or moved: com.acme.Parcl = com.acme.Parcel; to correct"
                         + " the cluster's list while the queue is empty:"
                         + " ngrid:queue-set --classes com.acme.Parcel parcels");
 

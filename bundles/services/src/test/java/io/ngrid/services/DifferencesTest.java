@@ -38,8 +38,9 @@ class DifferencesTest {
         orders.declare(queue(500, DeliverySettings.UNSET), "a.cfg");
 
         assertThat(captureLog(() -> orders.learn(node)))
-                .contains("a.cfg differs from the cluster's settings, which take precedence: capacity = 500 (cluster: 100);"
-                        + " to change the cluster: ngrid:queue-set --capacity 500 orders")
+                .contains(
+                        "a.cfg differs from the cluster's settings, which take precedence: capacity = 500 (cluster: 100);"
+                                + " to change the cluster: ngrid:queue-set --capacity 500 orders")
                 .doesNotContain("Settings[");
     }
 
@@ -87,7 +88,8 @@ class DifferencesTest {
 
     @Test
     void reportsClassesMissingFromFile() {
-        assertThat(differences(Kind.QUEUE, kryo("A"), kryo("A", "B", "C"))).isEqualTo("classes lacks the trailing classes B, C");
+        assertThat(differences(Kind.QUEUE, kryo("A"), kryo("A", "B", "C")))
+                .isEqualTo("classes lacks the trailing classes B, C");
     }
 
     @Test

@@ -119,7 +119,9 @@ class GridObjectTest {
         node.queues.add(kryo("A"));
         orders.learn(node);
         orders.learn(new FakeNode((method, args) -> 0L));
-        assertThat(orders.isInCluster()).as("after refreshing from a starting node").isTrue();
+        assertThat(orders.isInCluster())
+                .as("after refreshing from a starting node")
+                .isTrue();
         node.queues.clear();
         orders.learn(node);
         assertThat(orders.isInCluster()).isFalse();

@@ -122,7 +122,8 @@ class RetryingInvocationHandlerTest {
         });
         Awaitility.await().pollDelay(timeout.plusMillis(100)).atMost(LONG).until(() -> !closing.calls.isEmpty());
         nodes.unbind(closing);
-        FakeNode longTimeoutNode = closed(); // its timeout bounds the wait for the next node, however late this thread runs
+        FakeNode longTimeoutNode =
+                closed(); // its timeout bounds the wait for the next node, however late this thread runs
         nodes.bind(longTimeoutNode, LONG);
         nodes.unbind(longTimeoutNode);
         closeSignal.countDown();

@@ -118,7 +118,7 @@ public final class Consumption<E> implements QueueConsumer {
                 long now = System.nanoTime();
                 leases.tick(now);
                 supervisor.check(now);
-            // keep going: all leases depend on this thread
+                // keep going: all leases depend on this thread
             } catch (InterruptedException | RuntimeException | Error e) {
                 LOG.error("queue={}: cannot extend leases or replace threads; retrying", queue, Printable.trace(e));
             }
@@ -270,7 +270,10 @@ public final class Consumption<E> implements QueueConsumer {
             ConsumerThread.Aborted call = thread.abort(ConsumerThread.Abort.CLOSE);
             if (call != null) {
                 aborted.add(call.subject());
-                LOG.warn("queue={} {}: interrupting the listener because the consumer is closing", queue, call.subject());
+                LOG.warn(
+                        "queue={} {}: interrupting the listener because the consumer is closing",
+                        queue,
+                        call.subject());
             }
         }
         return aborted;

@@ -69,7 +69,8 @@ final class LeaseKeeper<E> {
 
     void tick(long nowNanos) {
         for (Held<E> entry : held) {
-            boolean hung = entry.workedOnNanos(nowNanos) > settings.handlingMax().toNanos();
+            boolean hung =
+                    entry.workedOnNanos(nowNanos) > settings.handlingMax().toNanos();
             if (!hung && nowNanos - entry.leasedNanos() >= periodNanos() / 2) { // newer leases last until the next tick
                 extend(entry, nowNanos);
             }

@@ -70,7 +70,9 @@ final class Receiver<E> {
         boolean aborted;
         thread.enter("call=receive");
         try { // a pause or close before enter() found no call to interrupt
-            received = buffer.isStopped() ? List.of() : queue.receive(order.limit(wanted), RECEIVE_TIMEOUT, settings.lease());
+            received = buffer.isStopped()
+                    ? List.of()
+                    : queue.receive(order.limit(wanted), RECEIVE_TIMEOUT, settings.lease());
         } finally {
             aborted = thread.exit() != ConsumerThread.Abort.NONE;
         }

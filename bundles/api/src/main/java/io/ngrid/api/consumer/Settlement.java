@@ -37,7 +37,11 @@ final class Settlement {
                 return;
             } catch (StaleDeliveryException e) {
                 if (!maybeExecuted) {
-                    LOG.warn("queue={} {}: cannot {} the element because its lease has expired; it will be redelivered", queue, held, action);
+                    LOG.warn(
+                            "queue={} {}: cannot {} the element because its lease has expired; it will be redelivered",
+                            queue,
+                            held,
+                            action);
                 }
                 return;
             } catch (NotExecutedException | OutcomeUnknownException e) {

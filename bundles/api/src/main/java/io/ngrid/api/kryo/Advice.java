@@ -38,8 +38,7 @@ final class Advice {
         Class<?> type = isConstant ? found.getSuperclass() : found; // an enum constant with a body has its own class
         String name = type.getTypeName();
         if (type.isHidden() || type.isSynthetic() || Proxy.isProxyClass(type)) {
-            return "class " + name
-                    + " is a lambda or a proxy and has no stable name; store a record or class instead";
+            return "class " + name + " is a lambda or a proxy and has no stable name; store a record or class instead";
         }
         if (type.isAnonymousClass()) {
             return "class " + name + " is anonymous; "

@@ -36,8 +36,8 @@ final class Bounded extends Serializer<BlockingQueue<Object>> {
         int capacity =
                 (int) Math.min(Integer.MAX_VALUE, Math.max(1L, (long) elements.size() + queue.remainingCapacity()));
         if (capacity > maxCapacity) {
-            throw new Refusal(
-                    "a " + queue.getClass().getName() + " has a capacity of " + capacity + "; allowed: up to " + maxCapacity);
+            throw new Refusal("a " + queue.getClass().getName() + " has a capacity of " + capacity + "; allowed: up to "
+                    + maxCapacity);
         }
         output.writeVarInt(capacity, true);
         Elements.write(kryo, output, elements, false);

@@ -274,7 +274,9 @@ final class Fields extends Serializer<Object> {
                         .filter(other -> StoredField.simple(other).equals(simple))
                         .count()
                 == 1;
-        return found >= 0 || !unique ? found : indexOfOnly(field -> field.simpleName().equals(simple));
+        return found >= 0 || !unique
+                ? found
+                : indexOfOnly(field -> field.simpleName().equals(simple));
     }
 
     /** Returns the index of the only matching field, or -1 if there are none or several. */

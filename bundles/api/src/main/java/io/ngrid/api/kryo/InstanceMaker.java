@@ -78,11 +78,12 @@ final class InstanceMaker extends ObjectMaker {
                 .anyMatch(method -> method.getName().equals(map ? "put" : "add")
                         && method.getParameterCount() == (map ? 2 : 1)
                         && !Modifier.isAbstract(method.getDeclaringClass().getModifiers()));
-        boolean hasNoArgConstructor = Arrays.stream(type.getDeclaredConstructors()).anyMatch(constructor -> constructor.getParameterCount() == 0);
+        boolean hasNoArgConstructor = Arrays.stream(type.getDeclaredConstructors())
+                .anyMatch(constructor -> constructor.getParameterCount() == 0);
         return modifiable && hasNoArgConstructor
                 ? null
-                : "class " + type.getName()
-                        + " is a collection that cannot be created empty and then filled; give it a" + " no-argument constructor, or copy it into a collection of java.util";
+                : "class " + type.getName() + " is a collection that cannot be created empty and then filled; give it a"
+                        + " no-argument constructor, or copy it into a collection of java.util";
     }
 
     /** Looks for state that is not visible in the fields of the class. */
@@ -129,7 +130,10 @@ final class InstanceMaker extends ObjectMaker {
     private void writeContents(Level1Kryo kryo, Output output, Object object) {
         Object comparator = Sorted.orderOf(object);
         Object defaultComparator = Sorted.orderOf(kryo.newInstance(type));
-        if (comparator != defaultComparator && (comparator == null || defaultComparator == null || comparator.getClass() != defaultComparator.getClass())) {
+        if (comparator != defaultComparator
+                && (comparator == null
+                        || defaultComparator == null
+                        || comparator.getClass() != defaultComparator.getClass())) {
             throw new Refusal("the comparator of a " + type.getName()
                     + " differs from the one that its no-argument constructor sets");
         }

@@ -58,7 +58,8 @@ public final class KryoCodec<T> implements Codec<T> {
         Set<Class<?>> seen = new HashSet<>();
         for (Class<?> type : this.classes) {
             if (!seen.add(type)) {
-                throw new ConfigurationException("class " + type.getName() + " is listed twice in classes; remove one occurrence");
+                throw new ConfigurationException(
+                        "class " + type.getName() + " is listed twice in classes; remove one occurrence");
             }
             KryoLinkage.warnIfWiredToAnotherKryo(type);
         }
@@ -177,7 +178,8 @@ public final class KryoCodec<T> implements Codec<T> {
             String changed = String.valueOf(decoded);
             throw rejection(
                     object,
-                    "it would be decoded with a different value: " + changed.substring(0, Math.min(changed.length(), MAX_QUOTED_CHARS)));
+                    "it would be decoded with a different value: "
+                            + changed.substring(0, Math.min(changed.length(), MAX_QUOTED_CHARS)));
         }
     }
 

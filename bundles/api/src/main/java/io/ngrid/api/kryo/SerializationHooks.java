@@ -60,7 +60,7 @@ final class SerializationHooks {
         try {
             Method method = type.getDeclaredMethod(name, parameters);
             return Modifier.isStatic(method.getModifiers()) ? null : method;
-        // a method signature may refer to a class from an optional import
+            // a method signature may refer to a class from an optional import
         } catch (NoSuchMethodException | LinkageError e) {
             return null;
         }

@@ -95,7 +95,8 @@ class Level0FormatTest {
                 .isInstanceOf(CodecException.class)
                 .hasMessageContaining("could not be decoded again")
                 .hasMessageContaining("java.util.ArrayList");
-        assertThatThrownBy(() -> custom.encode(Stream.of("a", null).toList(), 0)).isInstanceOf(CodecException.class);
+        assertThatThrownBy(() -> custom.encode(Stream.of("a", null).toList(), 0))
+                .isInstanceOf(CodecException.class);
     }
 
     @Test

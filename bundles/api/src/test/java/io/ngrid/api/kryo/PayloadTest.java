@@ -302,7 +302,9 @@ class PayloadTest {
                     }
                 }))
                 .hasMessageContaining("defaults, such as a");
-        assertRejected(new FailingConstructor(1)).hasMessageContaining("its constructor fails").hasMessageContaining("not today");
+        assertRejected(new FailingConstructor(1))
+                .hasMessageContaining("its constructor fails")
+                .hasMessageContaining("not today");
         Object deep = "x";
         for (int i = 0; i < 1_000; i++) {
             deep = Collections.singletonList(deep);
@@ -429,7 +431,8 @@ class PayloadTest {
                 .hasMessageEndingWith("classes: " + Operation.class.getName());
         Codec<Object> operations = Codecs.kryo(getClass().getClassLoader(), Operation.class);
         assertThat(operations.decode(operations.encode(Operation.ADD, 1))).isEqualTo(Operation.ADD);
-        assertThatThrownBy(() -> none.encode(new CustomException(), 1)).hasMessageContaining("does not extend a JDK class");
+        assertThatThrownBy(() -> none.encode(new CustomException(), 1))
+                .hasMessageContaining("does not extend a JDK class");
     }
 
     static class FirstBase {

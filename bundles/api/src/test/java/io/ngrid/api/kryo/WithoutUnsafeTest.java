@@ -114,7 +114,9 @@ class WithoutUnsafeTest {
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("process exited").isTrue();
+            assertThat(process.waitFor(2, TimeUnit.MINUTES))
+                    .as("process exited")
+                    .isTrue();
         } finally {
             process.destroyForcibly();
         }

@@ -1,49 +1,48 @@
 package io.ngrid.node.osgi;
 
+import io.ngrid.spi.Backoff;
+import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs tasks later, after growing pauses; its thread exists only meanwhile. Guarded by its user. */
+/** Schedules the delayed tasks of {@link NodeRunner} on a thread that is started on demand. Not thread-safe. */
 final class Attempts {
-    private static final long FIRST_SECONDS = 1;
-    private static final long LONGEST_SECONDS = 60;
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long GRACE_PERIOD_SECONDS = 10;
 
-    private @Nullable ScheduledThreadPoolExecutor thread;
-    private long pauseSeconds = FIRST_SECONDS;
+    private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+    private @Nullable ScheduledThreadPoolExecutor executor;
 
-    /** Runs a task after a pause that doubles each time, up to a minute. */
+    /** Runs a task after the next backoff delay. */
     void again(Runnable task) {
-        thread().schedule(task, pauseSeconds, TimeUnit.SECONDS);
-        pauseSeconds = Math.min(2 * pauseSeconds, LONGEST_SECONDS);
+        executor().schedule(task, backoff.nextNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** Runs a task when whatever is on its way should have come. */
+    /** Runs a task after allowing enough time for a pending configuration to arrive. */
     void later(Runnable task) {
-        thread().schedule(task, PATIENCE_SECONDS, TimeUnit.SECONDS);
+        executor().schedule(task, GRACE_PERIOD_SECONDS, TimeUnit.SECONDS);
     }
 
-    private ScheduledThreadPoolExecutor thread() {
-        ScheduledThreadPoolExecutor present = thread;
-        if (present == null) {
-            present = new ScheduledThreadPoolExecutor(1, task -> {
-                Thread made = new Thread(task, "ngrid-attempts");
-                made.setDaemon(true);
-                return made;
+    private ScheduledThreadPoolExecutor executor() {
+        ScheduledThreadPoolExecutor current = executor;
+        if (current == null) {
+            current = new ScheduledThreadPoolExecutor(1, task -> {
+                Thread thread = new Thread(task, "ngrid-attempts");
+                thread.setDaemon(true);
+                return thread;
             });
-            present.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-            thread = present;
+            current.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+            executor = current;
         }
-        return present;
+        return current;
     }
 
-    /** Drops what waits. A task that runs already is not interrupted: it may be what ends them. */
+    /** Cancels pending tasks and resets the backoff. Does not interrupt a running task, which may be the caller. */
     void end() {
-        if (thread != null) {
-            thread.shutdown();
-            thread = null;
+        if (executor != null) {
+            executor.shutdown();
+            executor = null;
         }
-        pauseSeconds = FIRST_SECONDS;
+        backoff.reset();
     }
 }

@@ -34,18 +34,18 @@ final class DataAdvice {
     /**
      * Checks the location of a data directory.
      *
-     * @param configured the value of {@code data.directory}, or an empty string if it is not set
+     * @param configured the value of {@code data.directory}, or null if it is not set
      * @param used the directory in use
      * @return a warning with commands, or null if there is no problem
      */
     @Nullable
-    String about(String configured, Path used) {
+    String about(@Nullable Path configured, Path used) {
         Path directory = used.toAbsolutePath().normalize();
         if (directory.startsWith(karaf.data())) {
             return "`bin/karaf clean` deletes the data of this node. These commands move it: "
                     + String.join(" && ", move(configured, directory));
         }
-        if (configured.isEmpty() || isSame(configured, directory)) {
+        if (configured == null || isSame(configured, directory)) {
             return null;
         }
         if (directory.equals(DataDirectory.preferred(karaf))) {
@@ -54,10 +54,10 @@ final class DataAdvice {
         }
         return "data.directory = " + configured + " holds no data; the node uses " + directory
                 + ", which does, because an earlier version read the file that way. To move the data, stop Karaf, and then: mv "
-                + quoted(directory) + " " + quoted(Path.of(configured));
+                + quoted(directory) + " " + quoted(configured);
     }
 
-    private List<String> move(String configured, Path from) {
+    private List<String> move(@Nullable Path configured, Path from) {
         Path to = DataDirectory.preferred(karaf);
         List<String> commands = new ArrayList<>();
         commands.add("cd " + quoted(karaf.base()));
@@ -69,20 +69,20 @@ final class DataAdvice {
             commands.add("rmdir " + path(to)); // or mv would nest the data inside it; fails unless it is empty
         }
         commands.add("mv " + path(from) + " " + path(to));
-        if (file.endsWith(".cfg") && (configured.isEmpty() || !isSame(configured, to))) {
+        if (file.endsWith(".cfg") && (configured == null || !isSame(configured, to))) {
             commands.add(edit(configured));
         }
         commands.add(script("start"));
         return commands;
     }
 
-    private static boolean isSame(String configured, Path directory) {
-        return Path.of(configured).toAbsolutePath().normalize().equals(directory);
+    private static boolean isSame(Path configured, Path directory) {
+        return configured.toAbsolutePath().normalize().equals(directory);
     }
 
     /** Single quotes keep the shell from expanding Karaf's variables. */
-    private String edit(String configured) {
-        return configured.isEmpty()
+    private String edit(@Nullable Path configured) {
+        return configured == null
                 ? "printf '\\n%s\\n' '" + SETTING_LINE + "' >> " + path(Path.of(file))
                 : "sed -i.old 's|^ *data\\.directory.*|" + SETTING_LINE + "|' " + path(Path.of(file));
     }

@@ -29,7 +29,8 @@ public final class NodeCopies implements ManagedServiceFactory {
     @Override
     public void updated(String pid, Dictionary<String, ?> properties) {
         LOG.warn(
-                "{} is ignored: only {}.cfg configures the node. Move the copy out of this directory, or change its" + " extension, as in {}.cfg.old",
+                "{} is ignored: only {}.cfg configures the node. Move the copy out of this directory, or change its"
+                        + " extension, as in {}.cfg.old",
                 new ConfigFile(NodeComponent.map(properties)).source(),
                 NodeComponent.PID,
                 NodeComponent.PID);

@@ -8,7 +8,8 @@ import org.osgi.service.metatype.annotations.Option;
 @ObjectClassDefinition(
         id = "io.ngrid.node",
         name = "NGrid node",
-        description = "The NGrid node of this container. Durations require a unit, as in 100ms, 10s, 5m, 1h or 7d, and are limited to 30d.")
+        description =
+                "The NGrid node of this container. Durations require a unit, as in 100ms, 10s, 5m, 1h or 7d, and are limited to 30d.")
 @interface NodeKeys {
     @AttributeDefinition(description = "Name of the cluster. Nodes with different cluster names reject each other.")
     String cluster() default "ngrid";
@@ -16,7 +17,8 @@ import org.osgi.service.metatype.annotations.Option;
     @AttributeDefinition(
             name = "node.id",
             description =
-                    "ID of the node, unique within its cluster. The eligible node with the highest ID becomes the leader." + " The ID is stored with the data and cannot be changed.")
+                    "ID of the node, unique within its cluster. The eligible node with the highest ID becomes the leader."
+                            + " The ID is stored with the data and cannot be changed.")
     String node_id() default "node-1";
 
     @AttributeDefinition(description = "Address on which the node listens and which it advertises to its peers.")
@@ -28,19 +30,23 @@ import org.osgi.service.metatype.annotations.Option;
     @AttributeDefinition(
             required = false,
             description =
-                    "All nodes of the cluster, separated by commas: host:port or id@host:port. The list may include" + " this node. Empty: a single-node cluster.")
+                    "All nodes of the cluster, separated by commas: host:port or id@host:port. The list may include"
+                            + " this node. Empty: a single-node cluster.")
     String peers() default "";
 
     @AttributeDefinition(
             name = "data.directory",
             required = false,
-            description = "Directory for the node's durable state; must not be shared. Empty: ngrid in Karaf's base directory," + " or in its data directory if the data is already there.")
+            description =
+                    "Directory for the node's durable state; must not be shared. Empty: ngrid in Karaf's base directory,"
+                            + " or in its data directory if the data is already there.")
     String data_directory() default "";
 
     @AttributeDefinition(
             name = "replication.quorum",
             description =
-                    "Number of nodes that must store a write before it is acknowledged: majority, or 1 to the number of voters." + " Used only when the cluster forms.")
+                    "Number of nodes that must store a write before it is acknowledged: majority, or 1 to the number of voters."
+                            + " Used only when the cluster forms.")
     String replication_quorum() default "majority";
 
     @AttributeDefinition(
@@ -65,9 +71,8 @@ import org.osgi.service.metatype.annotations.Option;
 
     @AttributeDefinition(
             name = "replication.lag.max",
-            description =
-                    "Log bytes by which a connected node may lag behind the leader before writes wait for it:"
-                            + " 65536 to 1099511627776.")
+            description = "Log bytes by which a connected node may lag behind the leader before writes wait for it:"
+                    + " 65536 to 1099511627776.")
     String replication_lag_max() default "67108864";
 
     @AttributeDefinition(
@@ -78,8 +83,8 @@ import org.osgi.service.metatype.annotations.Option;
 
     @AttributeDefinition(
             name = "maps.memory.max",
-            description =
-                    "Memory limit for all maps on each node, counted as key and value bytes plus 128 per" + " entry: 65536 to 1099511627776. At the limit, writes that would grow a map are rejected.")
+            description = "Memory limit for all maps on each node, counted as key and value bytes plus 128 per"
+                    + " entry: 65536 to 1099511627776. At the limit, writes that would grow a map are rejected.")
     String maps_memory_max() default "134217728";
 
     @AttributeDefinition(
@@ -89,7 +94,9 @@ import org.osgi.service.metatype.annotations.Option;
 
     @AttributeDefinition(
             name = "handback.delay",
-            description = "Time for which that node must be caught up and healthy before the transfer; doubles with each" + " attempt within ten minutes. 1ms to 1h.")
+            description =
+                    "Time for which that node must be caught up and healthy before the transfer; doubles with each"
+                            + " attempt within ten minutes. 1ms to 1h.")
     String handback_delay() default "5s";
 
     @AttributeDefinition(
@@ -100,7 +107,8 @@ import org.osgi.service.metatype.annotations.Option;
     @AttributeDefinition(
             name = "session.timeout",
             description =
-                    "Time after which the leader expires the session of an unreachable node and discards the record of" + " its operations; at least 10 election timeouts.")
+                    "Time after which the leader expires the session of an unreachable node and discards the record of"
+                            + " its operations; at least 10 election timeouts.")
     String session_timeout() default "1h";
 
     @AttributeDefinition(
@@ -112,36 +120,42 @@ import org.osgi.service.metatype.annotations.Option;
 
     @AttributeDefinition(
             name = "upgrade.settle",
-            description =
-                    "Time for which all nodes must run a newer release before the cluster enables its features." + " Until then, any node can be downgraded. 0s to 30d.")
+            description = "Time for which all nodes must run a newer release before the cluster enables its features."
+                    + " Until then, any node can be downgraded. 0s to 30d.")
     String upgrade_settle() default "1h";
 
     @AttributeDefinition(
             required = false,
             description =
-                    "IDs of the nodes to promote to voters automatically once they have joined and caught up, separated by" + " commas. The leader's value applies.")
+                    "IDs of the nodes to promote to voters automatically once they have joined and caught up, separated by"
+                            + " commas. The leader's value applies.")
     String promote() default "";
 
     @AttributeDefinition(
-            description = "Whether a node that returns without its data becomes a voter again automatically or only at an" + " operator's request. The leader's value applies.",
+            description =
+                    "Whether a node that returns without its data becomes a voter again automatically or only at an"
+                            + " operator's request. The leader's value applies.",
             options = {@Option("auto"), @Option("ask")})
     String replace() default "auto";
 
     @AttributeDefinition(
             name = "replace.after",
-            description = "Time for which lost storage must have been absent before it is replaced automatically. 0s to 30d.")
+            description =
+                    "Time for which lost storage must have been absent before it is replaced automatically. 0s to 30d.")
     String replace_after() default "5m";
 
     @AttributeDefinition(
             name = "tls.certificate",
             required = false,
-            description = "This node's certificate: a PEM file, or a PKCS12 file that also contains the key. Empty: no TLS.")
+            description =
+                    "This node's certificate: a PEM file, or a PKCS12 file that also contains the key. Empty: no TLS.")
     String tls_certificate() default "";
 
     @AttributeDefinition(
             name = "tls.key",
             required = false,
-            description = "The certificate's private key: a PEM or PKCS12 file. Empty: the key is in the certificate file.")
+            description =
+                    "The certificate's private key: a PEM or PKCS12 file. Empty: the key is in the certificate file.")
     String tls_key() default "";
 
     @AttributeDefinition(
@@ -165,8 +179,7 @@ import org.osgi.service.metatype.annotations.Option;
     @AttributeDefinition(
             name = "tls.protocols",
             required = false,
-            description =
-                    "Allowed TLS versions, separated by commas. Empty: the JDK defaults.")
+            description = "Allowed TLS versions, separated by commas. Empty: the JDK defaults.")
     String tls_protocols() default "";
 
     @AttributeDefinition(
@@ -177,6 +190,7 @@ import org.osgi.service.metatype.annotations.Option;
 
     @AttributeDefinition(
             description =
-                    "Allows plaintext connections on non-loopback addresses (use only on a trusted network), or alongside" + " TLS while a cluster migrates to TLS.")
+                    "Allows plaintext connections on non-loopback addresses (use only on a trusted network), or alongside"
+                            + " TLS while a cluster migrates to TLS.")
     String insecure() default "false";
 }

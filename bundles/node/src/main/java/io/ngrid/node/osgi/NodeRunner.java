@@ -17,7 +17,6 @@ import io.ngrid.spi.transport.TransportFactory;
 import io.ngrid.spi.view.NodeView;
 import java.util.Hashtable;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
@@ -177,9 +176,7 @@ public final class NodeRunner {
         if (karaf != null) {
             String advice = new DataAdvice(
                             karaf, file.source(), ProcessHandle.current().pid())
-                    .about(
-                            Objects.toString(NodeSettings.dataDirectory(file), ""),
-                            started.config().dataDirectory());
+                    .about(NodeSettings.dataDirectory(file), started.config().dataDirectory());
             if (advice != null) {
                 LOG.warn(Printable.of(advice));
             }

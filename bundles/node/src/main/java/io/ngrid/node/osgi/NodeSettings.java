@@ -36,8 +36,7 @@ final class NodeSettings {
     private static final Value<List<NodeId>> NODES = Value.list("node IDs, separated by commas", ",;\\s")
             .map(items -> items.stream().map(NodeId::new).toList());
 
-    private static final Value<List<String>> JDK_NAMES =
-            Value.list("standard JDK names, separated by commas", ",;\\s");
+    private static final Value<List<String>> JDK_NAMES = Value.list("standard JDK names, separated by commas", ",;\\s");
 
     private final ConfigFile file;
 
@@ -118,7 +117,8 @@ final class NodeSettings {
         for (PeerAddress peer : peers) {
             PeerAddress duplicate = peer.id() == null ? null : byId.put(peer.id(), peer);
             if (duplicate != null) {
-                throw new ConfigurationException("node ID " + peer.id() + " occurs twice, as " + duplicate + " and " + peer);
+                throw new ConfigurationException(
+                        "node ID " + peer.id() + " occurs twice, as " + duplicate + " and " + peer);
             }
         }
         return peers;

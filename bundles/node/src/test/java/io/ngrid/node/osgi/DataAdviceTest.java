@@ -30,13 +30,14 @@ class DataAdviceTest {
 
     private String advice(String configured, String used) {
         KarafPaths karaf = KarafPaths.from(properties::get);
-        return new DataAdvice(karaf, home + "/etc/io.ngrid.node.cfg", 4711).about(configured, Path.of(used));
+        return new DataAdvice(karaf, home + "/etc/io.ngrid.node.cfg", 4711)
+                .about(configured == null ? null : Path.of(configured), Path.of(used));
     }
 
     @Test
     void noAdviceForSafeDirectory() {
         assertThat(advice(home + "/ngrid", home + "/ngrid")).isNull();
-        assertThat(advice("", home + "/ngrid")).isNull();
+        assertThat(advice(null, home + "/ngrid")).isNull();
         assertThat(advice("/var/lib/ngrid", "/var/lib/ngrid")).isNull();
     }
 
@@ -51,7 +52,7 @@ class DataAdviceTest {
 
     @Test
     void addsMissingSettingAndKeepsCorrectOne() {
-        assertThat(advice("", home + "/data/ngrid"))
+        assertThat(advice(null, home + "/data/ngrid"))
                 .endsWith(" && printf '\\n%s\\n' 'data.directory = ${karaf.base}/ngrid' >> etc/io.ngrid.node.cfg"
                         + " && bin/start");
         assertThat(advice(home + "/ngrid", home + "/data/ngrid")).endsWith(" && mv data/ngrid ngrid && bin/start");
@@ -61,7 +62,7 @@ class DataAdviceTest {
     void removesExistingTargetBeforeMoving() throws IOException {
         Files.createDirectory(home.resolve("ngrid"));
 
-        assertThat(advice("", home + "/data/ngrid")).contains(" && rmdir ngrid && mv ");
+        assertThat(advice(null, home + "/data/ngrid")).contains(" && rmdir ngrid && mv ");
     }
 
     @Test
@@ -69,7 +70,7 @@ class DataAdviceTest {
         properties.put("karaf.base", "/srv/my node");
         properties.put("karaf.data", "/var/lib/node");
 
-        assertThat(advice("", "/var/lib/node/ngrid"))
+        assertThat(advice(null, "/var/lib/node/ngrid"))
                 .contains(": cd '/srv/my node' && export KARAF_BASE=$PWD KARAF_DATA=/var/lib/node && " + home
                         + "/bin/stop && ")
                 .contains(" && mv /var/lib/node/ngrid ngrid && ")

@@ -105,7 +105,8 @@ class NodeSettingsTest {
     void metatypeDeclaresEveryOption() {
         assertThat(NodeKeys.class.getDeclaredMethods())
                 .extracting(method -> method.getName().replace('_', '.'))
-                .containsAll(NodeOptions.ALL.stream().map(NodeOptions.Option::key).toList());
+                .containsAll(
+                        NodeOptions.ALL.stream().map(NodeOptions.Option::key).toList());
     }
 
     @Test

@@ -65,7 +65,8 @@ class StoppedBundlesTest {
             QueueConsumer.start(queue, ConsumerSettings.DEFAULT, stopping.listener(QueueListener.class, workerThread));
             queue.offer("job");
             map.put("a", "1");
-            CompletableFuture.allOf(nodeListenerThread, mapListenerThread, workerThread).get();
+            CompletableFuture.allOf(nodeListenerThread, mapListenerThread, workerThread)
+                    .get();
             map.addListener(other.listener(MapListener.class, survivor));
 
             component.bundleChanged(new BundleEvent(BundleEvent.STOPPED, stopping.getBundle()));

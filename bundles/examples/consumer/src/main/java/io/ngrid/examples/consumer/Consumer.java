@@ -40,7 +40,8 @@ public final class Consumer {
             name = "NGrid example consumer",
             description = "Polls messages. To use another queue, set queue.target = (ngrid.queue=orders)")
     @interface Config {
-        @AttributeDefinition(description = "Number of polling threads. With one thread, the ledger reflects the queue order.")
+        @AttributeDefinition(
+                description = "Number of polling threads. With one thread, the ledger reflects the queue order.")
         int threads() default 1;
 
         @AttributeDefinition(description = "File in which each message is recorded.")
