@@ -18,7 +18,7 @@ class AccessListTest {
     private static final Path SHIPPED = Path.of("..", "..", "features", "src", "main", "etc", AccessList.PID + ".cfg");
 
     @Test
-    void everyCommandAsksForTheRoleOfTheShippedList() throws Exception {
+    void everyCommandRequiresItsRoleInBundledAcl() throws Exception {
         Properties shipped = new Properties();
         try (Reader in = Files.newBufferedReader(SHIPPED)) {
             shipped.load(in);
@@ -40,7 +40,7 @@ class AccessListTest {
                     .map(name -> "io.ngrid.shell." + name.substring(0, name.length() - ".class".length()))
                     .map(AccessListTest::load)
                     .filter(type -> type.isAnnotationPresent(Command.class) && NodeCommand.class.isAssignableFrom(type))
-                    .map(AccessListTest::make)
+                    .map(AccessListTest::instantiate)
                     .toList();
         }
     }
@@ -53,7 +53,7 @@ class AccessListTest {
         }
     }
 
-    private static NodeCommand make(Class<?> type) {
+    private static NodeCommand instantiate(Class<?> type) {
         try {
             return (NodeCommand) type.getDeclaredConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
@@ -62,7 +62,7 @@ class AccessListTest {
     }
 
     @Test
-    void aListNamesACommandByItsNameAPatternOrItsArguments() {
+    void matchesCommandByNamePatternOrArguments() {
         Hashtable<String, Object> list =
                 new Hashtable<>(Map.of("queue-list", "viewer", "map-*", "manager", "queue-delete[/orders/]", "admin"));
         assertThat(AccessList.names(list, "queue-list")).isTrue();

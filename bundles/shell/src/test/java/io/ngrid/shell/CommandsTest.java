@@ -27,27 +27,27 @@ class CommandsTest {
     private DeliverySettings settings = DeliverySettings.UNSET;
     private long size = 7;
     private long dead;
-    private long putBack;
+    private long redriven;
 
     private static <T> T fake(Class<T> type, InvocationHandler answers) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
     }
 
     private NodeView view() {
-        DistributedQueue<?> queue = fake(DistributedQueue.class, (self, method, args) -> putBack);
+        DistributedQueue<?> queue = fake(DistributedQueue.class, (self, method, args) -> redriven);
         NGridNode node = fake(
                 NGridNode.class,
                 (self, method, args) ->
                         method.getName().equals("queues") ? List.of(QueueSettings.of(ORDERS, "string")) : queue);
         return fake(NodeView.class, (self, method, args) -> switch (method.getName()) {
             case "status" -> TablesTest.status(List.of());
-            case "statusNow" -> TablesTest.status(List.of(present()));
+            case "statusNow" -> TablesTest.status(List.of(currentQueue()));
             case "node" -> node;
             default -> throw new AssertionError(method);
         });
     }
 
-    private NodeStatus.QueueView present() {
+    private NodeStatus.QueueView currentQueue() {
         return new NodeStatus.QueueView(
                 ORDERS,
                 "string",
@@ -64,7 +64,7 @@ class CommandsTest {
                 0);
     }
 
-    /** As Karaf does it: into the fields. */
+    /** Injects a field, as Karaf does. */
     private static void set(NodeCommand command, String name, Object value) {
         for (Class<?> type = command.getClass(); type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
@@ -89,7 +89,7 @@ class CommandsTest {
     }
 
     @Test
-    void whoLooksSeesWhatWasChangedAMomentAgo() {
+    void showsRecentChanges() {
         assertThat(run(new QueueListCommand())).contains(ORDERS);
         NodeCommand info = new QueueInfoCommand();
         set(info, "queue", ORDERS);
@@ -98,7 +98,7 @@ class CommandsTest {
 
     /** As with bin/client -b. */
     @Test
-    void withoutATerminalACommandThatAsksNamesTheOptionThatDoesWithout() {
+    void confirmationWithoutTerminalSuggestsForce() {
         for (NodeCommand command : List.of(new QueueDeleteCommand(), new QueuePurgeCommand())) {
             set(command, "queue", ORDERS);
             set(command, "session", fake(Session.class, (self, method, args) -> {
@@ -114,18 +114,18 @@ class CommandsTest {
     }
 
     @Test
-    void aRedriveSaysWhyDeadLettersStay() {
+    void redriveExplainsRemainingDeadLetters() {
         NodeCommand redrive = new QueueRedriveCommand();
         set(redrive, "queue", ORDERS);
-        putBack = 95;
+        redriven = 95;
         assertThat(run(redrive)).isEqualTo("put back 95");
-        putBack = 0;
+        redriven = 0;
         dead = 1_766;
         assertThat(run(redrive)).isEqualTo("put back 0 of 1766: queue orders is full, its capacity is 10 elements");
         size = 0;
         settings = settings.withCapacityBytes(1_000L);
         assertThat(run(redrive)).contains("put back 0 of 1766: ").contains("1000 bytes");
-        putBack = 5;
+        redriven = 5;
         set(redrive, "max", 5L);
         assertThat(run(redrive)).isEqualTo("put back 5 of 1771");
     }

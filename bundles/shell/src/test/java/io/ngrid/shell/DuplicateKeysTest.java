@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DuplicateKeysTest {
     @Test
-    void twoSpellingsOfAKeyAreReportedInNGridsFilesOnly(@TempDir Path etc) throws IOException {
+    void reportsDuplicateKeysOnlyInNGridFiles(@TempDir Path etc) throws IOException {
         Files.writeString(etc.resolve("io.ngrid.node.cfg"), "heartbeat = 1s\n# Port = 1\nport = 2\nHeartbeat = 2s\n");
         Files.writeString(etc.resolve("io.ngrid.queue-a.cfg"), "name = a\nname = b\n");
         Files.writeString(etc.resolve("other.cfg"), "a = 1\nA = 2\n");

@@ -26,7 +26,7 @@ class MapSetCommandTest {
 
     private MapSettings settings = PRICES;
 
-    /** What the command prints for its options and the map's name, as they are typed. */
+    /** Runs the command with the given options and map name, and returns its output. */
     private String run(String... words) throws ReflectiveOperationException {
         MapSetCommand command = new MapSetCommand();
         for (int i = 0; i < words.length - 1; i += 2) {
@@ -73,7 +73,7 @@ class MapSetCommandTest {
     }
 
     @Test
-    void changesWhatIsNamedAndLeavesTheRest() throws Exception {
+    void changesOnlyGivenOptions() throws Exception {
         assertThat(run("--ttl", "2h", "prices")).isEqualTo("changed");
         assertThat(settings).isEqualTo(PRICES.withTtl(Duration.ofHours(2)));
 
@@ -90,13 +90,13 @@ class MapSetCommandTest {
     }
 
     @Test
-    void saysWhatIsWrong() {
+    void rejectsInvalidOptions() {
         assertThatThrownBy(() -> run("--value-classes", "", "prices"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("cannot be removed");
         assertThatThrownBy(() -> run("--ttl", "soon", "prices"))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageStartingWith("--ttl soon is not allowed; allowed: a whole number and a unit");
+                .hasMessageStartingWith("--ttl soon is not allowed; allowed: a whole number with the unit");
         assertThatThrownBy(() -> run("--ttl", "2h", "nosuch"))
                 .isInstanceOf(NotExecutedException.class)
                 .hasMessage("there is no map nosuch");

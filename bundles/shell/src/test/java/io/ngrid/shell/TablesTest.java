@@ -158,48 +158,48 @@ class TablesTest {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** Red, a new line, and a direction that turns what follows around. */
-    private static final String NASTY = "a\u001b[31m\nb\u202ec";
+    /** A color escape, a line break and a right-to-left override. */
+    private static final String UNSAFE = "a\u001b[31m\nb\u202ec";
 
-    private static final String SHOWN = "a\\u001b[31m\\nb\\u202ec";
+    private static final String ESCAPED = "a\\u001b[31m\\nb\\u202ec";
 
     @Test
-    void textOfUsersStaysInItsCell() {
-        assertThat(print(Tables.elements(7, List.of(NASTY, "next"), false), false)
+    void escapesUserDataInCells() {
+        assertThat(print(Tables.elements(7, List.of(UNSAFE, "next"), false), false)
                         .lines())
                 .hasSize(2)
                 .first()
                 .asString()
-                .contains(SHOWN)
+                .contains(ESCAPED)
                 .startsWith("7");
-        DeadLetter letter = new DeadLetter(1, 2, NASTY, "node-1", Duration.ZERO);
+        DeadLetter letter = new DeadLetter(1, 2, UNSAFE, "node-1", Duration.ZERO);
         assertThat(print(Tables.deadLetterTable(List.of(letter)), false))
-                .contains(SHOWN)
+                .contains(ESCAPED)
                 .hasLineCount(1);
-        FileCheck file = new FileCheck(NASTY, "left", 0, 0, FileCheck.Verdict.LEFT_OVER, NASTY);
+        FileCheck file = new FileCheck(UNSAFE, "left", 0, 0, FileCheck.Verdict.LEFT_OVER, UNSAFE);
         assertThat(print(Tables.files(new StorageReport(List.of(file))), false))
-                .containsSubsequence(SHOWN, SHOWN)
+                .containsSubsequence(ESCAPED, ESCAPED)
                 .hasLineCount(1);
     }
 
     @Test
-    void bordersAreNotAsWideAsALongElement() {
+    void truncatesLongElementsInBorderedTable() {
         List<String> elements = List.of("x".repeat(100_000), "y");
         assertThat(print(Tables.elements(0, elements, true), true)).hasSizeLessThan(50_000);
         assertThat(print(Tables.elements(0, elements, false), false)).contains(elements);
     }
 
     @Test
-    void whatACommandPrintsIsOneLine() {
+    void escapesPrintedAnswers() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        NodeCommand.printAnswer(NASTY, "absent", out);
+        NodeCommand.printAnswer(UNSAFE, "absent", out);
         NodeCommand.printAnswer(null, "absent", out);
-        assertThat(bytes.toString(StandardCharsets.UTF_8).lines()).containsExactly(SHOWN, "absent");
+        assertThat(bytes.toString(StandardCharsets.UTF_8).lines()).containsExactly(ESCAPED, "absent");
     }
 
     @Test
-    void status() {
+    void formatsStatus() {
         assertThat(print(Tables.status(STATUS, List.of()), true))
                 .contains("node-1 at 127.0.0.1:7401")
                 .contains("because")
@@ -227,14 +227,14 @@ class TablesTest {
     }
 
     @Test
-    void noTwoRowsOfTheStatusHaveTheSameName() {
+    void statusRowNamesAreUnique() {
         assertThat(print(Tables.status(STATUS, List.of()), false).lines())
                 .extracting(line -> line.split("\t")[0].strip())
                 .doesNotHaveDuplicates();
     }
 
     @Test
-    void nodes() {
+    void formatsNodes() {
         String text = print(Tables.nodes(STATUS), false);
         assertThat(text.lines()).hasSize(2);
         assertThat(text.lines().toList().get(0)).contains("node-1 (here)").contains("FOLLOWER");
@@ -244,9 +244,9 @@ class TablesTest {
                 .contains("42");
     }
 
-    /** Scripts count the columns of --no-format. */
+    /** Scripts depend on the column positions of --no-format. */
     @Test
-    void newColumnsOfTheNodesComeLast() {
+    void newNodeColumnsComeLast() {
         assertThat(print(Tables.nodes(STATUS), false).lines())
                 .extracting(
                         line -> Stream.of(line.split("\t")).map(String::strip).toList())
@@ -284,7 +284,7 @@ class TablesTest {
     }
 
     @Test
-    void queues() {
+    void formatsQueues() {
         assertThat(print(Tables.queues(STATUS), false))
                 .contains("orders")
                 .contains("7")
@@ -298,9 +298,9 @@ class TablesTest {
                 .toList();
     }
 
-    /** Scripts count the columns of --no-format. */
+    /** Scripts depend on the column positions of --no-format. */
     @Test
-    void newColumnsOfTheQueuesComeLast() {
+    void newQueueColumnsComeLast() {
         assertThat(cells(Tables.queues(STATUS)).get(0))
                 .containsExactly(
                         "orders", "string", "3", "-", "REJECT", "7", "4", "1", "11", "12", "2", "14", "17", "15",
@@ -308,7 +308,7 @@ class TablesTest {
     }
 
     @Test
-    void newColumnsOfTheMapsComeLast() {
+    void newMapColumnsComeLast() {
         MapSettings prices = MapSettings.of("prices", "string", "bytes");
         assertThat(cells(Tables.maps(STATUS, List.of(prices.withTtl(Duration.ofHours(1)))))
                         .get(0))
@@ -317,7 +317,7 @@ class TablesTest {
     }
 
     @Test
-    void aQueueShowsItsSettingsAndWhereItsElementsAre() {
+    void formatsQueueDetails() {
         assertThat(cells(Tables.queue(STATUS.queues().get(0))))
                 .contains(
                         List.of("Time to live", "PT1H"),
@@ -336,7 +336,7 @@ class TablesTest {
     }
 
     @Test
-    void elements() {
+    void formatsElements() {
         assertThat(print(Tables.elements(5, List.of("a", "b"), false), false)
                         .lines()
                         .toList()
@@ -346,7 +346,7 @@ class TablesTest {
     }
 
     @Test
-    void files() {
+    void formatsFiles() {
         StorageReport report = new StorageReport(
                 List.of(new FileCheck("group-0/vote", "epoch and vote", 2, 8192, FileCheck.Verdict.TORN, "why")));
         assertThat(print(Tables.files(report), true)).startsWith("File").contains("Verdict", "Note");
@@ -354,12 +354,12 @@ class TablesTest {
     }
 
     @Test
-    void theLeadershipCanGoToTheOtherVoters() {
+    void completesOtherVoters() {
         assertThat(new VoterCompleter().names(STATUS)).containsExactly("node-2");
     }
 
     @Test
-    void checksAreLinesForScripts() {
+    void formatsChecksAsLines() {
         String refused = "/etc/io.ngrid.node.cfg: port = 74o1 is not allowed";
         assertThat(CheckCommand.checks(STATUS, List.of(refused)))
                 .extracting(HealthCheck::toString)

@@ -13,7 +13,7 @@ class TlsInitCommandTest {
     }
 
     @Test
-    void withoutNamesThisNodeAndItsPeersGetCertificates() {
+    void defaultsToThisNodeAndItsPeers() {
         assertThat(nodes(Map.of())).containsExactly("node-1@127.0.0.1");
         assertThat(nodes(Map.of(
                         "node.id", "node-2",

@@ -18,23 +18,23 @@ class ConfigurationTest {
         return new Member(new NodeId("node-" + number), new StorageId(new UUID(number, number)));
     }
 
-    /** Such an entry may come from another node: it is a malformed message, not a mistake in a file. */
+    /** The entry may come from a peer, so it is a malformed message rather than a configuration error. */
     @Test
-    void votersThatCannotBeAreMalformed() {
+    void rejectsInvalidVotersAsMalformed() {
         byte[] payload = THREE.encode();
-        payload[17] = 1; // W = 256 and more, behind the version and the cluster
+        payload[17] = 1; // W >= 256; the field follows the version and cluster ID
         assertThatThrownBy(() -> Configuration.decode(payload))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("replication.quorum");
     }
 
     @Test
-    void votersAreInTheOrderOfTheirIds() {
+    void sortsVotersByNodeId() {
         assertThat(THREE.voters()).containsExactly(member(1), member(9), member(10));
     }
 
     @Test
-    void aVoterIsANodeIdTogetherWithItsStorage() {
+    void identifiesVoterByNodeIdAndStorageId() {
         Member wiped = new Member(new NodeId("node-9"), new StorageId(new UUID(0, 0)));
 
         assertThat(THREE.isVoter(member(9))).isTrue();
@@ -44,12 +44,12 @@ class ConfigurationTest {
     }
 
     @Test
-    void whatIsEncodedIsDecoded() {
+    void roundTrips() {
         assertThat(Configuration.decode(THREE.encode())).isEqualTo(THREE);
     }
 
     @Test
-    void atTheFirstLevelTheBytesAreThoseThatEveryVersionReads() {
+    void usesVersion1AtFirstFeatureLevel() {
         byte[] first = THREE.encode();
         byte[] higher = THREE.atLevel(1).encode();
 
@@ -59,7 +59,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void aPayloadCutShortOrOfAnotherVersionIsRefused() {
+    void rejectsTruncatedPayloadAndUnknownVersion() {
         byte[] payload = THREE.encode();
         for (int length = 0; length < payload.length; length++) {
             byte[] cut = Arrays.copyOf(payload, length);
@@ -72,7 +72,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void whileAChangeIsUnderWayEachQuorumIsNeededInBothSets() {
+    void jointConfigurationNeedsQuorumInBothSets() {
         VoterSet next = new VoterSet(List.of(member(1), member(2), member(3)), 3);
         Configuration joint = THREE.atLevel(2).changedTo(next, member(9));
 
@@ -95,7 +95,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void theLatestRemovedNodesAreRemembered() {
+    void keepsOnlyMostRecentlyRemovedNodes() {
         Configuration configuration = THREE.atLevel(2);
         for (int i = 100; i < 102 + Configuration.MAX_REMOVED; i++) {
             configuration = configuration.changedTo(THREE.current(), member(i));
@@ -105,7 +105,7 @@ class ConfigurationTest {
     }
 
     @Test
-    void whatCannotBeIsRefused() {
+    void rejectsInvalidVoterSets() {
         assertThatThrownBy(() -> new Configuration(CLUSTER, List.of(), 0))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("at least one voter");

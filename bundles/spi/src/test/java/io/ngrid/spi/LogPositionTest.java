@@ -8,7 +8,7 @@ import net.jqwik.api.constraints.LongRange;
 
 class LogPositionTest {
     @Property(seed = "1")
-    void theLastEpochDecidesThenTheLastIndex(
+    void ordersByEpochThenIndex(
             @ForAll @LongRange(max = 5) long epochA,
             @ForAll @LongRange(max = 5) long indexA,
             @ForAll @LongRange(max = 5) long epochB,

@@ -28,19 +28,19 @@ class QuorumsTest {
         "5, 5, 3, 3",
         "7, 1, 7, 1",
     })
-    void examplesOfTheProtocol(int voters, int replication, int election, int commit) {
+    void matchesProtocolExamples(int voters, int replication, int election, int commit) {
         assertThat(Quorums.of(voters, replication)).isEqualTo(new Quorums(voters, replication, election, commit));
     }
 
     @ParameterizedTest(name = "majority of {0} is {1}")
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4"})
-    void zeroIsAMajority(int voters, int majority) {
+    void zeroMeansMajority(int voters, int majority) {
         assertThat(Quorums.of(voters, 0)).isEqualTo(Quorums.of(voters, majority));
     }
 
-    /** All pairs of sets of voters, not their sizes: what counts is that they meet. */
+    /** Checks the intersection of every pair of voter sets, not just their sizes. */
     @Property(seed = "1", tries = 200)
-    void quorumsMeet(@ForAll @IntRange(min = 1, max = 7) int voters, @ForAll @IntRange(max = 7) int replication) {
+    void quorumsIntersect(@ForAll @IntRange(min = 1, max = 7) int voters, @ForAll @IntRange(max = 7) int replication) {
         Assume.that(replication <= voters);
         Quorums quorums = Quorums.of(voters, replication);
         for (int a = 0; a < 1 << voters; a++) {
@@ -59,7 +59,7 @@ class QuorumsTest {
     }
 
     @Property(seed = "1")
-    void noQuorumIsLargerThanItNeedsToBe(
+    void quorumsAreMinimal(
             @ForAll @IntRange(min = 1, max = 100) int voters, @ForAll @IntRange(max = 100) int replication) {
         Assume.that(replication <= voters);
         Quorums quorums = Quorums.of(voters, replication);
@@ -72,7 +72,7 @@ class QuorumsTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0", "-1, 0", "3, 4", "3, -1"})
-    void anythingElseIsRefused(int voters, int replication) {
+    void rejectsOutOfRangeValues(int voters, int replication) {
         assertThatThrownBy(() -> Quorums.of(voters, replication))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("replication.quorum = " + replication)

@@ -365,7 +365,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
      * @param number the decision number
      * @param confirm whether this end made the decision and must notify the peer
      */
-    void open(PeerState neighbour, long number, boolean confirm) {
+    void open(PeerState peer, long number, boolean confirm) {
         if (stage != Stage.AGREED) {
             throw new IllegalStateException("a connection at stage " + stage + " cannot become OPEN");
         }
@@ -374,14 +374,14 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
         }
         stage = Stage.OPEN;
         decision = number;
-        traffic = neighbour.traffic();
+        traffic = peer.traffic();
         traffic.connections.increment();
         outbound = new OutboundQueue(channel, traffic, mesh.options().maxOutboundBytes());
         decoder.allowMessages(mesh.options().maxFrameBytes());
         cancelDeadline();
     }
 
-    void openBulk(PeerState neighbour) {
+    void openBulk(PeerState peer) {
         if (stage != Stage.GREETING) {
             throw new IllegalStateException("a connection at stage " + stage + " cannot become a snapshot connection");
         }
@@ -389,7 +389,7 @@ final class Connection extends SimpleChannelInboundHandler<Frame.Received> {
             write(mesh.handshake().forBulk());
         }
         stage = Stage.OPEN;
-        traffic = neighbour.traffic();
+        traffic = peer.traffic();
         outbound = new OutboundQueue(channel, traffic, mesh.options().maxOutboundBytes());
         decoder.allowMessages(mesh.options().maxFrameBytes());
         cancelDeadline();

@@ -65,9 +65,9 @@ final class ConnectionArbiter {
     }
 
     /** Whether an outbound connection that appears to lead to a peer is in its handshake. */
-    static boolean isDialing(Iterable<Connection> pending, PeerState neighbour) {
-        Predicate<Dialer> leadsToPeer = dialer -> neighbour.id().equals(dialer.node())
-                || dialer.leadsTo(neighbour.info().host(), neighbour.info().port());
+    static boolean isDialing(Iterable<Connection> pending, PeerState peer) {
+        Predicate<Dialer> leadsToPeer = dialer -> peer.id().equals(dialer.node())
+                || dialer.leadsTo(peer.info().host(), peer.info().port());
         for (Connection connection : pending) {
             Dialer dialer = connection.dialer();
             if (dialer != null && connection.isGreeting() && leadsToPeer.test(dialer)) {

@@ -86,8 +86,8 @@ final class Mesh {
     /** The open connection to a node, or null. Thread-safe. */
     @Nullable
     Connection connection(NodeId node) {
-        PeerState neighbour = peers.get(node);
-        return neighbour == null ? null : neighbour.open();
+        PeerState peer = peers.get(node);
+        return peer == null ? null : peer.open();
     }
 
     @Nullable
@@ -103,20 +103,18 @@ final class Mesh {
     /** The number of connections in any stage. */
     int connections() {
         int open = (int) peers.values().stream().filter(n -> n.open() != null).count();
-        int bulk = peers.values().stream()
-                .mapToInt(neighbour -> neighbour.bulk().count())
-                .sum();
+        int bulk = peers.values().stream().mapToInt(peer -> peer.bulk().count()).sum();
         return open + bulk + pending.size();
     }
 
     /** Sends a message. Thread-safe. */
     boolean send(NodeId to, Message message) {
-        PeerState neighbour = peers.get(to);
-        Connection open = neighbour == null ? null : neighbour.open();
-        if (neighbour == null || open == null) {
+        PeerState peer = peers.get(to);
+        Connection open = peer == null ? null : peer.open();
+        if (peer == null || open == null) {
             return false;
         }
-        SnapshotConnections bulk = neighbour.bulk();
+        SnapshotConnections bulk = peer.bulk();
         if (message instanceof SnapshotAck) { // reply on the connection that carries the chunks
             Connection theirs = bulk.inbound();
             return (theirs == null ? open : theirs).send(message);
@@ -127,32 +125,32 @@ final class Mesh {
                 return ours.send(message);
             }
             if (bulk.outbound() != null || bulk.isWanted()) {
-                return sendWhenOpen(neighbour, message);
+                return sendWhenOpen(peer, message);
             }
         }
         return open.send(message);
     }
 
-    private boolean sendWhenOpen(PeerState neighbour, Message chunk) {
+    private boolean sendWhenOpen(PeerState peer, Message chunk) {
         try {
-            neighbour.bulk().queued();
-            local.loop().execute(() -> sendQueuedChunk(neighbour, chunk));
+            peer.bulk().queued();
+            local.loop().execute(() -> sendQueuedChunk(peer, chunk));
             return true;
         } catch (RejectedExecutionException e) { // the transport is closed
             return false;
         }
     }
 
-    private void sendQueuedChunk(PeerState neighbour, Message chunk) {
-        SnapshotConnections bulk = neighbour.bulk();
-        Connection open = neighbour.open();
+    private void sendQueuedChunk(PeerState peer, Message chunk) {
+        SnapshotConnections bulk = peer.bulk();
+        Connection open = peer.open();
         Connection ours = bulk.outbound();
         if (ours != null) {
             ours.send(chunk);
         } else if (open != null && !bulk.isWanted()) {
             open.send(chunk);
         } else if (open != null && bulk.buffer(chunk)) {
-            bulkAttempt.accept(neighbour);
+            bulkAttempt.accept(peer);
         }
         bulk.dequeued();
     }
@@ -161,35 +159,32 @@ final class Mesh {
      * Opens a snapshot connection after its handshake. Requires an open primary connection to the same peer instance.
      */
     void agreedOnBulk(Connection connection) {
-        PeerState neighbour = peers.get(connection.node());
-        Connection open = neighbour == null ? null : neighbour.open();
+        PeerState peer = peers.get(connection.node());
+        Connection open = peer == null ? null : peer.open();
         PeerState dialed = connection.snapshotPeer();
-        if (neighbour == null
-                || open == null
-                || !open.sameInstance(connection)
-                || (dialed != null && dialed != neighbour)) {
+        if (peer == null || open == null || !open.sameInstance(connection) || (dialed != null && dialed != peer)) {
             connection.close("snapshot connection without a primary connection");
             return;
         }
         pending.remove(connection);
-        connection.openBulk(neighbour);
+        connection.openBulk(peer);
         if (dialed != null) {
-            neighbour.bulk().outboundOpened(connection);
-            LOG.info("peer={} bulk=open", neighbour.id());
+            peer.bulk().outboundOpened(connection);
+            LOG.info("peer={} bulk=open", peer.id());
         } else {
-            neighbour.bulk().inboundOpened(connection);
+            peer.bulk().inboundOpened(connection);
         }
     }
 
     /** Records that a peer accepts snapshot chunks only on the primary connection. */
-    void bulkUnsupported(PeerState neighbour) {
-        neighbour.bulk().unsupported();
+    void bulkUnsupported(PeerState peer) {
+        peer.bulk().unsupported();
     }
 
     /** Handles a failure to open a snapshot connection: chunks use the primary connection until the next attempt. */
-    void bulkFailed(PeerState neighbour) {
-        Connection open = neighbour.open();
-        for (Message chunk : neighbour.bulk().failed(System.nanoTime() + timing().handshakeNanos())) {
+    void bulkFailed(PeerState peer) {
+        Connection open = peer.open();
+        for (Message chunk : peer.bulk().failed(System.nanoTime() + timing().handshakeNanos())) {
             if (open != null) {
                 open.send(chunk);
             }
@@ -205,8 +200,8 @@ final class Mesh {
 
     /** Whether data was received from a node recently. A live node sends heartbeats. */
     boolean isAlive(NodeId node) {
-        PeerState neighbour = peers.get(node);
-        return neighbour != null && neighbour.traffic().silentNanos(System.nanoTime()) < timing().updateNanos();
+        PeerState peer = peers.get(node);
+        return peer != null && peer.traffic().silentNanos(System.nanoTime()) < timing().updateNanos();
     }
 
     /**
@@ -252,12 +247,12 @@ final class Mesh {
         Dialer dialer = connection.dialer();
         if (dialer != null) {
             met(dialer, connection.member(), false);
-            PeerState neighbour = peer(connection);
-            if (local.decidesFor(neighbour.id())) {
-                decide(neighbour, connection, 0);
-            } else if (ConnectionArbiter.shouldRequest(connection, neighbour.open())) {
+            PeerState peer = peer(connection);
+            if (local.decidesFor(peer.id())) {
+                decide(peer, connection, 0);
+            } else if (ConnectionArbiter.shouldRequest(connection, peer.open())) {
                 connection.requestSelection(
-                        neighbour.decisionSeen(connection.remoteHandshake().instance()));
+                        peer.decisionSeen(connection.remoteHandshake().instance()));
             } else {
                 connection.close("connected already");
             }
@@ -267,17 +262,17 @@ final class Mesh {
 
     /** Handles READY: a request from the lower ID, or the decision of the higher one. */
     void ready(Connection connection, long decision) {
-        PeerState neighbour = peer(connection);
-        if (local.decidesFor(neighbour.id())) {
-            decide(neighbour, connection, decision);
+        PeerState peer = peer(connection);
+        if (local.decidesFor(peer.id())) {
+            decide(peer, connection, decision);
             return;
         }
-        if (ConnectionArbiter.accept(connection, neighbour.open(), decision) == ConnectionArbiter.Action.CLOSE) {
+        if (ConnectionArbiter.accept(connection, peer.open(), decision) == ConnectionArbiter.Action.CLOSE) {
             connection.close("superseded by a later decision");
             return;
         }
-        neighbour.sawDecision(connection.remoteHandshake().instance(), decision);
-        open(neighbour, connection, decision);
+        peer.sawDecision(connection.remoteHandshake().instance(), decision);
+        open(peer, connection, decision);
     }
 
     /**
@@ -304,58 +299,58 @@ final class Mesh {
 
     private PeerState peer(Connection connection) {
         NodeInfo info = reachable(connection);
-        PeerState neighbour = peers.computeIfAbsent(info.id(), id -> new PeerState(info));
-        if (!neighbour.info().equals(info)) {
-            LOG.info("peer={} state=moved from={} to={}", info.id(), neighbour.info(), info);
-            neighbour.moved(info); // [M6]
+        PeerState peer = peers.computeIfAbsent(info.id(), id -> new PeerState(info));
+        if (!peer.info().equals(info)) {
+            LOG.info("peer={} state=moved from={} to={}", info.id(), peer.info(), info);
+            peer.moved(info); // [M6]
         }
-        return neighbour;
+        return peer;
     }
 
-    private void decide(PeerState neighbour, Connection connection, long seen) {
-        boolean underWay = ConnectionArbiter.isDialing(pending, neighbour);
-        switch (ConnectionArbiter.decide(connection, neighbour.open(), seen, underWay)) {
-            case OPEN -> open(neighbour, connection, ++decisions);
-            case HOLD -> hold(neighbour, connection);
+    private void decide(PeerState peer, Connection connection, long seen) {
+        boolean underWay = ConnectionArbiter.isDialing(pending, peer);
+        switch (ConnectionArbiter.decide(connection, peer.open(), seen, underWay)) {
+            case OPEN -> open(peer, connection, ++decisions);
+            case HOLD -> hold(peer, connection);
             case CLOSE -> connection.close("connected already");
         }
     }
 
-    private static void hold(PeerState neighbour, Connection connection) {
-        Connection previous = neighbour.held();
+    private static void hold(PeerState peer, Connection connection) {
+        Connection previous = peer.held();
         if (previous != null && previous != connection) {
             previous.close("replaced by a newer connection from the peer");
         }
-        neighbour.setHeld(connection);
+        peer.setHeld(connection);
     }
 
     /** Decides again on the connections that were held for an outbound attempt. */
     private void reconsider() {
-        for (PeerState neighbour : peers.values()) {
-            Connection held = neighbour.held();
+        for (PeerState peer : peers.values()) {
+            Connection held = peer.held();
             if (held != null) {
-                neighbour.setHeld(null);
+                peer.setHeld(null);
                 if (held.isAgreed()) {
-                    decide(neighbour, held, 0);
+                    decide(peer, held, 0);
                 }
             }
         }
     }
 
-    private void open(PeerState neighbour, Connection connection, long decision) {
-        Connection previous = neighbour.open();
+    private void open(PeerState peer, Connection connection, long decision) {
+        Connection previous = peer.open();
         if (previous != null) {
-            neighbour.setOpen(null);
-            neighbour.bulk().closeAll();
+            peer.setOpen(null);
+            peer.bulk().closeAll();
             previous.close("replaced by a newer connection");
             notifyListener(previous, false);
         }
         pending.remove(connection);
-        connection.open(neighbour, decision, local.decidesFor(neighbour.id()));
-        neighbour.setOpen(connection);
+        connection.open(peer, decision, local.decidesFor(peer.id()));
+        peer.setOpen(connection);
         notifyListener(connection, true);
-        dialers.learn(neighbour.info());
-        dialers.opened(neighbour.id());
+        dialers.learn(peer.info());
+        dialers.opened(peer.id());
         onPeerUpdate(new PeerUpdate(connection.remoteHandshake().peers()));
         gossip();
     }
@@ -395,15 +390,15 @@ final class Mesh {
             bulkFailed(dialed);
         }
         PeerState lost = null;
-        for (PeerState neighbour : peers.values()) {
-            neighbour.bulk().closed(connection);
-            if (neighbour.open() == connection) {
-                neighbour.setOpen(null);
-                neighbour.bulk().closeAll();
-                lost = neighbour;
+        for (PeerState peer : peers.values()) {
+            peer.bulk().closed(connection);
+            if (peer.open() == connection) {
+                peer.setOpen(null);
+                peer.bulk().closeAll();
+                lost = peer;
             }
-            if (neighbour.held() == connection) {
-                neighbour.setHeld(null);
+            if (peer.held() == connection) {
+                peer.setHeld(null);
             }
         }
         if (lost != null) {
@@ -418,13 +413,11 @@ final class Mesh {
 
     /** Disconnects peers whose certificates no longer chain to a trusted authority. Must not run on the I/O thread. */
     void checkCertificates(NodeTls tls) {
-        for (PeerState neighbour : peers.values()) {
-            for (Connection connection : neighbour.connections()) {
+        for (PeerState peer : peers.values()) {
+            for (Connection connection : peer.connections()) {
                 TlsDetector.PeerCertificates proof = connection.peerCertificates();
                 if (proof != null && !tls.stillAccepts(proof.chain())) {
-                    LOG.info(
-                            "peer={} state=asked_again: its certificate authority is no longer trusted",
-                            neighbour.id());
+                    LOG.info("peer={} state=asked_again: its certificate authority is no longer trusted", peer.id());
                     local.loop().execute(() -> connection.close("its certificate is no longer trusted"));
                 }
             }
@@ -437,14 +430,14 @@ final class Mesh {
         // After a pause of this process, read the pending data before declaring peers silent.
         boolean stalled = now - lastTickNanos > timing().silenceNanos() / 2;
         lastTickNanos = now;
-        for (PeerState neighbour : peers.values()) {
-            Connection open = neighbour.open();
+        for (PeerState peer : peers.values()) {
+            Connection open = peer.open();
             if (open != null && !stalled && now - open.lastReadNanos() > timing().silenceNanos()) {
-                LOG.info("peer={} state=silent", neighbour.id());
+                LOG.info("peer={} state=silent", peer.id());
                 open.close("silent");
             }
             if (!stalled) {
-                neighbour.bulk().tick(now, timing().bulkIdleNanos());
+                peer.bulk().tick(now, timing().bulkIdleNanos());
             }
         }
         boolean full = dialers.allVerified() && peers.values().stream().allMatch(n -> n.open() != null);
@@ -522,15 +515,15 @@ final class Mesh {
 
     private List<NodeInfo> connectedPeers() {
         return peers.values().stream()
-                .filter(neighbour -> neighbour.open() != null)
+                .filter(peer -> peer.open() != null)
                 .map(PeerState::info)
                 .limit(PeerUpdate.MAX_PEERS)
                 .toList();
     }
 
     private void forEachOpen(Consumer<Connection> action) {
-        for (PeerState neighbour : peers.values()) {
-            Connection open = neighbour.open();
+        for (PeerState peer : peers.values()) {
+            Connection open = peer.open();
             if (open != null) {
                 action.accept(open);
             }

@@ -151,7 +151,7 @@ final class NettyTransport implements Transport {
                 new SplittableRandom(),
                 listener,
                 dialer -> dial(started, dialer),
-                neighbour -> dialBulk(started, neighbour));
+                peer -> dialBulk(started, peer));
         mesh = created;
         loop.execute(() -> {
             created.start();
@@ -295,22 +295,22 @@ final class NettyTransport implements Transport {
     }
 
     /** Dials the address of the primary connection or, if that is inbound, the peer's advertised address. */
-    private void dialBulk(Running run, PeerState neighbour) {
-        Connection open = neighbour.open();
+    private void dialBulk(Running run, PeerState peer) {
+        Connection open = peer.open();
         Dialer dialer = open == null ? null : open.dialer();
-        String host = dialer == null ? neighbour.info().host() : dialer.host();
-        int port = dialer == null ? neighbour.info().port() : dialer.port();
+        String host = dialer == null ? peer.info().host() : dialer.host();
+        int port = dialer == null ? peer.info().port() : dialer.port();
         Runnable failed = () -> {
             Mesh current = mesh;
             if (current != null) {
-                current.bulkFailed(neighbour);
+                current.bulkFailed(peer);
             }
         };
         run.lookup()
                 .resolve(host, port)
                 .whenComplete((address, failure) -> run.loop().execute(() -> {
                     if (failure == null) {
-                        connect(run, address, new PipelineInitializer(null, neighbour), failed);
+                        connect(run, address, new PipelineInitializer(null, peer), failed);
                     } else {
                         failed.run();
                     }
@@ -412,7 +412,7 @@ final class NettyTransport implements Transport {
         List<PeerStatus> peers = new ArrayList<>();
         Mesh current = mesh;
         if (current != null) {
-            current.peers().forEach(neighbour -> peers.add(neighbour.status()));
+            current.peers().forEach(peer -> peers.add(peer.status()));
         }
         return peers;
     }
@@ -442,7 +442,7 @@ final class NettyTransport implements Transport {
 
     /** For tests. */
     @Nullable
-    PeerState neighbour(NodeId node) {
+    PeerState peer(NodeId node) {
         Mesh current = mesh;
         return current == null ? null : current.peer(node);
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class FaultTest {
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -35,7 +35,7 @@ class FaultTest {
         return resource;
     }
 
-    private Mate start(Mate.Builder builder) throws Exception {
+    private TestTransport start(TestTransport.Builder builder) throws Exception {
         return closeLater(builder.start());
     }
 
@@ -46,46 +46,46 @@ class FaultTest {
         }
     }
 
-    private static void awaitConnected(Mate a, Mate b) {
-        await().atMost(SOON).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
+    private static void awaitConnected(TestTransport a, TestTransport b) {
+        await().atMost(TIMEOUT).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
     }
 
     @Test
-    void H02_sendingToADyingPeerNeverBlocks() throws Exception {
-        Mate a = start(Mate.named("node-1").maxOutboundBytes(4 << 20));
+    void H02_sendToUnresponsivePeerNeverBlocks() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1").maxOutboundBytes(4 << 20));
         FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
-        Mate b = start(Mate.named("node-2").peer(proxy.port()).maxOutboundBytes(4 << 20));
+        TestTransport b = start(TestTransport.named("node-2").peer(proxy.port()).maxOutboundBytes(4 << 20));
         awaitConnected(a, b);
 
         proxy.blackHole();
         ClientRequest message = new ClientRequest(new byte[1 << 20]);
-        int taken = 0;
+        int accepted = 0;
 
         for (int i = 0; i < 200; i++) {
 
-            taken += b.send(a, message) ? 1 : 0;
+            accepted += b.send(a, message) ? 1 : 0;
         }
 
-        assertThat(taken).isLessThan(200); // the rest found the buffer full
+        assertThat(accepted).isLessThan(200); // the rest were rejected because the buffer was full
         assertThat(b.transport.peers().get(0).outboundBytes()).isLessThanOrEqualTo(4 << 20);
         proxy.cut();
         await().until(() -> b.disconnected.contains(a.member()));
-        awaitConnected(a, b); // by the address that the handshake told
+        awaitConnected(a, b); // via the address advertised in the handshake
     }
 
     @Test
-    void aQuietConnectionStaysOpen() throws Exception {
-        Mate a = start(Mate.named("node-1"));
-        Mate b = start(Mate.named("node-2").peer(a.port()));
+    void keepsIdleConnectionOpen() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        TestTransport b = start(TestTransport.named("node-2").peer(a.port()));
         awaitConnected(a, b);
 
         assertKeptAlive(a, b);
-        Timing usual = Timing.of(TimeUnit.SECONDS.toNanos(1));
-        assertThat(usual.updateNanos() + usual.tickNanos()).isLessThan(usual.silenceNanos() / 2);
+        Timing defaults = Timing.of(TimeUnit.SECONDS.toNanos(1));
+        assertThat(defaults.updateNanos() + defaults.tickNanos()).isLessThan(defaults.silenceNanos() / 2);
     }
 
     /** Both ends receive frames although the test sends nothing. */
-    private static void assertKeptAlive(Mate a, Mate b) {
+    private static void assertKeptAlive(TestTransport a, TestTransport b) {
         long atA = framesIn(a);
         long atB = framesIn(b);
         await().until(() -> framesIn(a) >= atA + 3 && framesIn(b) >= atB + 3);
@@ -93,16 +93,17 @@ class FaultTest {
         assertThat(b.disconnected).isEmpty();
     }
 
-    private static long framesIn(Mate mate) {
-        return mate.transport.peers().get(0).framesIn();
+    private static long framesIn(TestTransport endpoint) {
+        return endpoint.transport.peers().get(0).framesIn();
     }
 
-    /** The peer's I/O thread is blocked, so it sends nothing, whichever connection the two have. */
+    /** The peer's I/O thread is blocked, so it sends nothing on any connection. */
     @Test
-    void H02_aConnectionSilentInOneDirectionIsClosedByTheEndThatHearsNothing() throws Exception {
+    void H02_receiverClosesSilentConnection() throws Exception {
         long start = System.nanoTime();
-        Mate a = start(Mate.named("node-1"));
-        Mate b = start(Mate.named("node-2").peer(a.port()).electionTimeout(Mate.SHORT_TIMEOUT));
+        TestTransport a = start(TestTransport.named("node-1"));
+        TestTransport b =
+                start(TestTransport.named("node-2").peer(a.port()).electionTimeout(TestTransport.SHORT_TIMEOUT));
         CompletableFuture<Boolean> resume = new CompletableFuture<>();
         closeLater(() -> resume.complete(true));
         a.onMessage = message -> resume.join();
@@ -110,42 +111,43 @@ class FaultTest {
 
         await().until(() -> b.disconnected.contains(a.member()));
 
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Mate.SHORT_TIMEOUT.multipliedBy(4));
+        assertThat(Duration.ofNanos(System.nanoTime() - start))
+                .isGreaterThan(TestTransport.SHORT_TIMEOUT.multipliedBy(4));
         resume.complete(true);
         awaitConnected(a, b);
     }
 
     @Test
-    void aCutConnectionIsToldAtBothEndsAndComesBack() throws Exception {
-        Mate a = start(Mate.named("node-1"));
+    void reportsDisconnectOnBothEndsAndReconnects() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
         FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
-        Mate b = start(Mate.named("node-2").peer(proxy.port()));
+        TestTransport b = start(TestTransport.named("node-2").peer(proxy.port()));
         awaitConnected(a, b);
         for (int round = 1; round <= 5; round++) {
             int count = round;
-            proxy.reset(); // the direct connections, which they learnt of, are not the proxy's
+            proxy.reset(); // the proxy cannot reset direct connections to learned addresses
             a.transport.reconnect();
-            await().atMost(SOON).until(() -> a.disconnected.size() == count && b.disconnected.size() == count);
-            await().atMost(SOON).until(() -> a.connected.size() == count + 1 && b.connected.size() == count + 1);
+            await().atMost(TIMEOUT).until(() -> a.disconnected.size() == count && b.disconnected.size() == count);
+            await().atMost(TIMEOUT).until(() -> a.connected.size() == count + 1 && b.connected.size() == count + 1);
         }
     }
 
     @Test
-    void H14_aPeerThatDoesNotAnswerDelaysNobody() throws Exception {
+    void H14_unresponsivePeerDoesNotDelayOthers() throws Exception {
         try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket mute = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+                ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             List<Socket> fillers = fillBacklog(full);
-            Mate a = start(Mate.named("node-1"));
-            Mate b = start(Mate.named("node-2")
+            TestTransport a = start(TestTransport.named("node-1"));
+            TestTransport b = start(TestTransport.named("node-2")
                     .peer(full.getLocalPort())
-                    .peer(mute.getLocalPort())
+                    .peer(silent.getLocalPort())
                     .peer("name.that.does.not.exist.invalid:7400")
                     .peer(a.port()));
             awaitConnected(a, b);
 
-            await().atMost(SOON).until(() -> !b.refused.isEmpty());
+            await().atMost(TIMEOUT).until(() -> !b.refused.isEmpty());
             assertThat(b.refused.get(0).message())
-                    .startsWith("the host name name.that.does.not.exist.invalid is not known here");
+                    .startsWith("the host name name.that.does.not.exist.invalid cannot be resolved");
 
             // The attempts to reach the others would time out only after an hour.
             for (int i = 0; i < 100; i++) {
@@ -159,7 +161,7 @@ class FaultTest {
         }
     }
 
-    /** Connects until the system answers no more. */
+    /** Connects until the listen backlog is full. */
     private static List<Socket> fillBacklog(ServerSocket server) throws IOException {
         List<Socket> fillers = new ArrayList<>();
         for (int i = 0; i < 16; i++) {
@@ -175,46 +177,48 @@ class FaultTest {
     }
 
     @Test
-    void aHandshakeThatIsNeverAnsweredIsTriedAgain() throws Exception {
-        Mate a = start(Mate.named("node-1"));
+    void retriesUnansweredHandshake() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
         FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
         proxy.blackHole();
-        Mate b = start(Mate.named("node-2").peer(proxy.port()).electionTimeout(Mate.SHORT_TIMEOUT));
-        await().atMost(SOON).until(() -> proxy.connections() >= 2); // a black hole does not notice that one has ended
+        TestTransport b =
+                start(TestTransport.named("node-2").peer(proxy.port()).electionTimeout(TestTransport.SHORT_TIMEOUT));
+        await().atMost(TIMEOUT)
+                .until(() -> proxy.connections() >= 2); // the black hole does not notice closed connections
         assertThat(b.transport.connections()).isLessThanOrEqualTo(1);
         proxy.heal();
         awaitConnected(a, b);
     }
 
-    /** As when the process has no file descriptor left. Netty would tell it on a thread of its own. */
+    /** Simulates running out of file descriptors, which Netty would report on one of its own threads. */
     @Test
-    void aSocketThatCannotBeMadeIsTriedAgainByTheIoThread() throws Exception {
-        Mate a = start(Mate.named("node-1"));
-        AtomicInteger made = new AtomicInteger();
-        Mate b = start(Mate.named("node-2").peer(a.port()).sockets(() -> {
-            if (made.incrementAndGet() <= 3) {
+    void retriesFailedSocketCreationOnIoThread() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        AtomicInteger attempts = new AtomicInteger();
+        TestTransport b = start(TestTransport.named("node-2").peer(a.port()).sockets(() -> {
+            if (attempts.incrementAndGet() <= 3) {
                 throw new ChannelException("too many open files: thrown by the test");
             }
             return new NioSocketChannel();
         }));
         awaitConnected(a, b);
-        assertThat(made).hasValueGreaterThan(3);
-        assertThat(b.askedBy).containsExactly("ngrid-node-2-io");
+        assertThat(attempts).hasValueGreaterThan(3);
+        assertThat(b.identityThreads).containsExactly("ngrid-node-2-io");
     }
 
     @Test
-    void H46_aPeerThatReturnsAtAnotherAddressIsFoundByAll() throws Exception {
-        Mate a = start(Mate.named("node-1"));
-        Mate b = start(Mate.named("node-2").peer(a.port()));
-        Mate moving = Mate.named("node-3").peer(a.port()).start();
+    void H46_allNodesFindPeerAtNewAddress() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        TestTransport b = start(TestTransport.named("node-2").peer(a.port()));
+        TestTransport moving = TestTransport.named("node-3").peer(a.port()).start();
         int oldPort = moving.port();
-        await().atMost(SOON).until(() -> b.isConnectedTo(moving) && a.isConnectedTo(moving));
+        await().atMost(TIMEOUT).until(() -> b.isConnectedTo(moving) && a.isConnectedTo(moving));
         moving.close();
-        await().atMost(SOON).until(() -> !b.isConnectedTo(moving) && !a.isConnectedTo(moving));
+        await().atMost(TIMEOUT).until(() -> !b.isConnectedTo(moving) && !a.isConnectedTo(moving));
         assertThat(b.disconnected).containsExactly(moving.member());
 
-        // b alone knows the way to it; a learns it from b
-        Mate moved = start(Mate.named("node-3").peer(b.port()).identity(moving.identity));
+        // only b knows the new address; a learns it from b
+        TestTransport moved = start(TestTransport.named("node-3").peer(b.port()).identity(moving.identity));
         assertThat(moved.port()).isNotEqualTo(oldPort);
         awaitConnected(a, moved);
         awaitConnected(b, moved);
@@ -224,66 +228,68 @@ class FaultTest {
     }
 
     @Test
-    void anAddressAtWhichAnotherNodeAnswersIsToldAgain() throws Exception {
-        Mate first = closeLater(Mate.named("node-1").start());
-        Mate other = start(Mate.named("node-2"));
+    void reportsDifferentNodeAtSameAddress() throws Exception {
+        TestTransport first = closeLater(TestTransport.named("node-1").start());
+        TestTransport other = start(TestTransport.named("node-2"));
         FaultProxy proxy = closeLater(FaultProxy.to(first.port()));
-        Mate c = start(Mate.named("node-3").peer(proxy.port()));
-        await().atMost(SOON).until(() -> c.resolvedAt(proxy.port()).equals(List.of(first.member())));
+        TestTransport c = start(TestTransport.named("node-3").peer(proxy.port()));
+        await().atMost(TIMEOUT).until(() -> c.resolvedAt(proxy.port()).equals(List.of(first.member())));
         first.close();
         proxy.target(other.port());
-        await().atMost(SOON).until(() -> c.resolvedAt(proxy.port()).equals(List.of(first.member(), other.member())));
+        await().atMost(TIMEOUT).until(() -> c.resolvedAt(proxy.port()).equals(List.of(first.member(), other.member())));
     }
 
     @Test
-    void anAddressIsAskedAnewWhenItsNodeReturnsElsewhere() throws Exception {
-        Mate first = Mate.named("node-1").start();
-        Mate other = start(Mate.named("node-2"));
+    void reverifiesAddressWhenItsNodeMoves() throws Exception {
+        TestTransport first = TestTransport.named("node-1").start();
+        TestTransport other = start(TestTransport.named("node-2"));
         FaultProxy proxy = closeLater(FaultProxy.to(first.port()));
-        Mate c = start(Mate.named("node-3").peer(proxy.port()));
-        await().atMost(SOON).until(() -> c.resolvedAt(proxy.port()).equals(List.of(first.member())));
+        TestTransport c = start(TestTransport.named("node-3").peer(proxy.port()));
+        await().atMost(TIMEOUT).until(() -> c.resolvedAt(proxy.port()).equals(List.of(first.member())));
         awaitConnected(c, first);
         proxy.cut();
         first.close();
-        await().atMost(SOON).until(() -> !c.isConnectedTo(first));
-        Mate elsewhere = start(Mate.named("node-1").peer(c.port()).identity(first.identity));
+        await().atMost(TIMEOUT).until(() -> !c.isConnectedTo(first));
+        TestTransport elsewhere =
+                start(TestTransport.named("node-1").peer(c.port()).identity(first.identity));
         awaitConnected(c, elsewhere);
         proxy.target(other.port());
         proxy.heal();
-        await().atMost(SOON).until(() -> c.resolvedAt(proxy.port()).equals(List.of(first.member(), other.member())));
+        await().atMost(TIMEOUT).until(() -> c.resolvedAt(proxy.port()).equals(List.of(first.member(), other.member())));
     }
 
     @Test
-    void aFullOutboundBufferRefusesAndLosesNothingThatItTook() throws Exception {
-        Mate a = start(Mate.named("node-1"));
+    void fullOutboundQueueRejectsWithoutLosingAcceptedMessages() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
         FaultProxy proxy = closeLater(FaultProxy.to(a.port()));
-        // only the proxy leads to it: what b's handshake tells is of no use to a, which never dials
-        Mate b = start(Mate.named("node-2").peer(proxy.port()).maxOutboundBytes(1 << 20));
+        // all traffic goes through the proxy, because a never dials the address that b advertises
+        TestTransport b = start(TestTransport.named("node-2").peer(proxy.port()).maxOutboundBytes(1 << 20));
         awaitConnected(a, b);
         proxy.blackHole();
-        AtomicInteger taken = new AtomicInteger();
-        await().atMost(SOON)
+        AtomicInteger accepted = new AtomicInteger();
+        await().atMost(TIMEOUT)
                 .until(
-                        () -> { // the socket takes its share first
+                        () -> { // the socket buffer fills first
                             while (b.send(a, new ClientRequest(new byte[100_000]))) {
-                                assertThat(taken.incrementAndGet()).isLessThan(1_000);
+                                assertThat(accepted.incrementAndGet()).isLessThan(1_000);
                             }
                             long waiting = b.transport.peers().get(0).outboundBytes();
                             assertThat(waiting).isLessThanOrEqualTo(1L << 20);
                             return waiting >= 900_000L;
                         });
-        int expected = taken.get();
+        int expected = accepted.get();
         proxy.heal();
-        await().atMost(SOON).until(() -> a.received.size() == expected);
-        await().atMost(SOON).until(() -> b.transport.peers().get(0).outboundBytes() == 0);
-        assertThat(b.send(a, new ClientRequest(new byte[(1 << 20) + 1]))).isTrue(); // alone, it goes
-        await().atMost(SOON).until(() -> a.received.size() == expected + 1);
+        await().atMost(TIMEOUT).until(() -> a.received.size() == expected);
+        await().atMost(TIMEOUT).until(() -> b.transport.peers().get(0).outboundBytes() == 0);
+        // an empty queue accepts an oversized frame
+        assertThat(b.send(a, new ClientRequest(new byte[(1 << 20) + 1]))).isTrue();
+        await().atMost(TIMEOUT).until(() -> a.received.size() == expected + 1);
     }
 
     @Test
-    void H21_aListenerThatThrowsStopsNothing() throws Exception {
-        Mate a = start(Mate.named("node-1"));
-        Mate b = start(Mate.named("node-2").peer(a.port()));
+    void H21_survivesThrowingListener() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        TestTransport b = start(TestTransport.named("node-2").peer(a.port()));
         awaitConnected(a, b);
         a.onMessage = message -> {
             throw new IllegalStateException("thrown by the test");
@@ -291,43 +297,45 @@ class FaultTest {
         for (int i = 0; i < 3; i++) {
             assertThat(b.send(a, new ClientRequest(new byte[8]))).isTrue();
         }
-        await().atMost(SOON).until(() -> a.received.size() == 3);
+        await().atMost(TIMEOUT).until(() -> a.received.size() == 3);
         assertKeptAlive(a, b);
     }
 
     @Test
-    void aTakenPortIsNamed() throws Exception {
-        Mate a = start(Mate.named("node-1"));
-        Mate b = closeLater(Mate.named("node-2").port(a.port()).notStarted());
+    void reportsBindFailure() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        TestTransport b =
+                closeLater(TestTransport.named("node-2").port(a.port()).notStarted());
         assertThatThrownBy(b.transport::start)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("127.0.0.1:" + a.port())
                 .hasMessageContaining("set another host and port");
-        Mate c =
-                closeLater(Mate.named("node-3").host("not-here.invalid").port(0).notStarted());
+        TestTransport c = closeLater(
+                TestTransport.named("node-3").host("not-here.invalid").port(0).notStarted());
         assertThatThrownBy(c.transport::start)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("not-here.invalid:0");
     }
 
     @Test
-    void noThreadIsLeftAfterTenStartsAndCloses() throws Exception {
+    void leaksNoThreadsAcrossRestarts() throws Exception {
         for (int i = 0; i < 10; i++) {
-            Mate a = Mate.named("ended-1").start();
-            Mate b = Mate.named("ended-2")
+            TestTransport a = TestTransport.named("ended-1").start();
+            TestTransport b = TestTransport.named("ended-2")
                     .peer("localhost:" + a.port())
                     .peer(a.port())
                     .start();
             awaitConnected(a, b);
             a.close();
             b.close();
-            Mate failed = Mate.named("ended-3").host("not-here.invalid").notStarted();
+            TestTransport failed =
+                    TestTransport.named("ended-3").host("not-here.invalid").notStarted();
             failed.close();
             assertThat(threads()).isEmpty();
         }
     }
 
-    /** Other tests' nodes have other names: a lookup thread may hang in the name server for a while. */
+    /** Filters by name, because another test's lookup thread may still be waiting for the name server. */
     private static List<String> threads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
@@ -339,10 +347,10 @@ class FaultTest {
     }
 
     @Test
-    void closingTwiceOrWithoutStartIsFine() throws Exception {
-        Mate never = Mate.named("node-1").notStarted();
+    void closeIsIdempotentAndNeedsNoStart() throws Exception {
+        TestTransport never = TestTransport.named("node-1").notStarted();
         never.close();
-        Mate a = Mate.named("node-1").start();
+        TestTransport a = TestTransport.named("node-1").start();
         a.close();
         a.close();
         assertThatThrownBy(a.transport::start).isInstanceOf(IllegalStateException.class);
@@ -350,7 +358,7 @@ class FaultTest {
     }
 
     @Test
-    void theFactoryIsFoundWithoutOsgi() {
+    void factoryIsFoundByServiceLoader() {
         assertThat(ServiceLoader.load(TransportFactory.class))
                 .hasSize(1)
                 .allMatch(factory -> factory instanceof NettyTransportFactory);

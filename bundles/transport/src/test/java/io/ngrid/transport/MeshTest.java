@@ -14,23 +14,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class MeshTest {
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
-    private final List<Mate> mates = new ArrayList<>();
+    private final List<TestTransport> endpoints = new ArrayList<>();
 
-    private Mate add(Mate mate) {
-        mates.add(mate);
-        return mate;
+    private TestTransport add(TestTransport endpoint) {
+        endpoints.add(endpoint);
+        return endpoint;
     }
 
     @AfterEach
     void closeAll() {
-        closeTogether(mates);
+        closeTogether(endpoints);
     }
 
-    private static void closeTogether(List<Mate> mates) {
+    private static void closeTogether(List<TestTransport> endpoints) {
         List<Thread> closers =
-                mates.stream().map(mate -> new Thread(mate::close)).toList();
+                endpoints.stream().map(endpoint -> new Thread(endpoint::close)).toList();
         closers.forEach(Thread::start);
         closers.forEach(closer -> Threads.join(closer, 120));
     }
@@ -39,25 +39,25 @@ class MeshTest {
         return new ClientRequest(ByteBuffer.allocate(4).putInt(number).array());
     }
 
-    private static List<Integer> numbers(Mate mate) {
-        return mate.received.stream()
+    private static List<Integer> numbers(TestTransport endpoint) {
+        return endpoint.received.stream()
                 .map(message ->
                         ByteBuffer.wrap(((ClientRequest) message).body()).getInt())
                 .toList();
     }
 
     @Test
-    void messagesArriveOnceAndInOrderBothWays() throws Exception {
-        Mate a = add(Mate.named("node-1").start());
-        Mate b = add(Mate.named("node-2").peer(a.port()).start());
-        await().atMost(SOON).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
+    void deliversMessagesOnceAndInOrderBothWays() throws Exception {
+        TestTransport a = add(TestTransport.named("node-1").start());
+        TestTransport b = add(TestTransport.named("node-2").peer(a.port()).start());
+        await().atMost(TIMEOUT).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
 
         for (int i = 0; i < 2_000; i++) {
             assertThat(a.send(b, numbered(i))).isTrue();
             assertThat(b.send(a, numbered(-i))).isTrue();
         }
 
-        await().atMost(SOON).until(() -> a.received.size() >= 2_000 && b.received.size() >= 2_000);
+        await().atMost(TIMEOUT).until(() -> a.received.size() >= 2_000 && b.received.size() >= 2_000);
         assertThat(numbers(b))
                 .isEqualTo(java.util.stream.IntStream.range(0, 2_000).boxed().toList());
         assertThat(numbers(a))
@@ -69,30 +69,32 @@ class MeshTest {
     }
 
     @Test
-    void oneKnownMemberIsEnoughToReachAll() throws Exception {
-        Mate seed = add(Mate.named("node-1").start());
+    void discoversAllPeersFromOneSeed() throws Exception {
+        TestTransport seed = add(TestTransport.named("node-1").start());
         for (int i = 2; i <= 5; i++) {
-            add(Mate.named("node-" + i).peer(seed.port()).start());
+            add(TestTransport.named("node-" + i).peer(seed.port()).start());
         }
-        await().atMost(SOON).until(() -> isFullMesh(mates));
+        await().atMost(TIMEOUT).until(() -> isFullMesh(endpoints));
     }
 
     @Test
-    void H12_fiveNodesThatStartTogetherFormAFullMeshWithOneConnectionAPair() throws Exception {
+    void H12_simultaneousStartFormsFullMeshWithOneConnectionPerPair() throws Exception {
         for (int round = 0; round < 100; round++) {
-            List<Mate> five = startTogether(5);
+            List<TestTransport> five = startTogether(5);
             try {
-                await().pollInterval(Duration.ofMillis(10)).atMost(SOON).untilAsserted(() -> {
-                    for (Mate mate : five) {
-                        assertThat(mate.transport.connections()).as("%s", mate).isEqualTo(4);
-                        assertThat(mate.transport.peers()).hasSize(4).allMatch(peer -> peer.connected());
-                        assertThat(mate.resolved).hasSize(5);
+                await().pollInterval(Duration.ofMillis(10)).atMost(TIMEOUT).untilAsserted(() -> {
+                    for (TestTransport endpoint : five) {
+                        assertThat(endpoint.transport.connections())
+                                .as("%s", endpoint)
+                                .isEqualTo(4);
+                        assertThat(endpoint.transport.peers()).hasSize(4).allMatch(peer -> peer.connected());
+                        assertThat(endpoint.resolved).hasSize(5);
                     }
                 });
-                for (Mate mate : five) {
-                    assertThat(mate.connected).as("%s", mate).hasSize(4);
-                    assertThat(mate.disconnected).as("%s", mate).isEmpty();
-                    assertThat(mate.refused).as("%s", mate).isEmpty();
+                for (TestTransport endpoint : five) {
+                    assertThat(endpoint.connected).as("%s", endpoint).hasSize(4);
+                    assertThat(endpoint.disconnected).as("%s", endpoint).isEmpty();
+                    assertThat(endpoint.refused).as("%s", endpoint).isEmpty();
                 }
             } finally {
                 closeTogether(five);
@@ -100,24 +102,25 @@ class MeshTest {
         }
     }
 
-    /** All list all, themselves included, so every pair opens from both ends at once. */
-    private static List<Mate> startTogether(int count) throws Exception {
+    /** Every node lists all nodes, including itself, so each pair connects from both ends concurrently. */
+    private static List<TestTransport> startTogether(int count) throws Exception {
         int[] ports = Ports.free(count);
-        List<Mate> mates = new ArrayList<>();
+        List<TestTransport> endpoints = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            Mate.Builder builder = Mate.named("node-" + (i + 1)).port(ports[i]);
+            TestTransport.Builder builder =
+                    TestTransport.named("node-" + (i + 1)).port(ports[i]);
             for (int port : ports) {
                 builder.peer(port);
             }
-            mates.add(builder.notStarted());
+            endpoints.add(builder.notStarted());
         }
-        for (Mate mate : mates) {
-            mate.transport.start();
+        for (TestTransport endpoint : endpoints) {
+            endpoint.transport.start();
         }
-        return mates;
+        return endpoints;
     }
 
-    private static boolean isFullMesh(List<Mate> mates) {
-        return mates.stream().allMatch(a -> mates.stream().allMatch(b -> a == b || a.isConnectedTo(b)));
+    private static boolean isFullMesh(List<TestTransport> endpoints) {
+        return endpoints.stream().allMatch(a -> endpoints.stream().allMatch(b -> a == b || a.isConnectedTo(b)));
     }
 }

@@ -26,19 +26,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RefusalTest {
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
-    private final List<Mate> mates = new ArrayList<>();
+    private final List<TestTransport> endpoints = new ArrayList<>();
 
-    private Mate start(Mate.Builder builder) throws Exception {
-        Mate mate = builder.start();
-        mates.add(mate);
-        return mate;
+    private TestTransport start(TestTransport.Builder builder) throws Exception {
+        TestTransport endpoint = builder.start();
+        endpoints.add(endpoint);
+        return endpoint;
     }
 
     @AfterEach
     void closeAll() {
-        mates.forEach(Mate::close);
+        endpoints.forEach(TestTransport::close);
     }
 
     private static ClusterId cluster() {
@@ -53,9 +53,9 @@ class RefusalTest {
         return new Member(new io.ngrid.api.NodeId(node), storage);
     }
 
-    /** Waits until both ends were told, and returns what they were told. */
-    private static List<Refusal> awaitRefusal(Refusal.Kind kind, Mate a, Mate b) {
-        await().atMost(SOON).until(() -> !a.refused.isEmpty() && !b.refused.isEmpty());
+    /** Waits until both ends have reported a refusal, and returns the two. */
+    private static List<Refusal> awaitRefusal(Refusal.Kind kind, TestTransport a, TestTransport b) {
+        await().atMost(TIMEOUT).until(() -> !a.refused.isEmpty() && !b.refused.isEmpty());
         assertThat(a.refused).as("%s", a).allMatch(refusal -> refusal.kind() == kind);
         assertThat(b.refused).as("%s", b).allMatch(refusal -> refusal.kind() == kind);
         assertThat(a.connected).isEmpty();
@@ -65,31 +65,31 @@ class RefusalTest {
         return List.of(a.refused.get(0), b.refused.get(0));
     }
 
-    /** As many are known as may be: who is no voter and not configured, and is gone, makes place for who comes. */
+    /** At the peer limit, a disconnected node that is neither a voter nor configured is evicted for a new one. */
     @Test
-    void oneNodeTooManyIsRefusedUntilAnotherIsGone() throws Exception {
+    void rejectsPeerOverLimitUntilAnotherDisconnects() throws Exception {
         StorageId one = storage();
         List<Member> voters = new ArrayList<>(List.of(member("node-9", one)));
         List<NodeInfo> addresses = new ArrayList<>();
         for (int i = 1; i < PeerUpdate.MAX_PEERS; i++) {
             voters.add(member("absent-" + i, storage()));
-            addresses.add(new NodeInfo(voters.get(i).node(), "127.0.0.1", 1)); // nobody listens there
+            addresses.add(new NodeInfo(voters.get(i).node(), "127.0.0.1", 1)); // nothing listens there
         }
-        Mate a = start(Mate.named("node-9").member(cluster(), one, voters.toArray(new Member[0])));
+        TestTransport a = start(TestTransport.named("node-9").member(cluster(), one, voters.toArray(new Member[0])));
 
         try (StubPeer first = StubPeer.connect(a.port())) {
             open(first, "node-1");
             first.send(new PeerUpdate(addresses));
-            await().atMost(SOON).until(() -> a.transport.peers().size() == PeerUpdate.MAX_PEERS);
+            await().atMost(TIMEOUT).until(() -> a.transport.peers().size() == PeerUpdate.MAX_PEERS);
             try (StubPeer second = StubPeer.connect(a.port())) {
                 second.send(StubPeer.handshake("node-2", 1));
                 Refused refused = second.read(Refused.class);
                 assertThat(refused.kind()).isEqualTo(Refusal.Kind.TOO_MANY_NODES);
                 assertThat(refused.reason()).contains("node-9", "node-2", "256");
             }
-            await().atMost(SOON).until(() -> a.refused.size() == 1);
+            await().atMost(TIMEOUT).until(() -> a.refused.size() == 1);
         }
-        await().atMost(SOON).until(() -> a.disconnected.size() == 1);
+        await().atMost(TIMEOUT).until(() -> a.disconnected.size() == 1);
         try (StubPeer second = StubPeer.connect(a.port())) {
             open(second, "node-2");
             assertThat(a.transport.peers())
@@ -107,89 +107,93 @@ class RefusalTest {
     }
 
     @Test
-    void anotherClusterName() throws Exception {
-        Mate a = start(Mate.named("node-1").cluster("red"));
-        Mate b = start(Mate.named("node-2").cluster("blue").peer(a.port()));
-        Refusal told = awaitRefusal(Refusal.Kind.CLUSTER_NAME, a, b).get(0);
-        assertThat(told.message()).contains("red", "blue", "node-1@127.0.0.1:" + a.port(), "node-2@");
-        assertThat(told.address()).isEqualTo("127.0.0.1:" + b.port());
+    void rejectsDifferentClusterName() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1").cluster("red"));
+        TestTransport b = start(TestTransport.named("node-2").cluster("blue").peer(a.port()));
+        Refusal reported = awaitRefusal(Refusal.Kind.CLUSTER_NAME, a, b).get(0);
+        assertThat(reported.message()).contains("red", "blue", "node-1@127.0.0.1:" + a.port(), "node-2@");
+        assertThat(reported.address()).isEqualTo("127.0.0.1:" + b.port());
     }
 
     @Test
-    void anotherClusterIdIsToldWithTheOtherEndsClusterAndVoters() throws Exception {
+    void reportsClusterAndVotersOnClusterIdMismatch() throws Exception {
         StorageId one = storage();
         StorageId two = storage();
-        Mate a = start(Mate.named("node-1").member(cluster(), one, member("node-1", one), member("node-7", storage())));
-        Mate b = start(Mate.named("node-2")
+        TestTransport a = start(TestTransport.named("node-1")
+                .member(cluster(), one, member("node-1", one), member("node-7", storage())));
+        TestTransport b = start(TestTransport.named("node-2")
                 .member(cluster(), two, member("node-2", two))
                 .peer(a.port()));
-        List<Refusal> told = awaitRefusal(Refusal.Kind.CLUSTER_ID, a, b);
-        assertThat(told.get(0).cluster()).isEqualTo(b.identity.cluster());
-        assertThat(told.get(0).voters()).isEqualTo(b.identity.voterIds());
-        assertThat(told.get(1).cluster()).isEqualTo(a.identity.cluster());
-        assertThat(told.get(1).voters()).isEqualTo(a.identity.voterIds());
+        List<Refusal> reported = awaitRefusal(Refusal.Kind.CLUSTER_ID, a, b);
+        assertThat(reported.get(0).cluster()).isEqualTo(b.identity.cluster());
+        assertThat(reported.get(0).voters()).isEqualTo(b.identity.voterIds());
+        assertThat(reported.get(1).cluster()).isEqualTo(a.identity.cluster());
+        assertThat(reported.get(1).voters()).isEqualTo(a.identity.voterIds());
     }
 
     @Test
-    void aProvisionalClusterIsDroppedAndTheHandshakesRunAnew() throws Exception {
+    void connectsAfterProvisionalClusterIsDropped() throws Exception {
         StorageId one = storage();
-        Mate a = start(Mate.named("node-1").member(cluster(), one, member("node-1", one), member("node-2", storage())));
+        TestTransport a = start(TestTransport.named("node-1")
+                .member(cluster(), one, member("node-1", one), member("node-2", storage())));
         LocalIdentity provisional = new LocalIdentity(storage(), cluster(), List.of(member("node-2", storage())), true);
-        Mate b = start(Mate.named("node-2").identity(provisional).peer(a.port()));
-        List<Refusal> told = awaitRefusal(Refusal.Kind.CLUSTER_ID, a, b);
-        assertThat(told.get(1).voters()).contains(b.id);
-        assertThat(told.get(0).message()).contains("(provisional)");
+        TestTransport b =
+                start(TestTransport.named("node-2").identity(provisional).peer(a.port()));
+        List<Refusal> reported = awaitRefusal(Refusal.Kind.CLUSTER_ID, a, b);
+        assertThat(reported.get(1).voters()).contains(b.id);
+        assertThat(reported.get(0).message()).contains("(provisional)");
 
         b.identity = new LocalIdentity(
-                a.identity.voters().get(1).storage(), null, List.of(), false); // as [M1] has it, but for the storage ID
+                a.identity.voters().get(1).storage(), null, List.of(), false); // as in [M1], except for the storage ID
         b.transport.reconnect();
 
-        await().atMost(SOON).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
+        await().atMost(TIMEOUT).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
     }
 
     @Test
-    void twoNodesOfTheSameId() throws Exception {
-        Mate a = start(Mate.named("node-1"));
-        Mate b = start(Mate.named("node-1").peer(a.port()));
-        Refusal told = awaitRefusal(Refusal.Kind.DUPLICATE_NODE_ID, a, b).get(0);
-        assertThat(told.message()).contains("127.0.0.1:" + a.port(), "127.0.0.1:" + b.port());
+    void rejectsDuplicateNodeId() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        TestTransport b = start(TestTransport.named("node-1").peer(a.port()));
+        Refusal reported = awaitRefusal(Refusal.Kind.DUPLICATE_NODE_ID, a, b).get(0);
+        assertThat(reported.message()).contains("127.0.0.1:" + a.port(), "127.0.0.1:" + b.port());
     }
 
     @Test
-    void aCopyOfTheDataDirectoryIsAnotherNodeOfTheSameId() throws Exception {
+    void rejectsCopiedDataDirectoryAsDuplicate() throws Exception {
         LocalIdentity copied = new LocalIdentity(storage(), null, List.of(), false);
-        Mate a = start(Mate.named("node-1").identity(copied));
-        Mate b = start(Mate.named("node-1").identity(copied).peer(a.port()));
+        TestTransport a = start(TestTransport.named("node-1").identity(copied));
+        TestTransport b = start(TestTransport.named("node-1").identity(copied).peer(a.port()));
         awaitRefusal(Refusal.Kind.DUPLICATE_NODE_ID, a, b);
     }
 
     @Test
-    void aSecondPeerOfTheSameIdIsRefusedWhileTheFirstIsConnected() throws Exception {
-        Mate a = start(Mate.named("node-1"));
-        Mate first = start(Mate.named("node-2").peer(a.port()));
-        await().atMost(SOON).until(() -> a.isConnectedTo(first));
-        Mate second = start(Mate.named("node-2").peer(a.port()));
-        await().atMost(SOON).until(() -> !second.refused.isEmpty());
+    void rejectsSecondPeerWithSameIdWhileFirstIsConnected() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        TestTransport first = start(TestTransport.named("node-2").peer(a.port()));
+        await().atMost(TIMEOUT).until(() -> a.isConnectedTo(first));
+        TestTransport second = start(TestTransport.named("node-2").peer(a.port()));
+        await().atMost(TIMEOUT).until(() -> !second.refused.isEmpty());
         assertThat(second.refused.get(0).kind()).isEqualTo(Refusal.Kind.DUPLICATE_NODE_ID);
         assertThat(a.disconnected).isEmpty();
         assertThat(a.connected).hasSize(1);
     }
 
     @Test
-    void aVoterThatLostItsStorage() throws Exception {
+    void rejectsVoterWithLostStorage() throws Exception {
         ClusterId cluster = cluster();
         StorageId one = storage();
-        Mate a = start(Mate.named("node-1").member(cluster, one, member("node-1", one), member("node-2", storage())));
-        Mate wiped = start(Mate.named("node-2").peer(a.port()));
+        TestTransport a = start(
+                TestTransport.named("node-1").member(cluster, one, member("node-1", one), member("node-2", storage())));
+        TestTransport wiped = start(TestTransport.named("node-2").peer(a.port()));
         awaitRefusal(Refusal.Kind.UNKNOWN_STORAGE, a, wiped);
     }
 
     @Test
-    void anotherNodeThanTheConfigurationNames() throws Exception {
-        Mate a = start(Mate.named("node-1"));
-        Mate b = start(Mate.named("node-2").peer("node-3@127.0.0.1:" + a.port()));
-        Refusal told = awaitRefusal(Refusal.Kind.UNEXPECTED_NODE_ID, a, b).get(1);
-        assertThat(told.message()).contains("node-3", "node-1");
+    void rejectsUnexpectedNodeId() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        TestTransport b = start(TestTransport.named("node-2").peer("node-3@127.0.0.1:" + a.port()));
+        Refusal reported = awaitRefusal(Refusal.Kind.UNEXPECTED_NODE_ID, a, b).get(1);
+        assertThat(reported.message()).contains("node-3", "node-1");
         assertThat(b.resolved).isEmpty();
     }
 
@@ -198,24 +202,24 @@ class RefusalTest {
         Locale before = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG-u-nu-arab"));
         try {
-            anotherProtocolVersion();
+            rejectsIncompatibleProtocolVersion();
         } finally {
             Locale.setDefault(Locale.Category.FORMAT, before);
         }
     }
 
     @Test
-    void anotherProtocolVersion() throws Exception {
-        Mate a = start(Mate.named("node-1"));
-        Handshake today = StubPeer.handshake("node-2", 7400);
+    void rejectsIncompatibleProtocolVersion() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
+        Handshake current = StubPeer.handshake("node-2", 7400);
         try (StubPeer stub = StubPeer.connect(a.port())) {
             stub.send(new Handshake(
                     2,
                     3,
-                    today.cluster(),
-                    today.node(),
-                    today.instance(),
-                    today.identity(),
+                    current.cluster(),
+                    current.node(),
+                    current.instance(),
+                    current.identity(),
                     List.of(),
                     List.of(),
                     false));
@@ -224,31 +228,34 @@ class RefusalTest {
             assertThat(refused.node()).isEqualTo(a.id);
             assertThat(refused.reason()).contains("1 to 1", "2 to 3", "upgrade node-1");
         }
-        await().atMost(SOON).until(() -> a.refused.size() == 1);
+        await().atMost(TIMEOUT).until(() -> a.refused.size() == 1);
     }
 
     @Test
-    void aNodeThatDoesNotKnowTheLevelOfTheLogIsToldToBeUpgraded() throws Exception {
+    void rejectsNodeThatDoesNotSupportFeatureLevel() throws Exception {
         ClusterId cluster = cluster();
         StorageId one = storage();
         StorageId two = storage();
         List<Member> voters = List.of(member("node-1", one), member("node-2", two));
-        Mate newer = start(Mate.named("node-1").identity(new LocalIdentity(one, cluster, voters, false, 1, 1)));
-        Mate older = start(Mate.named("node-2")
+        TestTransport newer =
+                start(TestTransport.named("node-1").identity(new LocalIdentity(one, cluster, voters, false, 1, 1)));
+        TestTransport older = start(TestTransport.named("node-2")
                 .identity(new LocalIdentity(two, cluster, voters, false, 0, 0))
                 .peer(newer.port()));
-        for (Refusal told : awaitRefusal(Refusal.Kind.VERSION, newer, older)) {
-            assertThat(told.message()).contains("is at feature level 1").endsWith("knows 0 at most: upgrade node-2");
+        for (Refusal reported : awaitRefusal(Refusal.Kind.VERSION, newer, older)) {
+            assertThat(reported.message())
+                    .contains("is at feature level 1")
+                    .endsWith("supports at most 0: upgrade node-2");
         }
 
         older.identity = new LocalIdentity(two, cluster, voters, false, 0, 1);
         older.transport.reconnect();
-        await().atMost(SOON).until(() -> newer.isConnectedTo(older) && older.isConnectedTo(newer));
+        await().atMost(TIMEOUT).until(() -> newer.isConnectedTo(older) && older.isConnectedTo(newer));
     }
 
     @Test
-    void somethingElseThanAHandshakeIsRefusedAndToldOnce() throws Exception {
-        Mate a = start(Mate.named("node-1"));
+    void rejectsGarbageAndReportsItOnce() throws Exception {
+        TestTransport a = start(TestTransport.named("node-1"));
         for (int i = 0; i < 3; i++) {
             try (StubPeer stub = StubPeer.connect(a.port())) {
                 stub.sendBytes("GET / HTTP/1.1\r\n\r\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
@@ -261,55 +268,55 @@ class RefusalTest {
     }
 
     @Test
-    void theSameRefusalIsToldAgainAfterAMinuteOrWhenItChanges() {
-        List<Refusal> told = new ArrayList<>();
+    void repeatsRefusalAfterAMinuteOrOnChange() {
+        List<Refusal> reported = new ArrayList<>();
         long[] now = {0};
-        RefusalReporter refusals = new RefusalReporter(told::add, () -> now[0]);
+        RefusalReporter refusals = new RefusalReporter(reported::add, () -> now[0]);
         Refusal one = new Refusal(Refusal.Kind.MAGIC, "127.0.0.1:5000", null, null, List.of(), "no");
-        Refusal samefromAnotherPort = new Refusal(Refusal.Kind.MAGIC, "127.0.0.1:5001", null, null, List.of(), "no");
+        Refusal sameFromAnotherPort = new Refusal(Refusal.Kind.MAGIC, "127.0.0.1:5001", null, null, List.of(), "no");
         Refusal changed = new Refusal(Refusal.Kind.VERSION, "127.0.0.1:5001", null, null, List.of(), "no");
         refusals.refused("x", one);
         now[0] = TimeUnit.SECONDS.toNanos(59);
-        refusals.refused("x", samefromAnotherPort);
-        assertThat(told).containsExactly(one);
+        refusals.refused("x", sameFromAnotherPort);
+        assertThat(reported).containsExactly(one);
         refusals.refused("x", changed);
-        assertThat(told).containsExactly(one, changed);
+        assertThat(reported).containsExactly(one, changed);
         now[0] += TimeUnit.SECONDS.toNanos(60);
         refusals.refused("x", changed);
-        assertThat(told).hasSize(3);
+        assertThat(reported).hasSize(3);
         refusals.clear();
         refusals.refused("x", changed);
-        assertThat(told).hasSize(4);
+        assertThat(reported).hasSize(4);
     }
 
     @Test
-    void whoeverSpeaksNonsenseOrChangesHisNameFillsNoLog() {
-        List<Refusal> told = new ArrayList<>();
+    void rateLimitsVaryingRefusals() {
+        List<Refusal> reported = new ArrayList<>();
         long[] now = {0};
-        RefusalReporter refusals = new RefusalReporter(told::add, () -> now[0]);
+        RefusalReporter refusals = new RefusalReporter(reported::add, () -> now[0]);
         for (int i = 0; i < 1_000; i++) {
             refusals.refused("x", refusal(Refusal.Kind.MAGIC, "nonsense " + i));
         }
-        assertThat(told).hasSize(1);
+        assertThat(reported).hasSize(1);
         for (int i = 0; i < 1_000; i++) {
             refusals.refused("x", refusal(Refusal.Kind.CLUSTER_NAME, "another cluster, " + i));
         }
-        assertThat(told).hasSize(RefusalReporter.MAX_PER_MINUTE);
+        assertThat(reported).hasSize(RefusalReporter.MAX_PER_MINUTE);
         now[0] = TimeUnit.SECONDS.toNanos(60);
         refusals.refused("x", refusal(Refusal.Kind.CLUSTER_NAME, "an honest one"));
-        assertThat(told).hasSize(RefusalReporter.MAX_PER_MINUTE + 1);
+        assertThat(reported).hasSize(RefusalReporter.MAX_PER_MINUTE + 1);
     }
 
     private static Refusal refusal(Refusal.Kind kind, String message) {
         return new Refusal(kind, "127.0.0.1:5000", null, null, List.of(), message);
     }
 
-    /** Three nodes of one ID: each meets two others, dials them and is dialled. */
+    /** Three nodes share an ID. Each dials the other two and is dialed by them. */
     @Test
-    void twoNodesOfOneIdAreToldOnceAMinute() {
-        List<String> told = new ArrayList<>();
+    void reportsDuplicateNodeIdOncePerMinute() {
+        List<String> reported = new ArrayList<>();
         long[] now = {0};
-        RefusalReporter refusals = new RefusalReporter(refusal -> told.add(refusal.message()), () -> now[0]);
+        RefusalReporter refusals = new RefusalReporter(refusal -> reported.add(refusal.message()), () -> now[0]);
         String[] pairs = {
             "one at a:1, the other at b:2; x", "one at b:2, the other at a:1; x", "one at a:1, the other at c:3; x"
         };
@@ -323,42 +330,42 @@ class RefusalTest {
             now[0] += TimeUnit.SECONDS.toNanos(1);
         }
 
-        assertThat(told).containsExactly(pairs[0], pairs[2]);
+        assertThat(reported).containsExactly(pairs[0], pairs[2]);
     }
 
     @Test
-    void thisNodesOwnAddressIsRecognisedAndLeftAlone() throws Exception {
+    void recognizesOwnAddress() throws Exception {
         try (io.ngrid.testkit.FaultProxy proxy = io.ngrid.testkit.FaultProxy.toNowhere()) {
-            Mate a = start(Mate.named("node-1").peer(proxy.port()));
+            TestTransport a = start(TestTransport.named("node-1").peer(proxy.port()));
             proxy.target(a.port());
-            await().atMost(SOON).until(() -> a.resolvedAt(proxy.port()).size() == 1);
+            await().atMost(TIMEOUT).until(() -> a.resolvedAt(proxy.port()).size() == 1);
             assertThat(a.resolvedAt(proxy.port())).containsExactly(a.member());
-            await().atMost(SOON).until(() -> proxy.connections() == 0 && a.transport.connections() == 0);
-            await().during(Duration.ofSeconds(1)).atMost(SOON).until(() -> proxy.connections() == 0);
+            await().atMost(TIMEOUT).until(() -> proxy.connections() == 0 && a.transport.connections() == 0);
+            await().during(Duration.ofSeconds(1)).atMost(TIMEOUT).until(() -> proxy.connections() == 0);
             assertThat(a.refused).isEmpty();
             assertThat(a.connected).isEmpty();
             assertThat(a.transport.peers()).isEmpty();
 
             a.identity = new LocalIdentity(storage(), null, List.of(), false);
             a.transport.reconnect();
-            await().atMost(SOON).until(() -> a.resolvedAt(proxy.port()).size() == 2);
+            await().atMost(TIMEOUT).until(() -> a.resolvedAt(proxy.port()).size() == 2);
             assertThat(a.resolvedAt(proxy.port()).get(1)).isEqualTo(a.member());
         }
     }
 
     @Test
-    void thisNodesOwnAddressUnderAnotherNodesNameIsAMistake() throws Exception {
+    void rejectsOwnAddressConfiguredForAnotherNode() throws Exception {
         try (io.ngrid.testkit.FaultProxy proxy = io.ngrid.testkit.FaultProxy.toNowhere()) {
-            Mate a = start(Mate.named("node-1").peer("node-2@127.0.0.1:" + proxy.port()));
+            TestTransport a = start(TestTransport.named("node-1").peer("node-2@127.0.0.1:" + proxy.port()));
             proxy.target(a.port());
-            await().atMost(SOON).until(() -> !a.refused.isEmpty());
+            await().atMost(TIMEOUT).until(() -> !a.refused.isEmpty());
             assertThat(a.refused.get(0).kind()).isEqualTo(Refusal.Kind.UNEXPECTED_NODE_ID);
             assertThat(a.resolved).isEmpty();
         }
     }
 
     @Test
-    void anAddressIsWrittenAsUsersWriteIt() {
+    void formatsIpv6Addresses() {
         assertThat(Dialer.address("::1", 7400)).isEqualTo("[::1]:7400");
         assertThat(PeerAddress.parse(Dialer.address("::1", 7400)).host()).isEqualTo("::1");
         assertThat(NodeInfo.parse("node-1@" + Dialer.address("::1", 7400)).port())

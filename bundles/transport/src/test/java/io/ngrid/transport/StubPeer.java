@@ -20,7 +20,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.UUID;
 
-/** A peer made by hand: one socket, frames one by one. */
+/** A scripted peer that sends and reads individual frames on one socket. */
 final class StubPeer implements AutoCloseable {
     static final UUID INSTANCE = UUID.randomUUID();
     static final StorageId STORAGE = new StorageId(UUID.randomUUID());
@@ -69,7 +69,7 @@ final class StubPeer implements AutoCloseable {
         socket.getOutputStream().write(bytes);
     }
 
-    /** The next frame but PEER_UPDATE, or null at the end. */
+    /** Reads the next frame other than PEER_UPDATE, or returns null at the end of the stream. */
     Frame read() throws IOException {
         byte[] buffer = new byte[4096];
         while (true) {

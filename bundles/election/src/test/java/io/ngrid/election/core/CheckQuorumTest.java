@@ -10,10 +10,10 @@ import io.ngrid.spi.election.ElectionEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** [E5] */
+/** The leader's quorum check [E5]. */
 class CheckQuorumTest {
     @Test
-    void H03_aLeaderLeftAloneStepsDownAndANodeAloneNeverLeads() {
+    void H03_isolatedLeaderStepsDownAndStaysFollower() {
         TestCluster cluster = started(3, 2);
 
         cluster.crash(1, 2);
@@ -28,7 +28,7 @@ class CheckQuorumTest {
     }
 
     @Test
-    void aLeaderWhoseHeartbeatsReachNobodyStepsDownAlthoughItHearsAll() {
+    void leaderStepsDownWhenItsHeartbeatsAreLost() {
         TestCluster cluster = started(3, 2);
 
         cluster.cutOneWay(3).to(1, 2);
@@ -39,14 +39,14 @@ class CheckQuorumTest {
         assertThat(cluster.highestEpoch()).isEqualTo(3);
     }
 
-    /** [D3] What it writes is committed by nobody, and no voter that it hears can take over. */
+    /** [D3] The leader cannot commit, and no reachable voter can take over. */
     @Test
-    void aLeaderWhoseDiskHangsForLongDoesNotCountItself() {
+    void leaderWithLongHungDiskDoesNotCountItself() {
         TestCluster cluster = started(3, 2);
         cluster.cutOneWay(3).to(1);
         cluster.cutOneWay(1).to(3);
-        for (int unfit : new int[] {2, 3}) {
-            cluster.node(unfit).handle(new ElectionEvent.DiskChanged(true, true), cluster.now());
+        for (int hung : new int[] {2, 3}) {
+            cluster.node(hung).handle(new ElectionEvent.DiskChanged(true, true), cluster.now());
         }
         cluster.run(5 * TIMEOUT);
         assertThat(cluster.highestEpoch()).isEqualTo(2);
@@ -56,7 +56,7 @@ class CheckQuorumTest {
     }
 
     @Test
-    void H13_aFreshLeaderIsStableAfterAnyUptime() {
+    void H13_newLeaderIsStableAfterAnyUptime() {
         for (long uptime : new long[] {0, TIMEOUT, 3 * TIMEOUT + 1, 600 * TIMEOUT}) {
             TestCluster cluster = started(3, 2);
             cluster.run(uptime);
@@ -71,7 +71,7 @@ class CheckQuorumTest {
     }
 
     @Test
-    void fiveWithWOfTwoGoOnWithOneFollower() {
+    void fiveNodesWithW2ContinueWithOneFollower() {
         TestCluster cluster = started(5, 2);
 
         cluster.crash(1, 2, 3);
@@ -86,7 +86,7 @@ class CheckQuorumTest {
     }
 
     @Test
-    void fiveWithWOfFiveRefuseWritesWhenOneIsGoneAndAllowThemWhenItIsBack() {
+    void fiveNodesWithW5RejectWritesWhileOneIsDown() {
         TestCluster cluster = started(5, 5);
         assertThat(writes(cluster, 5).enough()).isTrue();
 
@@ -107,7 +107,7 @@ class CheckQuorumTest {
     }
 
     @Test
-    void aLeaderElectedWithoutAllOfWRefusesWritesFromTheStart() {
+    void leaderElectedBelowWRejectsWritesFromStart() {
         TestCluster cluster = new TestCluster(5, 5, 1);
         cluster.start(1, 2, 3, 4);
 
@@ -117,7 +117,7 @@ class CheckQuorumTest {
     }
 
     @Test
-    void aVoterThatIsDegradedIsNotCountedOnForWrites() {
+    void degradedVoterDoesNotCountForWrites() {
         TestCluster cluster = started(3, 3);
 
         cluster.node(1).degrade();
@@ -126,11 +126,11 @@ class CheckQuorumTest {
         assertThat(cluster.leaders()).containsExactly(3);
         assertThat(writes(cluster, 3).enough()).isFalse();
         cluster.run(10 * TIMEOUT);
-        assertThat(cluster.leaders()).as("nobody else would hear W either").containsExactly(3);
+        assertThat(cluster.leaders()).as("no other voter reaches W either").containsExactly(3);
     }
 
     @Test
-    void aLeaderOfTwoGoesOnAloneAndRefusesWrites() {
+    void leaderOfTwoRemainsLeaderAloneAndRejectsWrites() {
         TestCluster cluster = started(2, 2);
 
         cluster.crash(1);

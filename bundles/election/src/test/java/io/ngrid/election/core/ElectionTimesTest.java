@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How long a cluster is without a leader: from the event until all that run follow one leader. Virtual time; links take
- * 0.1 to 1 ms, a promise 5 ms; heartbeat 100 ms, election time-out 1 s. The figures are logged at INFO.
+ * Measures the time from a failure until all running nodes follow one leader. Uses virtual time: links take 0.1 to 1
+ * ms, an fsync 5 ms, the heartbeat interval is 100 ms and the election timeout 1 s. Results are logged at INFO.
  */
 class ElectionTimesTest {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionTimesTest.class);
@@ -35,9 +35,9 @@ class ElectionTimesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 7})
-    void H29_allKilledAndRestartedOneAfterAnother(int size) {
+    void H29_allKilledAndRestartedOneByOne(int size) {
         assertThat(slowest("all killed, restarted within 500 ms, from the last start", size, cluster -> {
-                    running(cluster);
+                    startAndSettle(cluster);
                     cluster.nodes.keySet().forEach(cluster::crash);
                     cluster.run(HEARTBEAT);
                     for (int number : cluster.nodes.keySet()) {
@@ -51,9 +51,9 @@ class ElectionTimesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 7})
-    void H29_allKilledAndOneStaysAway(int size) {
+    void H29_allKilledAndOneStaysDown(int size) {
         assertThat(slowest("all killed, all but the leader restarted", size, cluster -> {
-                    running(cluster);
+                    startAndSettle(cluster);
                     cluster.nodes.keySet().forEach(cluster::crash);
                     cluster.run(HEARTBEAT);
                     cluster.nodes.keySet().stream().filter(n -> n != size).forEach(cluster::start);
@@ -64,9 +64,9 @@ class ElectionTimesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 7})
-    void theLeaderIsKilled(int size) {
+    void leaderIsKilled(int size) {
         assertThat(slowest("leader killed", size, cluster -> {
-                    running(cluster);
+                    startAndSettle(cluster);
                     cluster.crash(size);
                     return settle(cluster);
                 }))
@@ -75,16 +75,16 @@ class ElectionTimesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 7})
-    void theLeaderVanishes(int size) {
+    void leaderVanishes(int size) {
         assertThat(slowest("leader vanishes", size, cluster -> {
-                    running(cluster);
+                    startAndSettle(cluster);
                     cluster.vanish(size);
                     return settle(cluster);
                 }))
                 .isLessThan(TIMEOUT + 2 * HEARTBEAT);
     }
 
-    private static void running(TestCluster cluster) {
+    private static void startAndSettle(TestCluster cluster) {
         cluster.startAll();
         settle(cluster);
         cluster.run(2 * TIMEOUT + cluster.random.nextLong(HEARTBEAT));
@@ -98,7 +98,7 @@ class ElectionTimesTest {
         return cluster.now() - since;
     }
 
-    private long slowest(String what, int size, ToLongFunction<TestCluster> run) {
+    private long slowest(String scenario, int size, ToLongFunction<TestCluster> run) {
         int runs = runs();
         long[] times = new long[runs];
         for (int seed = 0; seed < runs; seed++) {
@@ -109,7 +109,7 @@ class ElectionTimesTest {
         Arrays.sort(times);
         LOG.info(
                 "{}, nodes={}: ms min={} p50={} p90={} p99={} max={}",
-                what,
+                scenario,
                 size,
                 times[0] / MS,
                 times[runs / 2] / MS,

@@ -9,22 +9,24 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** [E4] An answer to a fetch that is accepted late is found; random runs meet it once in thousands. */
+/**
+ * [E4] Checks that a test detects a stale fetch response being accepted. Only one in thousands of random runs would.
+ */
 class FetchMutantsTest {
-    private static final String TEST = FetchingTest.class.getName() + "#anAnswerIsDroppedIfALeaderIsKnown";
+    private static final String TEST = LogFetcherTest.class.getName() + "#dropsResponseWhenLeaderIsKnown";
 
     @TempDir
     Path directory;
 
     @Test
-    void itIsFound() throws IOException {
+    void detectsAcceptanceOfStaleResponse() throws IOException {
         Mutant late = Mutant.of(
                 "10",
-                "an answer to a fetch accepted late",
-                "election/src/main/java/io/ngrid/election/core/Fetching.java",
+                "stale fetch response accepted",
+                "election/src/main/java/io/ngrid/election/core/LogFetcher.java",
                 """
-                        boolean expected = sender.node().equals(from) && answer.number() == number && !taking && isUndisturbed();
-                        if (!expected || answer.last().compareTo(state.last()) <= 0) {
+                        boolean expected = sender.node().equals(from) && response.number() == number && !appending && isStillValid();
+                        if (!expected || response.last().compareTo(state.last()) <= 0) {
                 """,
                 """
                         if (state.role() == Role.LEADER) {

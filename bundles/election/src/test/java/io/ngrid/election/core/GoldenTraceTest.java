@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Whole elections, decision by decision, in src/test/traces. */
+/** Replays the elections in src/test/traces and compares every decision. */
 class GoldenTraceTest {
     @TestFactory
     Stream<DynamicTest> traces() {

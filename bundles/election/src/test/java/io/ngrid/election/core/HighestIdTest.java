@@ -18,21 +18,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** [E4] */
+/** The preference for the highest ID [E4]. */
 class HighestIdTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
-    void theHighestLeadsAtOnceWhenAllAreThere(int size) {
+    void highestIdWinsImmediatelyWhenAllAreUp(int size) {
         TestCluster cluster = TestCluster.of(size).startAll();
 
         assertThat(cluster.awaitLeader(50 * MS)).isEqualTo(size);
         assertThat(cluster.highestEpoch()).isEqualTo(2);
     }
 
-    /** It has lost its leader long ago, but does not know yet that the two are there. */
+    /** It has long been without a leader, but does not know yet that the other two are up. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void theHighestLeadsAlsoWhenItWasThereLongBeforeTheOthers(long seed) {
+    void highestIdWinsWhenStartedLongBeforeOthers(long seed) {
         TestCluster cluster = new TestCluster(3, 0, seed);
         cluster.start(3);
         cluster.run(2 * TIMEOUT);
@@ -43,7 +43,7 @@ class HighestIdTest {
     }
 
     @Test
-    void theOthersWaitAnElectionTimeoutForOneThatIsMissing() {
+    void waitsOneTimeoutForMissingVoter() {
         TestCluster cluster = TestCluster.of(3);
         cluster.start(1, 2);
 
@@ -52,7 +52,7 @@ class HighestIdTest {
     }
 
     @Test
-    void oneThatIsBehindFetchesWhatItLacksAndThenLeads() {
+    void laggingCandidateFetchesBeforeLeading() {
         TestCluster cluster =
                 TestCluster.of(3).log(1, 4, 9).log(2, 4, 8).log(3, 4, 7).startAll();
 
@@ -62,18 +62,18 @@ class HighestIdTest {
     }
 
     @Test
-    void aLongerLogOfAnOlderEpochIsBehind() {
+    void longerLogOfOlderEpochIsBehind() {
         TestCluster cluster =
                 TestCluster.of(3).log(1, 5, 3).log(2, 4, 100).log(3, 4, 101).startAll();
 
         assertThat(cluster.awaitLeader(50 * MS)).isEqualTo(3);
         assertThat(cluster.node(3).log)
-                .as("one epoch to cut its tail in, one to lead")
+                .as("one epoch to truncate its tail, and one to lead")
                 .isEqualTo(new LogPosition(7, 4));
     }
 
     @Test
-    void oneThatLacksTooMuchForfeitsAndTheNextIdStandsAtOnce() {
+    void nextIdCampaignsImmediatelyWhenHighestIsTooFarBehind() {
         TestCluster cluster =
                 TestCluster.of(3).log(1, 4, 5_000).log(2, 4, 4_990).log(3, 4, 8).startAll();
 
@@ -83,26 +83,26 @@ class HighestIdTest {
     }
 
     @Test
-    void oneWhoseFetchFailsTwiceForfeitsAndTheNextIdStands() {
+    void nextIdCampaignsWhenFetchFailsTwice() {
         TestCluster cluster = TestCluster.of(3).log(1, 4, 9).log(2, 4, 9).log(3, 4, 8);
-        List<LogFetch> asked = new ArrayList<>();
-        cluster.passes = (from, to, message) -> {
+        List<LogFetch> requests = new ArrayList<>();
+        cluster.filter = (from, to, message) -> {
             if (message instanceof LogFetch fetch) {
-                asked.add(fetch);
+                requests.add(fetch);
             }
             return !(message instanceof LogEntries);
         };
         cluster.startAll();
 
         assertThat(cluster.awaitLeader(TIMEOUT + 50 * MS)).isEqualTo(2);
-        assertThat(asked).extracting(LogFetch::number).containsExactly(1L, 2L);
+        assertThat(requests).extracting(LogFetch::number).containsExactly(1L, 2L);
         assertThat(cluster.millis()).isGreaterThan(1_000);
     }
 
     @Test
-    void oneThatForfeitedTriesAgainWhenItsTimerHasRunOut() {
+    void forfeitedVoterRetriesAfterFallbackTimer() {
         TestCluster cluster = TestCluster.of(3).log(1, 4, 9).log(2, 4, 9).log(3, 4, 8);
-        cluster.passes = (from, to, message) -> !(message instanceof LogEntries && cluster.millis() < 1_500)
+        cluster.filter = (from, to, message) -> !(message instanceof LogEntries && cluster.millis() < 1_500)
                 && !(message instanceof ElectionRequest && from != 3);
         cluster.startAll();
 
@@ -111,12 +111,12 @@ class HighestIdTest {
     }
 
     @Test
-    void aFetchFromANodeThatBreaksAwayIsNotWaitedFor() {
+    void abandonsFetchWhenSourceDisconnects() {
         TestCluster cluster = TestCluster.of(5).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
-        cluster.node(1).grow(1); // what the leader sent to node-1 only
-        cluster.passes = (from, to, message) -> !(message instanceof LogEntries);
+        cluster.node(1).grow(1); // an entry that the leader sent only to node-1
+        cluster.filter = (from, to, message) -> !(message instanceof LogEntries);
         cluster.crash(5);
         cluster.runUntil(
                 () -> !cluster.node(4).effects(ElectionEffect.Fetch.class).isEmpty(), 2 * HEARTBEAT);
@@ -128,12 +128,12 @@ class HighestIdTest {
     }
 
     @Test
-    void aHigherOneThatLosesTheLeaderALittleLaterIsWaitedFor() {
+    void waitsForHigherIdThatLosesLeaderSlightlyLater() {
         TestCluster cluster = TestCluster.of(5).startAll();
         assertThat(cluster.awaitLeader()).isEqualTo(5);
         cluster.run(2 * TIMEOUT);
 
-        cluster.cutOneWay(5).to(1, 2, 3); // they do not hear it from now on, node-4 still does, for half a heartbeat
+        cluster.cutOneWay(5).to(1, 2, 3); // only node-4 still receives from the leader, for half a heartbeat
         cluster.run(HEARTBEAT / 2);
         cluster.vanish(5);
 
@@ -141,16 +141,16 @@ class HighestIdTest {
     }
 
     @Test
-    void oneThatHearsTooFewIsNotWaitedFor() {
+    void doesNotWaitForVoterWithoutQuorum() {
         TestCluster cluster = starAroundNode1().startAll();
 
         assertThat(cluster.awaitLeader(TIMEOUT + 2 * HEARTBEAT)).isEqualTo(1);
     }
 
     @Test
-    void whoForfeitsMayStandWhenItsTimerHasRunOutIfEAreNotAhead() {
+    void forfeitedVoterCampaignsAfterFallbackTimerWhenQuorumIsNotAhead() {
         TestCluster cluster = starAroundNode1().log(5, 4, 9);
-        cluster.greatestFetch = 0;
+        cluster.maxFetchEntries = 0;
         cluster.startAll();
 
         cluster.run(2 * TIMEOUT - HEARTBEAT);
@@ -168,24 +168,27 @@ class HighestIdTest {
     }
 
     @Test
-    void ifTheHighestDoesNotComeForwardAnotherDoesAfterOneToTwoTimeouts() {
+    void lowerIdCampaignsAfterOneToTwoTimeouts() {
         TestCluster cluster = TestCluster.of(3);
-        cluster.passes = (from, to, message) -> !(from == 3 && message instanceof ElectionRequest);
+        cluster.filter = (from, to, message) -> !(from == 3 && message instanceof ElectionRequest);
         cluster.startAll();
 
         assertThat(cluster.awaitLeader(2 * TIMEOUT + HEARTBEAT)).isNotEqualTo(3);
         assertThat(cluster.millis()).isGreaterThan(1_000);
     }
 
-    /** A timer that began when nobody could stand, and runs out just when E are there again, says nothing of the highest. */
+    /**
+     * A timer that started without a quorum, and expires just as one returns, is no evidence that the highest ID has
+     * failed.
+     */
     @Test
-    void whoWasAloneForLongWaitsATimeoutForAHigherIdFromWhenItHearsE() {
+    void fallbackTimerRestartsWhenQuorumBecomesReachable() {
         for (int silent = 0; silent < 40; silent++) {
-            Solo node = new Solo().forgetsItsLeader();
+            CoreFixture node = new CoreFixture().loseLeader();
             node.now += silent * HEARTBEAT / 2;
             node.handle(new ElectionEvent.Tick());
             for (long waited = 0; waited < TIMEOUT; waited += HEARTBEAT) {
-                node.receives(Solo.lost(3, 5, Solo.LOG), TestCluster.member(3));
+                node.receive(CoreFixture.leaderlessHeartbeat(3, 5, CoreFixture.LOG), TestCluster.member(3));
                 node.now += HEARTBEAT;
                 node.handle(new ElectionEvent.Tick());
 
@@ -195,7 +198,7 @@ class HighestIdTest {
     }
 
     @Test
-    void afterACrashTheHighestOfTheRestLeadsWithinTwoHeartbeats() {
+    void failsOverWithinTwoHeartbeatsAfterCrash() {
         TestCluster cluster = TestCluster.of(5).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
@@ -207,7 +210,7 @@ class HighestIdTest {
     }
 
     @Test
-    void aLeaderThatVanishesSilentlyIsReplacedAfterAnElectionTimeout() {
+    void replacesSilentLeaderAfterElectionTimeout() {
         TestCluster cluster = TestCluster.of(5).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
@@ -221,7 +224,7 @@ class HighestIdTest {
     }
 
     @Test
-    void aDegradedLeaderGivesWayAtOnceAndNeverLeadsAgain() {
+    void degradedLeaderStepsDownAndNeverLeadsAgain() {
         TestCluster cluster = TestCluster.of(3).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);

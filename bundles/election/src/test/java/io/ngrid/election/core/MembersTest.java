@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 
-/** Who counts: the voters of the log [E7], with the storage that it names [M4], and nobody else. */
+/** Only the voters in the log count [E7], and only with their recorded storage IDs [M4]. */
 class MembersTest {
     @Test
-    void H15_membersThatTheLogDoesNotNameAreNotCounted() {
+    void H15_nonVotersDoNotCount() {
         TestCluster cluster = TestCluster.of(3);
         cluster.join(4);
         cluster.join(5);
@@ -27,11 +27,11 @@ class MembersTest {
         assertThat(cluster.leaders()).isEmpty();
         assertThat(cluster.highestEpoch()).isEqualTo(1);
         assertThat(cluster.node(3).view().reachable()).isEmpty();
-        assertThat(cluster.node(4).view().reason()).contains("no voter");
+        assertThat(cluster.node(4).view().reason()).contains("not a voter");
     }
 
     @Test
-    void H15_deadVotersCountInTheQuorum() {
+    void H15_deadVotersCountTowardQuorumSize() {
         TestCluster cluster = TestCluster.of(5);
         cluster.start(1, 2);
 
@@ -42,9 +42,9 @@ class MembersTest {
                 .isEqualTo("3 of 5 voters needed to elect, heard: node-1, node-2; missing: node-3, node-4, node-5");
     }
 
-    /** Until a change of the voters has ended, the former ones are needed, too [M3]. */
+    /** Until a membership change completes, the former voters are needed too [M3]. */
     @Test
-    void aFormerVoterThatIsMissingIsNamed() {
+    void reportsMissingFormerVoter() {
         TestCluster cluster = TestCluster.of(2);
         cluster.node(1).configuration =
                 cluster.configuration.changedTo(new VoterSet(List.of(TestCluster.member(1)), 0), TestCluster.member(2));
@@ -54,12 +54,12 @@ class MembersTest {
 
         assertThat(cluster.leaders()).isEmpty();
         assertThat(cluster.node(1).view().reason())
-                .isEqualTo("2 of 2 former voters needed to elect, as a change of the voters has not ended,"
+                .isEqualTo("2 of 2 former voters needed to elect, because a membership change is in progress,"
                         + " heard: node-1; missing: node-2");
     }
 
     @Test
-    void aMemberThatIsNoVoterFollows() {
+    void nonVoterFollowsLeader() {
         TestCluster cluster = TestCluster.of(3);
         cluster.join(4);
         cluster.startAll();
@@ -73,7 +73,7 @@ class MembersTest {
     }
 
     @Test
-    void H23_anEmptyNodeNeverLeadsOverData() {
+    void H23_emptyNodeNeverLeadsClusterWithData() {
         TestCluster cluster = TestCluster.of(3).log(1, 8, 5000).log(2, 8, 5000);
         cluster.node(3).log = LogPosition.ZERO;
         cluster.startAll();
@@ -86,10 +86,10 @@ class MembersTest {
     }
 
     @Test
-    void H23_H24_aWipedNodeNeitherLeadsNorHelpsAnotherToLead() {
+    void H23_H24_wipedNodeNeitherLeadsNorVotes() {
         TestCluster cluster = CheckQuorumTest.started(3, 2);
         cluster.crash(1, 2, 3);
-        cluster.lose(3);
+        cluster.wipe(3);
 
         cluster.start(1, 3);
         cluster.run(20 * TIMEOUT);
@@ -103,11 +103,11 @@ class MembersTest {
                 .isEqualTo(TestCluster.member(2).node());
     }
 
-    /** H41: the leader's clock is the only one in an idle cluster, and everybody still beats once an interval. */
+    /** H41: in an idle cluster only the leader's timer fires, yet every node sends one heartbeat per interval. */
     @Test
-    void H41_anIdleClusterBeatsWithItsLeader() {
+    void H41_idleFollowersSynchronizeHeartbeatsWithLeader() {
         TestCluster cluster = CheckQuorumTest.started(5, 3);
-        cluster.run(20 * HEARTBEAT); // until they keep time
+        cluster.run(20 * HEARTBEAT); // until they are synchronized
         int[] ticks = cluster.nodes.values().stream().mapToInt(n -> n.ticks).toArray();
         long[] rounds = cluster.nodes.values().stream()
                 .mapToLong(n -> n.core().nextRound())
@@ -122,9 +122,9 @@ class MembersTest {
         });
     }
 
-    /** A leader that falls silent is followed by everybody's own clock, a tenth of an interval later. */
+    /** When the leader is silent, each follower's own timer fires a tenth of an interval late. */
     @Test
-    void aFollowerBeatsByItselfWhileItsLeaderIsSilent() {
+    void followerSendsHeartbeatsWhileLeaderIsSilent() {
         TestCluster cluster = CheckQuorumTest.started(5, 3);
         cluster.run(20 * HEARTBEAT);
         TestNode follower = cluster.node(1);
@@ -137,7 +137,7 @@ class MembersTest {
     }
 
     @Test
-    void theFactoryIsFoundWithoutOsgi() {
+    void factoryIsFoundByServiceLoader() {
         assertThat(ServiceLoader.load(ElectionFactory.class))
                 .hasSize(1)
                 .allMatch(CoreElectionFactory.class::isInstance);

@@ -16,14 +16,15 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 
 /**
- * Schedules from a seed. {@link TestCluster} and {@link TestNode} check after every event: one leader an epoch; no node's
- * epoch falls, no promise is taken back; nothing is sent that rests on a promise not yet durable.
+ * Random fault schedules from a seed. After every event {@link TestCluster} and {@link TestNode} check that each epoch
+ * has one leader, that epochs never decrease, that votes are never revoked, and that no message depends on a vote that
+ * is not yet durable.
  */
 class RandomScheduleTest {
     private static final long SECOND = 1_000 * MS;
 
     @Property(tries = 200)
-    void oneLeaderAnEpochUnderAnyFaultsAndALeaderSoonAfterThem(
+    void oneLeaderPerEpochUnderFaultsAndRecoversAfterThem(
             @ForAll @LongRange(max = 1_000_000_000) long seed,
             @ForAll @IntRange(min = 1, max = 7) int size,
             @ForAll @IntRange(max = 7) int replicationQuorum) {
@@ -36,11 +37,11 @@ class RandomScheduleTest {
         cluster.effectsToCrash = random.nextBoolean() ? 0 : 200;
         cluster.startAll();
         for (int i = 0; i < 40; i++) {
-            oneFault(cluster, random);
+            injectFault(cluster, random);
             cluster.run(random.nextLong(SECOND));
         }
 
-        calm(cluster);
+        stopFaults(cluster);
         List<Integer> absent = minority(cluster, random);
         absent.forEach(cluster::crash);
         cluster.nodes.forEach((number, node) -> {
@@ -59,16 +60,16 @@ class RandomScheduleTest {
 
     @Tag("full")
     @Property(tries = 100)
-    void H26_withHandBackInMoreSchedules(
+    void H26_highestIdEventuallyLeadsInMoreSchedules(
             @ForAll @LongRange(max = 1_000_000_000) long seed,
             @ForAll @IntRange(min = 2, max = 5) int size,
             @ForAll @IntRange(max = 5) int replicationQuorum) {
-        H26_withHandBackTheHighestThatIsThereLeadsInTheEndAndEpochsStandStill(seed, size, replicationQuorum);
+        H26_highestIdEventuallyLeadsAndEpochStabilizes(seed, size, replicationQuorum);
     }
 
     /** [E6] After any schedule, even one that interrupts a leadership transfer, the highest ID becomes and remains the leader. */
     @Property(tries = 10)
-    void H26_withHandBackTheHighestThatIsThereLeadsInTheEndAndEpochsStandStill(
+    void H26_highestIdEventuallyLeadsAndEpochStabilizes(
             @ForAll @LongRange(max = 1_000_000_000) long seed,
             @ForAll @IntRange(min = 2, max = 5) int size,
             @ForAll @IntRange(max = 5) int replicationQuorum) {
@@ -82,11 +83,11 @@ class RandomScheduleTest {
         cluster.effectsToCrash = random.nextBoolean() ? 0 : 400;
         cluster.startAll();
         for (int i = 0; i < 30; i++) {
-            oneFault(cluster, random);
+            injectFault(cluster, random);
             cluster.run(random.nextLong(2 * SECOND));
         }
 
-        calm(cluster);
+        stopFaults(cluster);
         cluster.nodes.forEach((number, node) -> {
             if (!node.isUp()) {
                 cluster.start(number);
@@ -100,7 +101,7 @@ class RandomScheduleTest {
         assertThat(cluster.highestEpoch()).as("%s", cluster).isEqualTo(epoch);
     }
 
-    private static void calm(TestCluster cluster) {
+    private static void stopFaults(TestCluster cluster) {
         cluster.loss = 0;
         cluster.maxDelay = 5 * MS;
         cluster.reorders = false;
@@ -117,7 +118,7 @@ class RandomScheduleTest {
         });
     }
 
-    private static void oneFault(TestCluster cluster, Random random) {
+    private static void injectFault(TestCluster cluster, Random random) {
         int a = 1 + random.nextInt(cluster.nodes.size());
         int b = 1 + random.nextInt(cluster.nodes.size());
         boolean up = cluster.node(a).isUp();
@@ -148,7 +149,7 @@ class RandomScheduleTest {
                 }
             }
             case 7 -> cluster.heal();
-            case 8 -> cluster.close(a); // and goes on for a while, or is killed
+            case 8 -> cluster.close(a); // it keeps running for a while, or is killed
             case 9 -> cluster.transfer(a, random.nextBoolean() ? 0 : b);
             default -> cluster.leaders().forEach(leader -> cluster.node(leader).grow(1 + random.nextInt(3)));
         }
@@ -162,7 +163,7 @@ class RandomScheduleTest {
         }
     }
 
-    /** Some nodes that E can do without. */
+    /** Picks nodes whose absence still leaves an election quorum. */
     private static List<Integer> minority(TestCluster cluster, Random random) {
         List<Integer> all = new ArrayList<>(cluster.nodes.keySet());
         Collections.shuffle(all, random);
@@ -171,7 +172,7 @@ class RandomScheduleTest {
     }
 
     @Property(tries = 200)
-    void H32_anyMeshOfCutsHasAtMostOneLeaderAndNoClimbingEpochs(
+    void H32_anyPartitionHasAtMostOneLeaderAndStableEpoch(
             @ForAll @LongRange(max = 1_000_000_000) long seed,
             @ForAll @IntRange(min = 2, max = 7) int size,
             @ForAll @IntRange(max = 7) int replicationQuorum,
@@ -201,28 +202,28 @@ class RandomScheduleTest {
         assertThat(cluster.highestEpoch())
                 .as("epochs do not climb: %s", cluster)
                 .isEqualTo(settled);
-        if (someoneReaches(cluster, cluster.configuration.quorums().election())) {
+        if (anyNodeReaches(cluster, cluster.configuration.quorums().election())) {
             assertThat(cluster.leaders()).as("%s", cluster).isNotEmpty();
         }
         for (int leader : cluster.leaders()) {
-            assertThat(mutual(cluster, leader))
+            assertThat(reachableCount(cluster, leader))
                     .as("leader %s of %s", leader, cluster)
                     .isGreaterThanOrEqualTo(cluster.configuration.quorums().commit());
         }
     }
 
-    private static boolean someoneReaches(TestCluster cluster, int quorum) {
-        return cluster.nodes.keySet().stream().anyMatch(node -> mutual(cluster, node) >= quorum);
+    private static boolean anyNodeReaches(TestCluster cluster, int quorum) {
+        return cluster.nodes.keySet().stream().anyMatch(node -> reachableCount(cluster, node) >= quorum);
     }
 
-    private static long mutual(TestCluster cluster, int node) {
+    private static long reachableCount(TestCluster cluster, int node) {
         return cluster.nodes.keySet().stream()
                 .filter(other -> other == node || cluster.isMutual(node, other))
                 .count();
     }
 
     @Property(tries = 100)
-    void H29_allRestartedTogetherHaveALeaderSoon(
+    void H29_electsLeaderSoonAfterFullRestart(
             @ForAll @LongRange(max = 1_000_000_000) long seed, @ForAll @IntRange(min = 1, max = 7) int size) {
         TestCluster cluster = new TestCluster(size, 0, seed);
         Random random = cluster.random;

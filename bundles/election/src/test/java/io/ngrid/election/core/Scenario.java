@@ -20,25 +20,24 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Carries out the steps of a golden trace on a {@link TestCluster} whose links take 1 ms and whose fsyncs take 2, and tells
- * what the nodes decide: time in milliseconds, node, decision. A heartbeat is told when it says something new
- * beside the end of the log; of a step
- * that begins with {@code quietly} nothing is.
+ * Runs the steps of a golden trace on a {@link TestCluster} with 1 ms links and 2 ms fsyncs. Prints each decision as
+ * time in milliseconds, node and decision. A heartbeat is printed only if something other than the log position has
+ * changed. Steps that begin with {@code quietly} print nothing.
  */
 final class Scenario implements Function<String, List<String>> {
     private final List<String> lines = new ArrayList<>();
-    private final Map<Integer, String> shown = new HashMap<>();
+    private final Map<Integer, String> lastHeartbeat = new HashMap<>();
     private TestCluster cluster;
 
     @Override
     public List<String> apply(String step) {
         lines.clear();
         boolean quietly = step.startsWith("quietly ");
-        carryOut((quietly ? step.substring("quietly ".length()) : step).split(" +", -1));
+        execute((quietly ? step.substring("quietly ".length()) : step).split(" +", -1));
         return quietly ? List.of() : List.copyOf(lines);
     }
 
-    private void carryOut(String[] words) {
+    private void execute(String[] words) {
         switch (words[0]) {
             case "cluster" -> cluster = cluster(words);
             case "log" -> log(words[1], words[2]);
@@ -58,9 +57,9 @@ final class Scenario implements Function<String, List<String>> {
         }
     }
 
-    /** From now on the node, while it leads, appends an entry every 10 ms. */
+    /** From now on the node appends an entry every 10 ms while it is the leader. */
     private void load(int node) {
-        cluster.later(10 * MS, () -> {
+        cluster.schedule(10 * MS, () -> {
             TestNode loaded = cluster.node(node);
             if (loaded.isUp() && loaded.view().role() == Role.LEADER) {
                 loaded.grow(1);
@@ -72,22 +71,22 @@ final class Scenario implements Function<String, List<String>> {
     /** {@code cluster 3} or {@code cluster 5 W 4}. */
     private TestCluster cluster(String[] words) {
         int replicationQuorum = words.length > 3 ? Integer.parseInt(words[3]) : 0;
-        TestCluster made = new TestCluster(Integer.parseInt(words[1]), replicationQuorum, 1);
-        made.minDelay = MS;
-        made.maxDelay = MS;
-        made.forceNanos = 2 * MS;
-        made.watcher = this::tell;
-        return made;
+        TestCluster created = new TestCluster(Integer.parseInt(words[1]), replicationQuorum, 1);
+        created.minDelay = MS;
+        created.maxDelay = MS;
+        created.forceNanos = 2 * MS;
+        created.observer = this::print;
+        return created;
     }
 
     private void log(String node, String position) {
         String[] parts = position.split(":", -1);
-        TestNode behind = cluster.node(Integer.parseInt(node));
-        long more = Long.parseLong(parts[1]) - behind.log.index();
-        if (behind.isUp() && more > 0) {
-            behind.grow(more);
+        TestNode target = cluster.node(Integer.parseInt(node));
+        long more = Long.parseLong(parts[1]) - target.log.index();
+        if (target.isUp() && more > 0) {
+            target.grow(more);
         } else {
-            cluster.log(behind.number, Long.parseLong(parts[0]), Long.parseLong(parts[1]));
+            cluster.log(target.number, Long.parseLong(parts[0]), Long.parseLong(parts[1]));
         }
     }
 
@@ -103,10 +102,10 @@ final class Scenario implements Function<String, List<String>> {
         return Arrays.stream(numbers(words)).skip(1).toArray();
     }
 
-    private void tell(TestNode node, ElectionEffect effect) {
-        String what = describe(node, effect);
-        if (!what.isEmpty()) {
-            lines.add(String.format(Locale.ROOT, "%7.1f node-%d %s", cluster.millis(), node.number, what));
+    private void print(TestNode node, ElectionEffect effect) {
+        String text = describe(node, effect);
+        if (!text.isEmpty()) {
+            lines.add(String.format(Locale.ROOT, "%7.1f node-%d %s", cluster.millis(), node.number, text));
         }
     }
 
@@ -129,9 +128,9 @@ final class Scenario implements Function<String, List<String>> {
         if (effect instanceof ElectionEffect.Fetch fetch) {
             return "-> node-" + number(fetch.from()) + ": fetch " + fetch.number() + ", log " + node.log;
         }
-        if (effect instanceof ElectionEffect.AppendFetched take) {
-            return "takes over fetch " + take.entries().number() + ", log "
-                    + take.entries().last();
+        if (effect instanceof ElectionEffect.AppendFetched append) {
+            return "takes over fetch " + append.entries().number() + ", log "
+                    + append.entries().last();
         }
         if (effect instanceof ElectionEffect.StopAdmitting stop) {
             return "stops admitting for " + stop.to();
@@ -143,9 +142,9 @@ final class Scenario implements Function<String, List<String>> {
             return "does not hand over: " + failed.reason();
         }
         if (effect instanceof ElectionEffect.Send send && send.message() instanceof Heartbeat beat) {
-            String news = news(beat);
-            boolean isNew = !news.equals(shown.put(node.number, news));
-            return isNew ? "shows log " + beat.last() + ", " + news : "";
+            String summary = summary(beat);
+            boolean isNew = !summary.equals(lastHeartbeat.put(node.number, summary));
+            return isNew ? "shows log " + beat.last() + ", " + summary : "";
         }
         if (effect instanceof ElectionEffect.Send send) {
             return "-> node-" + number(send.to()) + ": " + describe(send.message());
@@ -161,7 +160,7 @@ final class Scenario implements Function<String, List<String>> {
                 + node.view().epoch() + ", leader " + node.view().leader() + ", log " + node.log;
     }
 
-    private static String news(Heartbeat beat) {
+    private static String summary(Heartbeat beat) {
         return "epoch " + beat.epoch()
                 + (beat.leader() == null ? "" : ", leader " + beat.leader())
                 + (beat.lostLeader() ? ", lost its leader" : "")

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ngrid.spi.election.Vote;
 import org.junit.jupiter.api.Test;
 
-/** [E2], [E3] */
+/** Leader stickiness and pre-votes [E2], [E3]. */
 class StickyLeaderTest {
     @Test
-    void H26_aReturningHigherIdNeverDisturbsALiveLeader() {
+    void H26_returningHigherIdDoesNotDisruptLiveLeader() {
         TestCluster cluster = TestCluster.of(3).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
@@ -31,7 +31,7 @@ class StickyLeaderTest {
     }
 
     @Test
-    void H26_aReturningHigherIdThatReachesNobodyButFollowersDoesNotDisturbEither() {
+    void H26_returningHigherIdThatReachesOnlyFollowersDoesNotDisrupt() {
         TestCluster cluster = TestCluster.of(5).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
@@ -50,9 +50,9 @@ class StickyLeaderTest {
     }
 
     @Test
-    void aNodeWithAHigherEpochComesBackAtThePriceOfOneElection() {
+    void nodeWithHigherEpochRejoinsAfterOneElection() {
         TestCluster cluster = TestCluster.of(3);
-        cluster.node(1).durable = new Vote(7, TestCluster.member(1).node()); // stood once, and nobody heard of it
+        cluster.node(1).durable = new Vote(7, TestCluster.member(1).node()); // it once campaigned unnoticed
         cluster.start(2, 3);
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
@@ -68,7 +68,7 @@ class StickyLeaderTest {
     }
 
     @Test
-    void aFollowerWhoseConnectionBreaksDoesNotDisturbAndComesBack() {
+    void disconnectedFollowerRejoinsWithoutDisruption() {
         TestCluster cluster = TestCluster.of(3).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
@@ -84,7 +84,7 @@ class StickyLeaderTest {
     }
 
     @Test
-    void aConnectionThatIsBackWithinAHeartbeatIsNoLossOfTheLeader() {
+    void briefDisconnectDoesNotLoseLeader() {
         TestCluster cluster = TestCluster.of(3).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
@@ -103,7 +103,7 @@ class StickyLeaderTest {
     }
 
     @Test
-    void aLeaderPausedForLessThanTheTimeoutStaysOne() {
+    void leaderSurvivesPauseShorterThanTimeout() {
         TestCluster cluster = TestCluster.of(3).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);
@@ -118,7 +118,7 @@ class StickyLeaderTest {
     }
 
     @Test
-    void aLeaderPausedForLongerFollowsItsSuccessor() {
+    void leaderPausedBeyondTimeoutFollowsSuccessor() {
         TestCluster cluster = TestCluster.of(3).startAll();
         cluster.awaitLeader();
         cluster.run(2 * TIMEOUT);

@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Nodes 1 to n in one thread: virtual time, and links that are slow, lossy, cut or severed. Checks after every event that
- * an epoch has one leader and that promises never go back.
+ * A single-threaded cluster of nodes 1 to n, with virtual time and links that can be slow, lossy, cut or severed.
+ * Checks after every event that each epoch has one leader and that votes never move backwards.
  */
 final class TestCluster {
     static final long MS = 1_000_000;
@@ -35,10 +35,10 @@ final class TestCluster {
     static final long TIMEOUT = 1_000 * MS;
     static final long HANDBACK = 5_000 * MS;
 
-    /** Where monotonic time begins: soon to wrap, since nothing says that it does not. */
-    private static final long BEGIN = Long.MAX_VALUE - 20_000 * MS;
+    /** The initial monotonic time, chosen so that it soon wraps around. */
+    private static final long START_NANOS = Long.MAX_VALUE - 20_000 * MS;
 
-    private record Due(long at, long number, Runnable run) {}
+    private record Scheduled(long at, long number, Runnable run) {}
 
     private record Link(int from, int to) {}
 
@@ -46,13 +46,13 @@ final class TestCluster {
     final Configuration configuration;
     final Map<Integer, TestNode> nodes = new TreeMap<>();
 
-    private final PriorityQueue<Due> due =
+    private final PriorityQueue<Scheduled> scheduled =
             new PriorityQueue<>((a, b) -> a.at != b.at ? Long.signum(a.at - b.at) : Long.compare(a.number, b.number));
     private final Set<Link> cut = new HashSet<>();
     private final Set<Link> severed = new HashSet<>();
     private final Map<Link, Long> lastDelivery = new HashMap<>();
     private final Map<Long, Integer> leaderOf = new TreeMap<>();
-    private long now = BEGIN;
+    private long now = START_NANOS;
     private long numbers;
     private int connections;
 
@@ -60,20 +60,22 @@ final class TestCluster {
     long maxDelay = MS;
     double loss;
     boolean reorders;
-    /** How long a promise takes to reach the disk; what follows it in a list waits so long. */
+    /** How long persisting a vote takes. Later effects of the same event are delayed by this. */
     long forceNanos;
-    /** How long a fit voter with a higher ID waits for the leadership; most tests want it to stay where it is. */
+    /**
+     * The delay of the automatic transfer to a higher ID. Disabled by default, because most tests need a stable leader.
+     */
     long handbackDelay = ElectionOptions.NEVER;
-    /** How many entries can be fetched before standing [E4]. */
-    long greatestFetch = 1_000;
+    /** The maximum number of entries that can be fetched before campaigning [E4]. */
+    long maxFetchEntries = 1_000;
     /** Mean number of effects after which a node crashes; 0 for never. */
     int effectsToCrash;
-    /** Messages of which a test wants to decide the fate; false drops them. */
-    Passes passes = (from, to, message) -> true;
-    /** Hears what nodes decide. */
-    BiConsumer<TestNode, ElectionEffect> watcher = (node, effect) -> {};
+    /** Filters messages: those for which it returns false are dropped. */
+    MessageFilter filter = (from, to, message) -> true;
+    /** Observes every effect. */
+    BiConsumer<TestNode, ElectionEffect> observer = (node, effect) -> {};
 
-    interface Passes {
+    interface MessageFilter {
         boolean test(int from, int to, Message message);
     }
 
@@ -110,7 +112,7 @@ final class TestCluster {
         return nodes.get(number);
     }
 
-    /** A member that no log names. */
+    /** Adds a node that is not in any configuration. */
     TestNode join(int number) {
         TestNode node = new TestNode(this, number, member(number), configuration);
         nodes.put(number, node);
@@ -138,7 +140,7 @@ final class TestCluster {
         }
     }
 
-    /** kill -9: the sockets close, the peers learn of it at once. */
+    /** Simulates kill -9: the sockets close, so the peers notice immediately. */
     void crash(int... numbers) {
         for (int number : numbers) {
             node(number).stop();
@@ -150,7 +152,7 @@ final class TestCluster {
         }
     }
 
-    /** Power off: nobody is told. */
+    /** Simulates a power failure: the peers are not notified. */
     void vanish(int number) {
         node(number).stop();
         nodes.keySet().stream().filter(n -> n != number).forEach(other -> {
@@ -159,12 +161,12 @@ final class TestCluster {
         });
     }
 
-    /** It begins to close. */
+    /** Starts closing a node. */
     void close(int number) {
         node(number).close(now);
     }
 
-    /** An operator asks one node to hand over to another; 0 for the best. */
+    /** Requests a leadership transfer as an operator would. A target of 0 selects the best voter. */
     void transfer(int from, int to) {
         node(from)
                 .handle(
@@ -182,7 +184,7 @@ final class TestCluster {
         node(number).resume(now);
     }
 
-    void lose(int number) {
+    void wipe(int number) {
         node(number).wipe(wiped(number));
     }
 
@@ -190,12 +192,12 @@ final class TestCluster {
 
     final class Cut {
         private final boolean bothWays;
-        private final boolean told;
+        private final boolean closesConnections;
         private final int[] these;
 
-        private Cut(boolean bothWays, boolean told, int... these) {
+        private Cut(boolean bothWays, boolean closesConnections, int... these) {
             this.bothWays = bothWays;
-            this.told = told;
+            this.closesConnections = closesConnections;
             this.these = these;
         }
 
@@ -210,7 +212,7 @@ final class TestCluster {
         private void apply(int... those) {
             for (int a : these) {
                 for (int b : those) {
-                    if (told) {
+                    if (closesConnections) {
                         severed.add(new Link(a, b));
                         severed.add(new Link(b, a));
                         disconnect(a, b);
@@ -236,7 +238,7 @@ final class TestCluster {
         return new Cut(false, false, these);
     }
 
-    /** Connections break, and are refused from then on. */
+    /** Closes the connections and refuses new ones. */
     Cut sever(int... these) {
         return new Cut(true, true, these);
     }
@@ -250,7 +252,7 @@ final class TestCluster {
 
     private void connect(int a, int b) {
         if (node(a).isUp() && node(b).isUp() && !severed.contains(new Link(a, b))) {
-            later(delay(), () -> {
+            schedule(delay(), () -> {
                 if (node(a).isUp() && node(b).isUp() && !severed.contains(new Link(a, b))) {
                     int connection = ++connections;
                     node(a).connected(node(b), connection, now);
@@ -264,7 +266,7 @@ final class TestCluster {
         TestNode node = node(a);
         Member peer = node(from).member;
         int connection = node.connection(from);
-        later(delay(), () -> node.disconnected(from, peer, connection, now));
+        schedule(delay(), () -> node.disconnected(from, peer, connection, now));
     }
 
     void send(int from, int to, Message message, long afterNanos) {
@@ -273,7 +275,7 @@ final class TestCluster {
                 || !node(from).isConnected(to)) {
             return;
         }
-        if (random.nextDouble() < loss || !passes.test(from, to, message)) {
+        if (random.nextDouble() < loss || !filter.test(from, to, message)) {
             return;
         }
         TestNode receiver = node(to);
@@ -285,7 +287,7 @@ final class TestCluster {
             at = lastDelivery.get(link) + 1;
         }
         lastDelivery.put(link, at);
-        later(at - now, () -> {
+        schedule(at - now, () -> {
             if (receiver.connection(from) == connection && !cut.contains(link)) {
                 receiver.handle(new ElectionEvent.Received(sender, message), now);
             }
@@ -296,8 +298,8 @@ final class TestCluster {
         return minDelay + (maxDelay > minDelay ? random.nextLong(maxDelay - minDelay) : 0);
     }
 
-    void later(long nanos, Runnable run) {
-        due.add(new Due(now + nanos, numbers++, run));
+    void schedule(long nanos, Runnable run) {
+        scheduled.add(new Scheduled(now + nanos, numbers++, run));
     }
 
     // ---- time
@@ -306,19 +308,19 @@ final class TestCluster {
         return now;
     }
 
-    /** Milliseconds since the beginning. */
+    /** Milliseconds since the start. */
     double millis() {
-        return (now - BEGIN) / (double) MS;
+        return (now - START_NANOS) / (double) MS;
     }
 
     void run(long nanos) {
         runUntil(() -> false, nanos);
     }
 
-    /** Runs until something holds. */
-    boolean runUntil(BooleanSupplier holds, long atMostNanos) {
+    /** Runs until a condition holds or the time is up. */
+    boolean runUntil(BooleanSupplier condition, long atMostNanos) {
         long end = now + atMostNanos;
-        while (!holds.getAsBoolean()) {
+        while (!condition.getAsBoolean()) {
             long next = end;
             TestNode ticked = null;
             for (TestNode node : nodes.values()) {
@@ -327,8 +329,8 @@ final class TestCluster {
                     ticked = node;
                 }
             }
-            if (!due.isEmpty() && due.peek().at - next <= 0) {
-                Due first = due.poll();
+            if (!scheduled.isEmpty() && scheduled.peek().at - next <= 0) {
+                Scheduled first = scheduled.poll();
                 now = first.at - now > 0 ? first.at : now;
                 first.run.run();
             } else if (ticked != null) {
@@ -336,13 +338,13 @@ final class TestCluster {
                 ticked.tick(now);
             } else {
                 now = end;
-                return holds.getAsBoolean();
+                return condition.getAsBoolean();
             }
         }
         return true;
     }
 
-    // ---- what is seen
+    // ---- observations
 
     void leads(int node, long epoch) {
         Integer other = leaderOf.putIfAbsent(epoch, node);
@@ -365,7 +367,7 @@ final class TestCluster {
         return leaders;
     }
 
-    /** The leader that E voters follow, itself among them; 0 if none. */
+    /** The leader that E voters follow, including itself, or 0 if there is none. */
     int settledLeader() {
         for (int leader : leaders()) {
             NodeId id = node(leader).member.node();
@@ -383,7 +385,7 @@ final class TestCluster {
         return 0;
     }
 
-    /** Runs until there is a leader and gives it. */
+    /** Runs until there is a leader, and returns it. */
     int awaitLeader() {
         return awaitLeader(3 * TIMEOUT);
     }
@@ -395,7 +397,7 @@ final class TestCluster {
         return settledLeader();
     }
 
-    /** Whether all that run follow one leader. */
+    /** Whether all running nodes follow one leader. */
     boolean isSettled() {
         List<Integer> leaders = leaders();
         if (leaders.size() != 1) {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a {@link TestCluster}: carries effects out in order, and can crash between any two of them. */
+/** A node of a {@link TestCluster}. Performs effects in order, and can crash between any two. */
 final class TestNode {
     final int number;
     private final TestCluster cluster;
@@ -30,20 +30,20 @@ final class TestNode {
     Vote durable;
     LogPosition log = LogPosition.ZERO;
     boolean paused;
-    /** Whether a new leader appends its no-op, and followers that hear it take its log over. */
+    /** Whether a new leader appends its no-op, and followers copy its log on each heartbeat. */
     boolean replicates = true;
 
     int ticks;
     long persisted;
     int fetches;
-    /** Whether the log may grow: not while the leadership is handed over. */
+    /** Whether the log may grow. False during a leadership transfer. */
     boolean admits = true;
 
     final List<ElectionEffect> effects = new ArrayList<>();
     private @Nullable ElectionCore core;
     private boolean closing;
     private final Map<Integer, Integer> connections = new HashMap<>();
-    private final List<ElectionEvent> held = new ArrayList<>();
+    private final List<ElectionEvent> deferred = new ArrayList<>();
 
     TestNode(TestCluster cluster, int number, Member member, Configuration configuration) {
         this.cluster = cluster;
@@ -61,7 +61,7 @@ final class TestNode {
         }
     }
 
-    /** A new disk. */
+    /** Replaces the storage with an empty one. */
     void wipe(Member newMember) {
         member = newMember;
         durable = new Vote(0, null);
@@ -90,7 +90,7 @@ final class TestNode {
         core = null;
         paused = false;
         connections.clear();
-        held.clear();
+        deferred.clear();
     }
 
     boolean isUp() {
@@ -103,8 +103,8 @@ final class TestNode {
 
     void resume(long now) {
         paused = false;
-        List<ElectionEvent> waiting = new ArrayList<>(held);
-        held.clear();
+        List<ElectionEvent> waiting = new ArrayList<>(deferred);
+        deferred.clear();
         waiting.forEach(event -> handle(event, now));
     }
 
@@ -161,7 +161,7 @@ final class TestNode {
         return closing;
     }
 
-    /** Its storage fails. */
+    /** Simulates a storage failure. */
     void degrade() {
         handle(new ElectionEvent.Degraded(log), cluster.now());
     }
@@ -179,7 +179,7 @@ final class TestNode {
             return;
         }
         if (paused) {
-            held.add(event);
+            deferred.add(event);
             return;
         }
         if (event instanceof ElectionEvent.Received received && received.message() instanceof LogFetch fetch) {
@@ -187,17 +187,17 @@ final class TestNode {
             return;
         }
         long before = core.view().epoch();
-        List<ElectionEffect> todo = core.handle(event, now);
+        List<ElectionEffect> pending = core.handle(event, now);
         if (core.view().epoch() < before) {
             throw new AssertionError(this + ": the epoch went back from " + before);
         }
         long lag = 0;
-        for (ElectionEffect effect : todo) {
+        for (ElectionEffect effect : pending) {
             if (cluster.effectsToCrash > 0 && cluster.random.nextInt(cluster.effectsToCrash) == 0) {
                 cluster.crash(number);
                 return;
             }
-            lag += carryOut(effect, lag);
+            lag += perform(effect, lag);
         }
         if (core != null && replicates && follows(event)) {
             log = cluster.node(TestCluster.number(core.view().leader())).log;
@@ -215,9 +215,9 @@ final class TestNode {
                 && !cluster.node(TestCluster.number(received.from().node())).log.equals(log);
     }
 
-    private long carryOut(ElectionEffect effect, long lag) {
+    private long perform(ElectionEffect effect, long lag) {
         effects.add(effect);
-        cluster.watcher.accept(this, effect);
+        cluster.observer.accept(this, effect);
         if (effect instanceof ElectionEffect.PersistVote persist) {
             persist(persist.vote());
             return cluster.forceNanos;
@@ -230,11 +230,11 @@ final class TestNode {
         } else if (effect instanceof ElectionEffect.Fetch fetch) {
             LogFetch message = new LogFetch(fetch.number(), 4 << 20, List.of(log));
             cluster.send(number, TestCluster.number(fetch.from()), message, lag);
-        } else if (effect instanceof ElectionEffect.AppendFetched take) {
-            takeOver(take.entries(), lag);
+        } else if (effect instanceof ElectionEffect.AppendFetched append) {
+            appendFetched(append.entries(), lag);
         } else if (effect instanceof ElectionEffect.StopAdmitting stop) {
             admits = false;
-            whenItHasEverything(cluster.node(TestCluster.number(stop.to())), durable.epoch());
+            reportWhenCaughtUp(cluster.node(TestCluster.number(stop.to())), durable.epoch());
         } else if (effect instanceof ElectionEffect.ResumeAdmitting || effect instanceof ElectionEffect.Follow) {
             admits = true;
         } else if (effect instanceof ElectionEffect.Lead lead) {
@@ -250,40 +250,40 @@ final class TestNode {
 
     private void answer(Member to, LogFetch fetch) {
         LogPosition end = fetch.ends().get(0);
-        LogPosition meeting =
-                end.index() < log.index() ? end : new LogPosition(1, 1); // a longer log has a tail to be cut
-        boolean enough = log.index() - end.index() <= cluster.greatestFetch;
+        LogPosition common =
+                end.index() < log.index() ? end : new LogPosition(1, 1); // a longer log must truncate its tail
+        boolean enough = log.index() - end.index() <= cluster.maxFetchEntries;
         LogEntry entry = new LogEntry(log.index(), log.epoch(), 0, EntryKind.NO_OP, new byte[0]);
         LogEntries entries =
-                new LogEntries(fetch.number(), durable.epoch(), log, meeting, enough ? List.of(entry) : List.of());
+                new LogEntries(fetch.number(), durable.epoch(), log, common, enough ? List.of(entry) : List.of());
         cluster.send(number, TestCluster.number(to.node()), entries, 0);
     }
 
-    private void takeOver(LogEntries entries, long lag) {
+    private void appendFetched(LogEntries entries, long lag) {
         expectDurable(entries.epoch());
         if (entries.last().compareTo(log) <= 0) {
-            throw new AssertionError(this + ": takes over " + entries.last());
+            throw new AssertionError(this + ": appends stale entries up to " + entries.last());
         }
         log = entries.last();
         fetches++;
         handle(new ElectionEvent.LogChanged(log, 0, 0), cluster.now());
-        ElectionCore taking = core;
-        cluster.later(lag + cluster.forceNanos, () -> {
-            if (core == taking) {
+        ElectionCore current = core;
+        cluster.schedule(lag + cluster.forceNanos, () -> {
+            if (core == current) {
                 handle(new ElectionEvent.FetchEnded(entries.number(), true), cluster.now());
             }
         });
     }
 
-    private void whenItHasEverything(TestNode successor, long epoch) {
-        cluster.later(TestCluster.MS, () -> {
+    private void reportWhenCaughtUp(TestNode successor, long epoch) {
+        cluster.schedule(TestCluster.MS, () -> {
             if (core == null || admits || durable.epoch() != epoch) {
                 return;
             }
             if (successor.log.equals(log)) {
                 handle(new ElectionEvent.CaughtUp(successor.member.node()), cluster.now());
             } else {
-                whenItHasEverything(successor, epoch);
+                reportWhenCaughtUp(successor, epoch);
             }
         });
     }
@@ -292,7 +292,7 @@ final class TestNode {
         boolean forward =
                 vote.epoch() > durable.epoch() || vote.epoch() == durable.epoch() && durable.votedFor() == null;
         if (!forward) {
-            throw new AssertionError(this + ": promise " + vote + " after " + durable);
+            throw new AssertionError(this + ": vote " + vote + " after " + durable);
         }
         persisted++;
         durable = vote;
@@ -300,7 +300,7 @@ final class TestNode {
 
     private void expectDurable(long epoch) {
         if (durable.epoch() < epoch) {
-            throw new AssertionError(this + ": relies on a promise of epoch " + epoch + " that is not durable");
+            throw new AssertionError(this + ": relies on a vote of epoch " + epoch + " that is not durable");
         }
     }
 

@@ -1,10 +1,10 @@
 package io.ngrid.election.core;
 
-import static io.ngrid.election.core.Solo.LOG;
-import static io.ngrid.election.core.Solo.granted;
-import static io.ngrid.election.core.Solo.leading;
-import static io.ngrid.election.core.Solo.only;
-import static io.ngrid.election.core.Solo.sent;
+import static io.ngrid.election.core.CoreFixture.LOG;
+import static io.ngrid.election.core.CoreFixture.granted;
+import static io.ngrid.election.core.CoreFixture.leaderHeartbeat;
+import static io.ngrid.election.core.CoreFixture.only;
+import static io.ngrid.election.core.CoreFixture.sent;
 import static io.ngrid.election.core.TestCluster.TIMEOUT;
 import static io.ngrid.election.core.TestCluster.member;
 import static io.ngrid.election.core.TestCluster.wiped;
@@ -25,16 +25,16 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** [E1], [E2], [M4] at the one who is asked. */
+/** [E1], [E2] and [M4] on the voter. */
 class VotingTest {
     private static final LogPosition BEHIND = new LogPosition(4, 8);
     private static final LogPosition OLDER_BUT_LONGER = new LogPosition(3, 1000);
 
     @Test
-    void aVoteIsDurableAndKnownToReplicationBeforeItsAnswerLeaves() {
-        Solo node = new Solo().forgetsItsLeader();
+    void persistsVoteAndNotifiesReplicationBeforeResponding() {
+        CoreFixture node = new CoreFixture().loseLeader();
 
-        List<ElectionEffect> effects = node.receives(node.vote(6, LOG), member(3));
+        List<ElectionEffect> effects = node.receive(node.vote(6, LOG), member(3));
 
         assertThat(effects.subList(0, 2)).containsExactly(new PersistVote(Vote.of(6, member(3))), new Follow(6, null));
         assertThat(effects.get(2)).isInstanceOf(ElectionEffect.Send.class);
@@ -42,27 +42,27 @@ class VotingTest {
     }
 
     @Test
-    void oneVoteAnEpoch() {
-        Solo node = new Solo().forgetsItsLeader();
-        assertThat(granted(node.receives(node.vote(6, LOG), member(3)))).isTrue();
+    void grantsOneVotePerEpoch() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        assertThat(granted(node.receive(node.vote(6, LOG), member(3)))).isTrue();
 
-        List<ElectionEffect> again = node.receives(node.vote(6, LOG), member(3));
-        List<ElectionEffect> other = node.receives(node.vote(6, LOG), member(1));
+        List<ElectionEffect> again = node.receive(node.vote(6, LOG), member(3));
+        List<ElectionEffect> other = node.receive(node.vote(6, LOG), member(1));
 
         assertThat(granted(again)).as("a repeated request").isTrue();
         assertThat(granted(other)).isFalse();
         assertThat(only(again, PersistVote.class)).isEmpty();
         assertThat(only(other, PersistVote.class)).isEmpty();
-        assertThat(granted(node.receives(node.vote(7, LOG), member(1)))).isTrue();
+        assertThat(granted(node.receive(node.vote(7, LOG), member(1)))).isTrue();
     }
 
     @Test
-    void H23_noVoteForALogThatIsBehindButItsEpochIsTaken() {
+    void H23_rejectsStaleLogButAdoptsItsEpoch() {
         for (LogPosition last : List.of(BEHIND, OLDER_BUT_LONGER, LogPosition.ZERO)) {
-            Solo node = new Solo().forgetsItsLeader();
-            assertThat(granted(node.receives(node.preVote(6, last), member(3)))).isFalse();
+            CoreFixture node = new CoreFixture().loseLeader();
+            assertThat(granted(node.receive(node.preVote(6, last), member(3)))).isFalse();
 
-            List<ElectionEffect> effects = node.receives(node.vote(6, last), member(3));
+            List<ElectionEffect> effects = node.receive(node.vote(6, last), member(3));
 
             assertThat(granted(effects)).isFalse();
             assertThat(effects.get(0)).isEqualTo(new PersistVote(new Vote(6, null)));
@@ -70,21 +70,21 @@ class VotingTest {
     }
 
     @Test
-    void noVoteInAnEpochThatIsOver() {
-        Solo node = new Solo().forgetsItsLeader();
+    void rejectsVoteInPastEpoch() {
+        CoreFixture node = new CoreFixture().loseLeader();
 
-        List<ElectionEffect> effects = node.receives(node.vote(4, LOG), member(3));
+        List<ElectionEffect> effects = node.receive(node.vote(4, LOG), member(3));
 
         assertThat(granted(effects)).isFalse();
         assertThat(sent(effects, ElectionResponse.class).get(0).epoch()).isEqualTo(5);
     }
 
     @Test
-    void aPreVotePromisesNothing() {
-        Solo node = new Solo().forgetsItsLeader();
+    void preVoteIsNotBinding() {
+        CoreFixture node = new CoreFixture().loseLeader();
 
-        List<ElectionEffect> first = node.receives(node.preVote(6, LOG), member(3));
-        List<ElectionEffect> second = node.receives(node.preVote(6, LOG), member(1));
+        List<ElectionEffect> first = node.receive(node.preVote(6, LOG), member(3));
+        List<ElectionEffect> second = node.receive(node.preVote(6, LOG), member(1));
 
         assertThat(granted(first)).isTrue();
         assertThat(granted(second)).isTrue();
@@ -92,117 +92,117 @@ class VotingTest {
         assertThat(node.core.view().epoch()).isEqualTo(5);
     }
 
-    /** [E3] Else the winner of an election under way is overtaken by who stands a little later. */
+    /** [E3] Otherwise a slightly later candidate would depose the winner of an election in progress. */
     @Test
-    void whoHasGivenItsVoteLeavesItsWinnerHalfATimeoutBeforeAnotherGetsAPreVote() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.receives(node.vote(6, LOG), member(1));
+    void withholdsPreVotesForHalfATimeoutAfterVoting() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.receive(node.vote(6, LOG), member(1));
         node.now += TIMEOUT / 2 - 1;
 
-        assertThat(granted(node.receives(node.preVote(7, LOG), member(3)))).isFalse();
-        assertThat(granted(node.receives(node.preVote(7, LOG), member(1))))
-                .as("its winner, which was none")
+        assertThat(granted(node.receive(node.preVote(7, LOG), member(3)))).isFalse();
+        assertThat(granted(node.receive(node.preVote(7, LOG), member(1))))
+                .as("the candidate that it voted for, which did not win")
                 .isTrue();
-        assertThat(granted(node.receives(node.vote(7, LOG), member(3))))
-                .as("E others are for it")
+        assertThat(granted(node.receive(node.vote(7, LOG), member(3))))
+                .as("a candidate that has won the pre-vote")
                 .isTrue();
 
         node.now += TIMEOUT / 2;
-        assertThat(granted(node.receives(node.preVote(8, LOG), member(1)))).isTrue();
+        assertThat(granted(node.receive(node.preVote(8, LOG), member(1)))).isTrue();
     }
 
     @Test
-    void whoseWinnerHasLedAndIsLostWaitsForItNoLonger() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.receives(node.vote(6, LOG), member(1));
-        node.receives(leading(1, 6), member(1));
-        node.receives(Solo.lost(1, 6, LOG), member(1)); // it leads no more
+    void grantsPreVoteOnceElectedLeaderIsLost() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.receive(node.vote(6, LOG), member(1));
+        node.receive(leaderHeartbeat(1, 6), member(1));
+        node.receive(CoreFixture.leaderlessHeartbeat(1, 6, LOG), member(1)); // it has stepped down
 
-        assertThat(granted(node.receives(node.preVote(7, LOG), member(3)))).isTrue();
+        assertThat(granted(node.receive(node.preVote(7, LOG), member(3)))).isTrue();
     }
 
     @Test
-    void aCandidateInAnEpochOfItsOwnGivesNobodyElseAPreVoteUntilItHasFailed() {
-        Solo node = new Solo();
-        ElectionRequest vote = Solo.request(node.receives(Solo.grant(node.stands()), member(1)), 1);
+    void candidateWithholdsPreVotesUntilItFails() {
+        CoreFixture node = new CoreFixture();
+        ElectionRequest vote = CoreFixture.request(node.receive(CoreFixture.grant(node.campaign()), member(1)), 1);
         assertThat(vote.preVote()).isFalse();
 
-        assertThat(granted(node.receives(node.preVote(7, LOG), member(3)))).isFalse();
+        assertThat(granted(node.receive(node.preVote(7, LOG), member(3)))).isFalse();
 
-        node.receives(Solo.refuse(vote), member(1));
+        node.receive(CoreFixture.refuse(vote), member(1));
         assertThat(node.core.view().role()).isEqualTo(Role.FOLLOWER);
-        assertThat(granted(node.receives(node.preVote(7, LOG), member(3)))).isTrue();
+        assertThat(granted(node.receive(node.preVote(7, LOG), member(3)))).isTrue();
     }
 
-    /** [E4] Its pre-votes bind nobody yet; both would go on to split the votes. */
+    /** [E4] Pre-votes are not binding, and two candidates would split the vote. */
     @Test
-    void whoAsksForPreVotesGivesUpForAHigherIdThatDoesToo() {
-        Solo node = new Solo();
-        ElectionRequest preVote = node.stands();
+    void preCandidateYieldsToHigherId() {
+        CoreFixture node = new CoreFixture();
+        ElectionRequest preVote = node.campaign();
         node.handle(new ElectionEvent.Connected(member(3)));
 
-        assertThat(granted(node.receives(node.preVote(6, LOG), member(3)))).isTrue();
+        assertThat(granted(node.receive(node.preVote(6, LOG), member(3)))).isTrue();
 
         assertThat(node.core.view().role()).isEqualTo(Role.FOLLOWER);
-        node.receives(Solo.grant(preVote), member(1));
+        node.receive(CoreFixture.grant(preVote), member(1));
         assertThat(node.core.view().epoch()).as("too late").isEqualTo(5);
     }
 
     @Test
-    void butNotForALowerOneNorForOneThatIsBehind() {
-        Solo node = new Solo();
-        ElectionRequest preVote = node.stands();
+    void preCandidateDoesNotYieldToLowerIdOrStaleLog() {
+        CoreFixture node = new CoreFixture();
+        ElectionRequest preVote = node.campaign();
 
-        node.receives(node.preVote(6, LOG), member(1));
-        node.receives(node.preVote(6, BEHIND), member(3));
+        node.receive(node.preVote(6, LOG), member(1));
+        node.receive(node.preVote(6, BEHIND), member(3));
 
         assertThat(node.core.view().role()).isEqualTo(Role.CANDIDATE);
-        node.receives(Solo.grant(preVote), member(1));
+        node.receive(CoreFixture.grant(preVote), member(1));
         assertThat(node.core.view().epoch()).isEqualTo(6);
     }
 
-    /** Of five one is dead, the votes of the others are split: the dead one's vote is not waited for. */
+    /** One of five voters is dead and the other votes are split. The candidate does not wait for the dead voter. */
     @Test
-    void whoCannotWinWithThoseThatItHearsGivesUpAtOnce() {
-        Solo node = new Solo(member(2), Solo.voters(1, 2, 3, 4, 5)).forgetsItsLeader();
+    void abandonsCandidacyThatCannotWin() {
+        CoreFixture node = new CoreFixture(member(2), CoreFixture.voters(1, 2, 3, 4, 5)).loseLeader();
         for (int i : new int[] {1, 3, 4}) {
             node.handle(new ElectionEvent.Connected(member(i)));
-            node.receives(Solo.lost(i, 5, LOG), member(i));
+            node.receive(CoreFixture.leaderlessHeartbeat(i, 5, LOG), member(i));
         }
-        ElectionRequest preVote = node.standsAtLast();
+        ElectionRequest preVote = node.campaignAfterFallback();
         ElectionRequest vote = null;
         for (int i : new int[] {1, 3}) {
-            List<ElectionEffect> effects = node.receives(Solo.grant(preVote), member(i));
-            vote = i == 3 ? Solo.request(effects, 1) : null;
+            List<ElectionEffect> effects = node.receive(CoreFixture.grant(preVote), member(i));
+            vote = i == 3 ? CoreFixture.request(effects, 1) : null;
         }
-        node.receives(Solo.grant(vote), member(1));
-        node.receives(Solo.refuse(vote), member(3));
+        node.receive(CoreFixture.grant(vote), member(1));
+        node.receive(CoreFixture.refuse(vote), member(3));
         assertThat(node.core.view().role()).isEqualTo(Role.CANDIDATE);
 
-        node.receives(Solo.refuse(vote), member(4));
+        node.receive(CoreFixture.refuse(vote), member(4));
 
         assertThat(node.core.view().role()).isEqualTo(Role.FOLLOWER);
     }
 
     @Test
-    void aCandidacyEndsWithTheConfigurationOfWhichItHasAsked() {
-        Solo node = new Solo();
-        ElectionRequest preVote = node.stands();
+    void configurationChangeEndsCandidacy() {
+        CoreFixture node = new CoreFixture();
+        ElectionRequest preVote = node.campaign();
 
-        node.handle(new ElectionEvent.Configured(Solo.voters(1, 2, 3, 4)));
+        node.handle(new ElectionEvent.Configured(CoreFixture.voters(1, 2, 3, 4)));
 
         assertThat(node.core.view().role()).isEqualTo(Role.FOLLOWER);
-        assertThat(node.receives(Solo.grant(preVote), member(1))).isEmpty();
+        assertThat(node.receive(CoreFixture.grant(preVote), member(1))).isEmpty();
     }
 
     @Test
-    void whoHearsALeaderRefusesBothAndTakesNoEpoch() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.receives(leading(1, 5), member(1));
+    void followerOfLiveLeaderRejectsVotesAndKeepsEpoch() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.receive(leaderHeartbeat(1, 5), member(1));
         node.now += TIMEOUT - 1;
 
-        List<ElectionEffect> vote = node.receives(node.vote(9, LOG), member(3));
-        List<ElectionEffect> preVote = node.receives(node.preVote(9, LOG), member(3));
+        List<ElectionEffect> vote = node.receive(node.vote(9, LOG), member(3));
+        List<ElectionEffect> preVote = node.receive(node.preVote(9, LOG), member(3));
 
         assertThat(granted(vote)).isFalse();
         assertThat(granted(preVote)).isFalse();
@@ -212,76 +212,76 @@ class VotingTest {
     }
 
     @Test
-    void aReplicationRequestIsASignOfLifeToo() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.receives(leading(1, 5), member(1));
+    void replicationRequestResetsLeaderTimeout() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.receive(leaderHeartbeat(1, 5), member(1));
         node.now += TIMEOUT - 1;
         node.handle(new ElectionEvent.LeaderSeen(member(1), 5));
         node.now += TIMEOUT - 1;
 
-        assertThat(granted(node.receives(node.vote(9, LOG), member(3)))).isFalse();
+        assertThat(granted(node.receive(node.vote(9, LOG), member(3)))).isFalse();
 
         node.now += 1;
-        assertThat(granted(node.receives(node.vote(9, LOG), member(3)))).isTrue();
+        assertThat(granted(node.receive(node.vote(9, LOG), member(3)))).isTrue();
     }
 
     @Test
-    void whoStartedLessThanATimeoutAgoRefusesBoth() {
-        Solo node = new Solo();
+    void rejectsVotesDuringFirstTimeout() {
+        CoreFixture node = new CoreFixture();
         node.now += TIMEOUT - 1;
 
-        assertThat(granted(node.receives(node.vote(9, LOG), member(3)))).isFalse();
-        assertThat(granted(node.receives(node.preVote(9, LOG), member(3)))).isFalse();
+        assertThat(granted(node.receive(node.vote(9, LOG), member(3)))).isFalse();
+        assertThat(granted(node.receive(node.preVote(9, LOG), member(3)))).isFalse();
         assertThat(node.core.view().epoch()).isEqualTo(5);
 
         node.now += 1;
-        assertThat(granted(node.receives(node.preVote(9, LOG), member(3)))).isTrue();
+        assertThat(granted(node.receive(node.preVote(9, LOG), member(3)))).isTrue();
     }
 
     @Test
-    void unlessEveryVoterHasSaidThatItHasNoLeader() {
-        Solo node = new Solo();
-        node.receives(Solo.lost(1, 5, LOG), member(1));
-        assertThat(granted(node.receives(node.vote(9, LOG), member(3)))).isFalse();
+    void grantsVotesEarlyWhenNoVoterHasLeader() {
+        CoreFixture node = new CoreFixture();
+        node.receive(CoreFixture.leaderlessHeartbeat(1, 5, LOG), member(1));
+        assertThat(granted(node.receive(node.vote(9, LOG), member(3)))).isFalse();
 
-        node.receives(Solo.lost(3, 5, LOG), member(3));
-        assertThat(granted(node.receives(node.vote(9, LOG), member(3)))).isTrue();
+        node.receive(CoreFixture.leaderlessHeartbeat(3, 5, LOG), member(3));
+        assertThat(granted(node.receive(node.vote(9, LOG), member(3)))).isTrue();
     }
 
     @Test
-    void whoIsAskedAnswersEvenIfItsLogNamesNeitherSideAVoter() {
-        Solo node = new Solo(member(2), Solo.voters(1, 3, 5)).forgetsItsLeader();
+    void respondsEvenIfNeitherNodeIsVoterInItsLog() {
+        CoreFixture node = new CoreFixture(member(2), CoreFixture.voters(1, 3, 5)).loseLeader();
 
-        assertThat(granted(node.receives(node.vote(6, LOG), member(4)))).isTrue();
+        assertThat(granted(node.receive(node.vote(6, LOG), member(4)))).isTrue();
     }
 
     @Test
-    void twoStoragesOfOneNodeDoNotGetTheSameVote() { // while one is replaced by the other, both may stand
-        Solo node = new Solo().forgetsItsLeader();
-        assertThat(granted(node.receives(node.vote(6, LOG), wiped(3)))).isTrue();
-        assertThat(granted(node.receives(node.vote(6, LOG), member(3)))).isFalse();
+    void distinguishesTwoStoragesOfOneNode() { // during a replacement both may campaign
+        CoreFixture node = new CoreFixture().loseLeader();
+        assertThat(granted(node.receive(node.vote(6, LOG), wiped(3)))).isTrue();
+        assertThat(granted(node.receive(node.vote(6, LOG), member(3)))).isFalse();
     }
 
     @Test
-    void H24_theVoteOfAVoterThatLostItsMemoryCountsNothing() {
-        Solo candidate = new Solo();
-        ElectionRequest preVote = candidate.stands();
-        candidate.receives(Solo.grant(preVote), wiped(3));
+    void H24_ignoresVoteFromWipedVoter() {
+        CoreFixture candidate = new CoreFixture();
+        ElectionRequest preVote = candidate.campaign();
+        candidate.receive(CoreFixture.grant(preVote), wiped(3));
         assertThat(candidate.core.view().epoch()).as("no pre-vote counted").isEqualTo(5);
-        ElectionRequest vote = Solo.request(candidate.receives(Solo.grant(preVote), member(1)), 3);
-        candidate.receives(Solo.grant(vote), wiped(3));
+        ElectionRequest vote = CoreFixture.request(candidate.receive(CoreFixture.grant(preVote), member(1)), 3);
+        candidate.receive(CoreFixture.grant(vote), wiped(3));
         assertThat(candidate.core.view().role()).isEqualTo(Role.CANDIDATE);
-        candidate.receives(Solo.grant(vote), member(3));
+        candidate.receive(CoreFixture.grant(vote), member(3));
         assertThat(candidate.core.view().role()).isEqualTo(Role.LEADER);
     }
 
     @Test
-    void H24_aPromiseOlderThanTheLogIsRefusedAtTheStart() {
+    void H24_rejectsPersistedEpochOlderThanLog() {
         assertThatThrownBy(() -> new ElectionCore(
                         new ElectionOptions(
                                 member(2),
                                 new Vote(3, null),
-                                Solo.voters(1, 2, 3),
+                                CoreFixture.voters(1, 2, 3),
                                 LOG,
                                 1,
                                 5,
@@ -295,7 +295,7 @@ class VotingTest {
     }
 
     @Test
-    void H24_promisesNeverGoBack() {
+    void H24_votesNeverMoveBackwards() {
         Ballot ballot = new Ballot(Vote.of(5, member(1)));
 
         assertThatThrownBy(() -> ballot.update(4, null)).isInstanceOf(IllegalStateException.class);
@@ -306,10 +306,10 @@ class VotingTest {
     }
 
     @Test
-    void twoLeadersOfOneEpochCannotBe() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.receives(leading(1, 6), member(1));
-        node.forgetsItsLeader();
+    void failsOnTwoLeadersInOneEpoch() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.receive(leaderHeartbeat(1, 6), member(1));
+        node.loseLeader();
 
         assertThatThrownBy(() -> node.handle(new ElectionEvent.LeaderSeen(member(3), 6)))
                 .isInstanceOf(IllegalStateException.class)
@@ -317,12 +317,12 @@ class VotingTest {
     }
 
     @Test
-    void aDegradedNodeGivesNoVotesAndWritesNone() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.handle(new ElectionEvent.Degraded(Solo.LOG));
+    void degradedNodeNeitherGrantsNorPersistsVotes() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.handle(new ElectionEvent.Degraded(CoreFixture.LOG));
 
-        List<ElectionEffect> vote = node.receives(node.vote(6, LOG), member(3));
-        List<ElectionEffect> leader = node.receives(leading(1, 7), member(1));
+        List<ElectionEffect> vote = node.receive(node.vote(6, LOG), member(3));
+        List<ElectionEffect> leader = node.receive(leaderHeartbeat(1, 7), member(1));
 
         assertThat(granted(vote)).isFalse();
         assertThat(only(vote, PersistVote.class)).isEmpty();

@@ -28,22 +28,22 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A node with queues and maps in a test's memory. */
+/** An in-memory node for tests. */
 final class FakeView implements NodeView {
-    /** What a call on a queue or map does. */
+    /** Handles a call on a queue or map. */
     @FunctionalInterface
     interface Answers {
         Object answer(String method, Object[] args) throws Throwable;
     }
 
-    /** Beside the node itself. */
+    /** The voters other than this node. */
     final List<NodeId> voters = new ArrayList<>();
 
     final List<NodeStatus.PeerView> peers = new ArrayList<>();
     final List<NodeStatus.QueueView> queues = new ArrayList<>();
     final List<NodeStatus.MapView> maps = new ArrayList<>();
-    volatile Runnable whenAsked = () -> {};
-    volatile Runnable whenBackingUp = () -> {};
+    volatile Runnable onStatus = () -> {};
+    volatile Runnable onBackup = () -> {};
 
     @Nullable
     StorageException unreadable;
@@ -54,7 +54,7 @@ final class FakeView implements NodeView {
         setPeer(id, MemberRole.LEARNER, "s2", DiskHealth.FINE);
     }
 
-    /** Adds a peer, or has it look otherwise. */
+    /** Adds or replaces a peer. */
     void setPeer(String id, MemberRole role, String storageId, DiskHealth disk) {
         NodeId node = new NodeId(id);
         peers.removeIf(peer -> peer.node().equals(node));
@@ -66,7 +66,7 @@ final class FakeView implements NodeView {
         setQueue(name, codec, 7, 4, NodeStatus.DeliveryView.NONE);
     }
 
-    /** Adds a queue, or has it look otherwise. */
+    /** Adds or replaces a queue. */
     void setQueue(String name, String codec, long offered, long polled, NodeStatus.DeliveryView deliveries) {
         queues.removeIf(queue -> queue.name().equals(name));
         queues.add(new NodeStatus.QueueView(
@@ -91,7 +91,7 @@ final class FakeView implements NodeView {
 
     @Override
     public NodeStatus status() {
-        whenAsked.run();
+        onStatus.run();
         NodeId id = new NodeId("node-1");
         return new NodeStatus(
                 id,
@@ -136,7 +136,7 @@ final class FakeView implements NodeView {
     @Override
     public String backup(Path directory, Consumer<String> progress) {
         progress.accept("copied 1 of 2 MiB");
-        whenBackingUp.run();
+        onBackup.run();
         if (unreadable != null) {
             throw unreadable;
         }
@@ -156,7 +156,7 @@ final class FakeView implements NodeView {
     @Override
     public Transferred transferLeadership(@Nullable NodeId to) {
         if (to != null && to.value().equals("node-9")) {
-            throw new IllegalStateException("node-9 is no voter of this cluster; node-1, node-2 are");
+            throw new IllegalStateException("node-9 is not a voter of this cluster; voters: node-1, node-2");
         }
         return new Transferred(to == null ? new NodeId("node-3") : to, 23);
     }

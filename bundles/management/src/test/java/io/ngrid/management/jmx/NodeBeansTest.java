@@ -80,7 +80,7 @@ class NodeBeansTest {
     }
 
     @Test
-    void beansComeAndGoWithTheStatus() throws Exception {
+    void registersAndUnregistersBeansWithStatus() throws Exception {
         view.addPeer("node-2");
         view.addQueue("orders", "string");
         view.addMap("prices", "string", "string");
@@ -100,9 +100,9 @@ class NodeBeansTest {
                 .doesNotContain("io.ngrid:name=orders,node=node-1,type=Queue");
     }
 
-    /** Names.check refuses all else, so no name needs quotes here. */
+    /** Names.check rejects all other characters, so no name needs quoting. */
     @Test
-    void everyCharacterOfANameStandsInAnObjectNameAsItIs() throws Exception {
+    void namesNeedNoQuotingInObjectNames() throws Exception {
         String name = "azAZ09._-";
         Names.check("queue", name);
         view.addPeer(name);
@@ -117,7 +117,7 @@ class NodeBeansTest {
     }
 
     @Test
-    void attributesAreThoseOfTheStatus() throws Exception {
+    void attributesReflectStatus() throws Exception {
         view.addPeer("node-2");
         view.addQueue("orders", "string");
         view.addMap("prices", "string", "bytes");
@@ -152,7 +152,7 @@ class NodeBeansTest {
     }
 
     @Test
-    void everythingIsDescribed() throws Exception {
+    void describesAllAttributesAndOperations() throws Exception {
         view.addPeer("node-2");
         view.addQueue("orders", "string");
         view.addMap("prices", "string", "bytes");
@@ -185,7 +185,7 @@ class NodeBeansTest {
     }
 
     @Test
-    void filesAreVerifiedLineByLine() throws Exception {
+    void verifyReturnsOneLinePerFile() throws Exception {
         beans.refresh();
         assertThat(proxy("type=Node,node=node-1", NodeMXBean.class).verify())
                 .containsExactly(
@@ -194,9 +194,9 @@ class NodeBeansTest {
                         "verify: CORRUPT corrupt=1 files=2 bytes=8192");
     }
 
-    /** A client of JMX has the JDK's classes only. */
+    /** A JMX client has only the JDK's classes. */
     @Test
-    void anErrorOfTheStorageReachesClientsAsOneThatTheyKnow() throws Exception {
+    void convertsStorageExceptionToJdkException() throws Exception {
         beans.refresh();
         view.unreadable = new StorageException("cannot read group-0/vote", null);
         assertThatThrownBy(
@@ -206,25 +206,25 @@ class NodeBeansTest {
     }
 
     @Test
-    void theLeadershipIsTransferredToANodeOrToTheBest() throws Exception {
+    void transfersLeadershipToNamedOrBestNode() throws Exception {
         beans.refresh();
         NodeMXBean node = proxy("type=Node,node=node-1", NodeMXBean.class);
         assertThat(node.transferLeadership("node-2")).isEqualTo("node-2 leads now, after 23 ms");
         assertThat(node.transferLeadership("")).isEqualTo("node-3 leads now, after 23 ms");
         assertThatThrownBy(() -> node.transferLeadership("node-9"))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("node-9 is no voter of this cluster; node-1, node-2 are");
+                .hasMessage("node-9 is not a voter of this cluster; voters: node-1, node-2");
         assertThatThrownBy(() -> node.transferLeadership("no such node"))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageStartingWith("ConfigurationException: ");
     }
 
     @Test
-    void aBackupShowsHowFarItIs() throws Exception {
+    void reportsBackupProgress() throws Exception {
         beans.refresh();
         NodeMXBean node = proxy("type=Node,node=node-1", NodeMXBean.class);
         List<String> seen = new ArrayList<>();
-        view.whenBackingUp = () -> seen.add(node.getBackupProgress());
+        view.onBackup = () -> seen.add(node.getBackupProgress());
         assertThat(node.backup("/backup/monday")).isEqualTo("/backup/monday holds everything");
         assertThat(seen).containsExactly("copied 1 of 2 MiB");
         assertThat(node.getBackupProgress()).isEmpty();
@@ -234,7 +234,7 @@ class NodeBeansTest {
     }
 
     @Test
-    void anUpgradeAndDeadLettersAreTheOperatorsToo() throws Exception {
+    void exposesUpgradeAndRedrive() throws Exception {
         view.addQueue("orders", "kryo");
         view.answers = (method, args) -> method.equals("redrive") ? (Object) Math.min(7L, (long) args[0]) : null;
         beans.refresh();
@@ -246,7 +246,7 @@ class NodeBeansTest {
     }
 
     @Test
-    void aQueueShowsWhereItsElementsAreAndHowMuchGoesThrough() throws Exception {
+    void exposesDeliveryStatisticsAndRates() throws Exception {
         view.setQueue(
                 "orders",
                 "string",
@@ -267,26 +267,26 @@ class NodeBeansTest {
     }
 
     @Test
-    void whoIsInterruptedWhileClosingLeavesNoBeanBehind() throws Exception {
+    void unregistersBeansWhenCloseIsInterrupted() throws Exception {
         beans.refresh();
         Thread closer = Thread.currentThread();
         CountDownLatch busy = new CountDownLatch(1);
-        CountDownLatch over = new CountDownLatch(1);
+        CountDownLatch release = new CountDownLatch(1);
         AtomicBoolean closed = new AtomicBoolean();
-        view.whenAsked = () -> {
+        view.onStatus = () -> {
             if (Thread.currentThread() != closer) {
                 busy.countDown();
-                awaitUninterruptibly(over);
+                awaitUninterruptibly(release);
             }
         };
         beans.start();
         busy.await();
         Thread releaser = new Thread(
-                () -> { // the beans are in use until their closer waits for just that
+                () -> { // hold the lock on the beans until close blocks on it
                     while (closer.getState() != Thread.State.BLOCKED && !closed.get()) {
                         Thread.onSpinWait();
                     }
-                    over.countDown();
+                    release.countDown();
                 });
         releaser.start();
         closer.interrupt();
@@ -303,13 +303,13 @@ class NodeBeansTest {
                 latch.await();
                 done = true;
             } catch (InterruptedException e) {
-                // asked to end, in the middle of its work
+                // ignore the shutdown interrupt and keep working
             }
         }
     }
 
     @Test
-    void textOperationsOfAQueue() throws Exception {
+    void supportsTextOperationsOnQueues() throws Exception {
         view.addQueue("orders", "string");
         beans.refresh();
         QueueMXBean queue = proxy("type=Queue,node=node-1,name=orders", QueueMXBean.class);
@@ -328,17 +328,17 @@ class NodeBeansTest {
     }
 
     @Test
-    void whatIsNoTextIsShownInHexAndNotWritten() throws Exception {
+    void showsBinaryDataInHexAndRejectsTextWrites() throws Exception {
         view.addQueue("objects", "kryo");
         view.addMap("prices", "kryo", "bytes");
         beans.refresh();
         QueueMXBean queue = proxy("type=Queue,node=node-1,name=objects", QueueMXBean.class);
         MapMXBean map = proxy("type=Map,node=node-1,name=prices", MapMXBean.class);
-        byte[] noText = {1, (byte) 0xff};
+        byte[] binary = {1, (byte) 0xff};
         view.answers = (method, args) -> switch (method) {
             case "poll" -> utf8("a");
-            case "get" -> Arrays.equals((byte[]) args[0], noText) ? noText : null;
-            case "keySet" -> new LinkedHashSet<>(List.of(noText, utf8("k")));
+            case "get" -> Arrays.equals((byte[]) args[0], binary) ? binary : null;
+            case "keySet" -> new LinkedHashSet<>(List.of(binary, utf8("k")));
             default -> throw new AssertionError(method);
         };
 
@@ -352,7 +352,7 @@ class NodeBeansTest {
     }
 
     @Test
-    void troubleIsSaidWithTheJdksExceptions() throws Exception {
+    void convertsClusterErrorsToJdkExceptions() throws Exception {
         view.addQueue("orders", "string");
         beans.refresh();
         QueueMXBean queue = proxy("type=Queue,node=node-1,name=orders", QueueMXBean.class);
@@ -364,12 +364,12 @@ class NodeBeansTest {
     }
 
     @Test
-    void theThreadIsNamedAndEnds() throws Exception {
-        for (int i = 0; i < 100; i++) { // an executor is terminated a moment before its thread
-            NodeBeans some = new NodeBeans(view, () -> refused, (objectName, type, bean) -> () -> {});
-            some.start();
+    void namesAndStopsItsThread() throws Exception {
+        for (int i = 0; i < 100; i++) { // an executor reports termination just before its thread ends
+            NodeBeans instance = new NodeBeans(view, () -> refused, (objectName, type, bean) -> () -> {});
+            instance.start();
             assertThat(threads()).contains("ngrid-node-1-management");
-            some.close();
+            instance.close();
             assertThat(threads()).doesNotContain("ngrid-node-1-management");
         }
     }
@@ -381,67 +381,69 @@ class NodeBeansTest {
     }
 
     @Test
-    void clientsAreNotifiedOfWhatChanges() throws Exception {
+    void notifiesClientsOfChanges() throws Exception {
         beans.refresh();
         ObjectName node = new ObjectName("io.ngrid:type=Node,node=node-1");
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         server.addNotificationListener(
-                node, (event, handback) -> heard.add(event.getType() + ": " + event.getMessage()), null, null);
+                node, (event, handback) -> received.add(event.getType() + ": " + event.getMessage()), null, null);
         beans.refresh();
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
 
         view.addPeer("node-2");
         view.addQueue("orders.dlq", "bytes");
         beans.refresh();
-        assertThat(List.of(heard.take(), heard.take(), heard.take()))
+        assertThat(List.of(received.take(), received.take(), received.take()))
                 .containsExactly(
                         "io.ngrid.peer.up: node-2 at 127.0.0.1:7402",
                         "io.ngrid.member.joined: node-2 is a learner",
                         "io.ngrid.deadletter: 7 new in orders.dlq");
         beans.close();
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 
     @Test
-    void clientsAreNotifiedOfWhatBecomesOfMembers() throws Exception {
+    void notifiesClientsOfMembershipChanges() throws Exception {
         view.addPeer("node-2");
         beans.refresh();
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         server.addNotificationListener(
                 new ObjectName("io.ngrid:type=Node,node=node-1"),
-                (event, handback) -> heard.add(event.getType() + ": " + event.getMessage()),
+                (event, handback) -> received.add(event.getType() + ": " + event.getMessage()),
                 null,
                 null);
 
         view.setPeer("node-2", MemberRole.VOTER, "s2", DiskHealth.FINE);
-        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.promoted: node-2 is a voter");
+        assertThat(nextNotification(received)).isEqualTo("io.ngrid.member.promoted: node-2 is a voter");
 
         view.voters.add(new NodeId("node-2"));
         view.setPeer("node-2", MemberRole.VOTER, "s2", DiskHealth.DAMAGED);
-        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.degraded: node-2 is degraded");
+        assertThat(nextNotification(received)).isEqualTo("io.ngrid.member.degraded: node-2 is degraded");
 
         view.setPeer("node-2", MemberRole.LEARNER, "s3", DiskHealth.FINE);
-        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.joined: node-2 is a learner, its storage is new");
+        assertThat(nextNotification(received))
+                .isEqualTo("io.ngrid.member.joined: node-2 is a learner, its storage is new");
 
         view.setPeer("node-2", MemberRole.VOTER, "s3", DiskHealth.FINE);
-        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.replaced: node-2 is a voter with the storage s3");
+        assertThat(nextNotification(received))
+                .isEqualTo("io.ngrid.member.replaced: node-2 is a voter with the storage s3");
 
         view.voters.clear();
         view.setPeer("node-2", MemberRole.LEAVING, "s3", DiskHealth.FINE);
-        beans.refresh(); // no notification, or it would be the next one
+        beans.refresh(); // must emit nothing, or the next assertion fails
         view.setPeer("node-2", MemberRole.REMOVED, "s3", DiskHealth.UNKNOWN);
-        assertThat(heardNext(heard)).isEqualTo("io.ngrid.member.removed: node-2 was removed");
+        assertThat(nextNotification(received)).isEqualTo("io.ngrid.member.removed: node-2 was removed");
         beans.close();
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 
-    private String heardNext(BlockingQueue<String> heard) throws InterruptedException {
+    private String nextNotification(BlockingQueue<String> received) throws InterruptedException {
         beans.refresh();
-        return heard.take();
+        return received.take();
     }
 
     @Test
-    void eachNotificationIsDescribed() throws Exception {
+    void describesAllNotifications() throws Exception {
         beans.refresh();
         assertThat(server.getMBeanInfo(new ObjectName("io.ngrid:type=Node,node=node-1"))
                         .getNotifications())

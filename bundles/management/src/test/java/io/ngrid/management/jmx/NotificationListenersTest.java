@@ -26,7 +26,7 @@ class NotificationListenersTest {
     }
 
     @Test
-    void aBlockedListenerDelaysOnlyItselfAndKeepsTheNewestNotifications() throws Exception {
+    void blockedListenerDelaysOnlyItselfAndKeepsNewestNotifications() throws Exception {
         long last = NotificationListeners.MAX_PENDING + 5;
         CompletableFuture<Object> otherListener = new CompletableFuture<>();
         listeners.add(
@@ -52,7 +52,7 @@ class NotificationListenersTest {
     }
 
     @Test
-    void aFailingListenerIsCalledUntilItIsRemoved() throws Exception {
+    void callsFailingListenerUntilRemoved() throws Exception {
         NotificationListener failing = (event, handback) -> {
             received.add(event.getSequenceNumber());
             Thread.currentThread().interrupt();

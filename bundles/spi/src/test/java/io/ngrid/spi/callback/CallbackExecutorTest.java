@@ -32,7 +32,7 @@ class CallbackExecutorTest {
     }
 
     @Test
-    void tasksKeepTheirOrderAfterOneHasBlocked() throws Exception {
+    void preservesOrderAfterTaskBlocks() throws Exception {
         try (CallbackExecutor executor = new CallbackExecutor("test")) {
             List<Integer> order = new ArrayList<>();
             executor.execute(self(), 0, gate::join);
@@ -49,7 +49,7 @@ class CallbackExecutorTest {
     }
 
     @Test
-    void aCallerThatBlocksAllItsThreadsIsSuspendedAlone() throws Exception {
+    void suspendsOnlyTheCallerThatBlocksAllThreads() throws Exception {
         try (CallbackExecutor executor = new CallbackExecutor("test", FAST)) {
             AtomicInteger started = new AtomicInteger();
             for (int i = 0; i < 1_000; i++) {
@@ -93,7 +93,7 @@ class CallbackExecutorTest {
     }
 
     @Test
-    void manySlowTasksAreOvertakenByOtherCallers() throws Exception {
+    void otherCallersOvertakeSlowTasks() throws Exception {
         try (CallbackExecutor executor = new CallbackExecutor("test", FAST)) {
             for (int i = 0; i < 30_000; i++) {
                 executor.execute(self(), 0, () -> {
@@ -112,7 +112,7 @@ class CallbackExecutorTest {
     }
 
     @Test
-    void aFullQueueAppliesBackPressure() {
+    void fullQueueAppliesBackpressure() {
         try (CallbackExecutor executor = new CallbackExecutor("test", NEVER)) {
             for (int i = 0; i <= CallbackExecutor.MAX_TASKS; i++) {
                 executor.execute(self(), 0, gate::join);
@@ -124,7 +124,7 @@ class CallbackExecutorTest {
     }
 
     @Test
-    void aTaskMayCloseTheExecutorAndNoTaskIsDropped() throws Exception {
+    void closingFromTaskDropsNoTask() throws Exception {
         CallbackExecutor executor = new CallbackExecutor("test", FAST);
         executor.execute(self(), 0, () -> {
             executor.close();

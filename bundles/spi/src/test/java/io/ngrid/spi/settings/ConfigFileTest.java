@@ -36,7 +36,7 @@ class ConfigFileTest {
         return new ConfigFile(Map.of("service.pid", "some.pid", key, value));
     }
 
-    /** A file, and what the container made of one of its lines. */
+    /** Writes a file, and simulates the value that the container delivers for one key. */
     private ConfigFile file(String written, String key, String delivered) throws IOException {
         return file(written, StandardCharsets.UTF_8, Map.of(key, delivered));
     }
@@ -64,17 +64,17 @@ class ConfigFileTest {
         "1 day, 86400000",
         "0, 0"
     })
-    void durations(String written, long millis) {
+    void parsesDurations(String written, long millis) {
         assertThat(with("time", written).read("time", Value.DURATION)).isEqualTo(Duration.ofMillis(millis));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10", "1.5h", "-1s", "10 sek", "s", "PT1S", "1h 30m", "1000000000000d"})
-    void noDurations(String written) {
+    void rejectsInvalidDurations(String written) {
         assertThatThrownBy(() -> with("time", written).read("time", Value.DURATION))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessage("some.pid: time = " + written
-                        + " is not allowed; allowed: a whole number and a unit out of ms, s, m, h, d, as in 100ms");
+                        + " is not allowed; allowed: a whole number with the unit ms, s, m, h or d, as in 100ms");
     }
 
     @ParameterizedTest
@@ -88,14 +88,14 @@ class ConfigFileTest {
         "1 GB, 1073741824",
         "1t, 1099511627776"
     })
-    void sizes(String written, long bytes) {
+    void parsesSizes(String written, long bytes) {
         assertThat(with("size", written).read("size", Value.size(0, 1L << 40))).isEqualTo(bytes);
         assertThat(with("rate", written + "/s").read("rate", Value.rate(0))).isEqualTo(bytes);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2T", "99999999999999999T", "1.5G", "64MM", "64Mbit", "64 potatoes", "1,000", "-1"})
-    void noSizes(String written) {
+    void rejectsInvalidSizes(String written) {
         assertThatThrownBy(() -> with("size", written).read("size", Value.size(1, 1L << 40)))
                 .hasMessage(
                         "some.pid: size = " + written + " is not allowed; allowed: a whole number of bytes from 1 to"
@@ -112,14 +112,14 @@ class ConfigFileTest {
 
     @ParameterizedTest
     @CsvSource({"Path, Path", "path, Path", "Path, path"})
-    void anUnsetVariableIsRefusedInAnyCaseOfTheKey(String written, String delivered) throws IOException {
+    void rejectsUnsetVariableRegardlessOfKeyCase(String written, String delivered) throws IOException {
         ConfigFile file = file(written + " = ${env:UNSET}/ngrid", delivered, "/ngrid");
 
         assertThatThrownBy(() -> file.read("path", TEXT)).hasMessageContaining("${env:UNSET} has no value");
     }
 
     @Test
-    void keysThatDifferOnlyInCaseAreRefused() {
+    void rejectsKeysThatDifferOnlyInCase() {
         ConfigFile file = new ConfigFile(Map.of("service.pid", "some.pid", "Path", "a", "path", "b"));
 
         assertThatThrownBy(() -> file.read("path", TEXT))
@@ -127,7 +127,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void wordsAndQuotes() {
+    void parsesKeywordsAndQuotes() {
         assertThat(with("word", "Drop_Oldest").read("word", Value.oneOf("reject", "drop-oldest")))
                 .isEqualTo("drop-oldest");
         assertThat(with("flag", "'FALSE'").read("flag", Value.FLAG)).isFalse();
@@ -137,7 +137,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void typedValues() {
+    void acceptsTypedValues() {
         assertThat(with("n", 7).read("n", Value.number(0, 9))).isEqualTo(7);
         assertThat(with("n", 7L).read("n", Value.number(0, 9))).isEqualTo(7);
         assertThat(with("flag", true).read("flag", Value.FLAG)).isTrue();
@@ -148,7 +148,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void aByteOrderMarkIsPassedOver() throws IOException {
+    void skipsByteOrderMark() throws IOException {
         assertThat(file("", StandardCharsets.UTF_8, Map.of("\u00EF\u00BB\u00BFtext", "a"))
                         .read("text", TEXT))
                 .isEqualTo("a");
@@ -157,13 +157,13 @@ class ConfigFileTest {
     }
 
     @Test
-    void utf16IsNamed() {
+    void reportsUtf16() {
         assertThatThrownBy(() -> with("\u00FF\u00FEt\0e\0x\0t\0", "\0=\0").read("text", TEXT))
                 .hasMessage("some.pid is encoded in UTF-16; save it in UTF-8");
     }
 
     @Test
-    void lettersAreThoseOfTheFile() throws IOException {
+    void decodesUtf8AndLatin1() throws IOException {
         assertThat(file("text = /m\u00FCller", "text", "/m\u00C3\u00BCller").read("text", TEXT))
                 .isEqualTo("/m\u00FCller");
         assertThat(file("text = /m\u00FCller", StandardCharsets.ISO_8859_1, Map.of("text", "/m\u00FCller"))
@@ -178,12 +178,12 @@ class ConfigFileTest {
         "\\\\server\\share, \\servershare",
         "${karaf.base}\\data, /opt/karafdata",
     })
-    void aLostBackslash(String written, String delivered) throws IOException {
+    void detectsLostBackslash(String written, String delivered) throws IOException {
         ConfigFile file = file("text = " + written + "\n", "text", delivered);
         assertThatThrownBy(() -> file.read("text", TEXT))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessage(file.source() + ": text = " + written
-                        + " is not allowed: such a file loses single backslashes; write / or \\\\ in their place");
+                        + " is not allowed: Karaf strips single backslashes from .cfg files; write / or \\\\ instead");
     }
 
     @ParameterizedTest
@@ -194,7 +194,7 @@ class ConfigFileTest {
         "${env:${tpyo}}, '', ${tpyo}",
         "$[env:UNSET], $[env:UNSET], $[env:UNSET]",
     })
-    void aVariableWithoutAValue(String written, String delivered, String variable) throws IOException {
+    void detectsUndefinedVariable(String written, String delivered, String variable) throws IOException {
         ConfigFile file = file("text = " + written + "\n", "text", delivered);
         assertThatThrownBy(() -> file.read("text", TEXT))
                 .isInstanceOf(ConfigurationException.class)
@@ -214,22 +214,22 @@ class ConfigFileTest {
         "m\\u00fcller, m\u00FCller",
         "D:\\data, from elsewhere",
     })
-    void nothingIsLost(String written, String delivered) throws IOException {
+    void acceptsIntactValues(String written, String delivered) throws IOException {
         assertThat(file("text = " + written + "\n", "text", delivered).read("text", TEXT, ""))
                 .isEqualTo(delivered);
     }
 
     @Test
-    void anUnknownKeyIsRefused() {
+    void rejectsUnknownKey() {
         ConfigFile file = with("nmae", "x");
         assertThat(file.read("name", TEXT, "none")).isEqualTo("none");
         assertThatThrownBy(file::refuseOtherKeys)
                 .hasMessage("some.pid: nmae = x is not allowed; allowed: the keys name");
     }
 
-    /** Whatever stands in a file: a value, or a complaint of one line that names file and key. */
+    /** Any text yields either a value or a one-line error that names the file and key. */
     @Property(seed = "1", tries = 2_000)
-    void anyTextIsAValueOrRefusedWithItsPlace(@ForAll String text) {
+    void parsesOrRejectsAnyText(@ForAll String text) {
         List<Value<?>> kinds = List.of(
                 Value.DURATION,
                 Value.FLAG,
@@ -255,7 +255,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void aLongValueHidesNotWhatIsAllowed() {
+    void longValueDoesNotHideAllowedValues() {
         assertThatThrownBy(() -> with("time", "x".repeat(1 << 20)).read("time", Value.DURATION))
                 .hasMessageEndingWith("as in 100ms")
                 .hasMessageStartingWith("some.pid: time = xxx");

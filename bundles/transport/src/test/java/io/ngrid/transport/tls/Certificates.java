@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
-/** Real certificates for tests, made once: of an authority of the cluster's own, of another one, and one that has expired. */
+/**
+ * Real certificates for tests, generated once: from the cluster's authority, from a foreign one, and an expired one.
+ */
 public final class Certificates {
-    /** Holds node-1 to node-3 for 127.0.0.1, "elsewhere" for another address, and "expired". */
+    /** The cluster's authority: node-1 and node-2 for 127.0.0.1, "elsewhere" for another address, and "expired". */
     public static final Path HOME;
 
-    /** Of another authority: node-1 to node-3. */
+    /** A foreign authority: node-2. */
     public static final Path FOREIGN;
 
     static {
@@ -61,12 +63,12 @@ public final class Certificates {
         }
     }
 
-    /** The files of one node, where they are. */
+    /** The TLS settings for a node's files. */
     public static Tls tls(Path directory, String name) {
         return tls(directory, name, TlsVerify.ADDRESS);
     }
 
-    /** The same, checked in one way or the other. */
+    /** The same, with a given verification mode. */
     public static Tls tls(Path directory, String name, TlsVerify verify) {
         Path files = directory.resolve(name);
         return new Tls(
@@ -79,7 +81,7 @@ public final class Certificates {
                 List.of());
     }
 
-    /** Copies the files of a node, to be changed. */
+    /** Copies a node's files so that a test can modify them. */
     public static Tls copy(Path node, Path to) throws IOException {
         Files.createDirectories(to);
         try (Stream<Path> all = Files.list(node)) {
@@ -95,7 +97,7 @@ public final class Certificates {
         return TlsFiles.read(tls(HOME, "node-1")).trusted().iterator().next().getSubjectX500Principal();
     }
 
-    /** Replaces the key and the certificate of a node by those of another one, as an operator would: one file after the other. */
+    /** Replaces a node's key and certificate with another's, one file at a time, as an operator would. */
     public static void replace(Path with, Path node) throws IOException {
         for (String file : List.of("key.pem", "certificate.pem")) {
             Files.copy(with.resolve(file), node.resolve(file), StandardCopyOption.REPLACE_EXISTING);

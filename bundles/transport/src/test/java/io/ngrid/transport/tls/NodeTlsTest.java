@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of the TLS settings: what they may be, and what happens when they change. */
+/** Loading and reloading the TLS files. */
 class NodeTlsTest {
     private static final NodeId NODE = new NodeId("node-1");
     private static final String SECRET = "correct horse";
@@ -37,7 +37,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void whatChangesTogetherIsTakenOverTogether() throws IOException {
+    void reloadsOnlyConsistentFiles() throws IOException {
         Tls settings = Certificates.copy(Certificates.HOME.resolve("node-1"), files);
         NodeTls tls = open(settings);
         List<X509Certificate> mine = List.of(certificate(Certificates.HOME, "node-1"));
@@ -66,14 +66,14 @@ class NodeTlsTest {
     }
 
     @Test
-    void aConnectedNodeWhoseCertificateHasExpiredMayStay() throws IOException {
+    void keepsConnectedPeerWithExpiredCertificate() throws IOException {
         assertThat(open(Certificates.tls(Certificates.HOME, "node-1"))
                         .stillAccepts(List.of(certificate(Certificates.HOME, "expired"))))
                 .isTrue();
     }
 
     @Test
-    void pkcs12FilesWithTheirPasswordInAFile() throws Exception {
+    void loadsPkcs12WithPasswordFile() throws Exception {
         Tls pem = Certificates.tls(Certificates.HOME, "node-1");
         TlsFiles.KeyEntry own = TlsFiles.read(pem).keyEntry();
         Path store = files.resolve("node.p12");
@@ -105,15 +105,15 @@ class NodeTlsTest {
     }
 
     @Test
-    void aMistakeIsNamedWithKeyAndFile() throws IOException {
+    void errorsNameSettingAndFile() throws IOException {
         Tls settings = Certificates.copy(Certificates.HOME.resolve("node-1"), files);
         Files.copy(
                 Certificates.HOME.resolve("node-2/key.pem"),
                 files.resolve("key.pem"),
                 StandardCopyOption.REPLACE_EXISTING);
         assertThatThrownBy(() -> open(settings))
-                .hasMessage("the key in tls.key = " + files.resolve("key.pem")
-                        + " is not the one of the certificate in " + files.resolve("certificate.pem"));
+                .hasMessage("the key in tls.key = " + files.resolve("key.pem") + " does not match the certificate in "
+                        + files.resolve("certificate.pem"));
 
         Files.writeString(
                 files.resolve("key.pem"), "-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----\n");
@@ -132,7 +132,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void aKeyThatOthersCanReadIsNoticed() throws IOException {
+    void detectsKeyReadableByOthers() throws IOException {
         Tls settings = Certificates.copy(Certificates.HOME.resolve("node-1"), files);
         assertThat(TlsFiles.read(settings).exposed()).isEmpty();
         Files.setPosixFilePermissions(files.resolve("key.pem"), PosixFilePermissions.fromString("rw-r-----"));
@@ -141,7 +141,7 @@ class NodeTlsTest {
 
     /** Following the warning's advice would lock the node out of such a file. */
     @Test
-    void aKeyOfRootThatTheNodeReadsThroughItsGroupIsNotExposed() {
+    void acceptsGroupReadableKeyOwnedByRoot() {
         var groupReadable = PosixFilePermissions.fromString("r--r-----");
         assertThat(TlsFiles.isExposed(groupReadable, "root", "ngrid")).isFalse();
         assertThat(TlsFiles.isExposed(groupReadable, "ngrid", "ngrid")).isTrue();
@@ -151,7 +151,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void namesOfHosts() throws IOException {
+    void matchesHostNames() throws IOException {
         X509Certificate elsewhere = certificate(Certificates.HOME, "elsewhere");
         assertThat(CertificateNames.matchesHost(elsewhere, "192.0.2.1")).isTrue();
         assertThat(CertificateNames.matchesHost(elsewhere, "DB.example.")).isTrue();
@@ -162,7 +162,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void theFilesMadeAreForTheirOwner() throws IOException {
+    void generatesOwnerOnlyFiles() throws IOException {
         Path node = Certificates.HOME.resolve("node-1");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(node)))
                 .isEqualTo("rwx------");
@@ -171,7 +171,7 @@ class NodeTlsTest {
     }
 
     @Test
-    void nodesAreNamedByIdAndHosts() {
+    void parsesCertificateSubjects() {
         assertThat(CertificateSubject.parse("node-1@10.0.0.1,db.example:7400"))
                 .isEqualTo(new CertificateSubject("node-1", List.of("10.0.0.1", "db.example")));
         assertThat(CertificateSubject.parse("[::1]:7400").alternatives()).isEqualTo("ip:::1");

@@ -107,7 +107,7 @@ class OpensslFilesTest {
         "rsa.crt, encrypted-pkcs1.key, ca.crt, , is encrypted, openssl pkcs8",
         "ec.crt, encrypted-pkcs8.key, ca.crt, , is encrypted, openssl pkcs8",
         "ec.crt, rsa.key, ca.crt, , RSA PRIVATE KEY, type EC",
-        "ec.crt, sec1.key, ca.crt, , tls.key, is not the one of the certificate",
+        "ec.crt, sec1.key, ca.crt, , tls.key, does not match the certificate",
         "k1.crt, k1.key, ca.crt, , cannot sign, P-256",
         "certificate.der, ec.key, ca.crt, , DER certificate, openssl x509",
         "ec.crt, key.der, ca.crt, , DER key, openssl pkey",

@@ -55,13 +55,13 @@ class FramesTest {
         return frames;
     }
 
-    private static List<Frame> decode(byte[]... pieces) {
+    private static List<Frame> decode(byte[]... chunks) {
         FrameDecoder decoder = new FrameDecoder();
         decoder.allowMessages(MAX);
         EmbeddedChannel channel = new EmbeddedChannel(decoder);
         try {
-            for (byte[] piece : pieces) {
-                channel.writeInbound(Unpooled.wrappedBuffer(piece));
+            for (byte[] chunk : chunks) {
+                channel.writeInbound(Unpooled.wrappedBuffer(chunk));
             }
             List<Frame> frames = new ArrayList<>();
             for (Frame.Received next = channel.readInbound(); next != null; next = channel.readInbound()) {
@@ -97,7 +97,7 @@ class FramesTest {
     }
 
     @Property(tries = 100)
-    void everyFrameComesBackAsItWent(@ForAll long seed) {
+    void everyFrameRoundTrips(@ForAll long seed) {
         for (Frame frame : allFrames(seed)) {
             List<Frame> read = decode(encode(frame));
             assertThat(read).hasSize(1);
@@ -114,7 +114,7 @@ class FramesTest {
     }
 
     @Property(tries = 100)
-    void theStreamMayBeCutAnywhere(@ForAll long seed, @ForAll int at) {
+    void decodesStreamSplitAnywhere(@ForAll long seed, @ForAll int at) {
         byte[] two = encode(new Messages(seed).oneOfEach().get(0));
         byte[] both = Arrays.copyOf(two, two.length * 2);
         System.arraycopy(two, 0, both, two.length, two.length);
@@ -124,7 +124,7 @@ class FramesTest {
     }
 
     @Property(tries = 50)
-    void aBodyCutShortIsATypedError(@ForAll long seed, @ForAll int at) {
+    void rejectsTruncatedBody(@ForAll long seed, @ForAll int at) {
         for (Frame frame : allFrames(seed)) {
             byte[] whole = encode(frame);
             byte[] body = body(whole);
@@ -134,7 +134,7 @@ class FramesTest {
     }
 
     @Property(tries = 50)
-    void unknownTrailingFieldsOfALaterVersionAreSkipped(@ForAll long seed, @ForAll @Size(max = 40) byte[] more) {
+    void skipsUnknownTrailingFields(@ForAll long seed, @ForAll @Size(max = 40) byte[] more) {
         for (Frame frame : allFrames(seed)) {
             byte[] whole = encode(frame);
             byte[] body = body(whole);
@@ -146,10 +146,10 @@ class FramesTest {
     }
 
     @Property(tries = 300)
-    void anyFlippedBitOfABodyIsFound(@ForAll long seed, @ForAll int at) {
+    void detectsAnyFlippedBit(@ForAll long seed, @ForAll int at) {
         List<Frame> frames = allFrames(seed);
         byte[] whole = encode(frames.get(Math.floorMod(seed, frames.size())));
-        int bit = Math.floorMod(at, (whole.length - 8) * 8); // of the CRC or the body
+        int bit = Math.floorMod(at, (whole.length - 8) * 8); // in the CRC or the body
         whole[8 + bit / 8] ^= (byte) (1 << bit % 8);
         assertThatThrownBy(() -> decode(whole))
                 .isInstanceOf(FrameException.class)
@@ -157,12 +157,12 @@ class FramesTest {
     }
 
     @Property(tries = 1_000)
-    void randomBytesGiveAFrameOrATypedErrorAndCostNoMoreThanTheyAre(@ForAll @Size(max = 300) byte[] body) {
+    void randomInputDecodesOrFailsWithBoundedAllocation(@ForAll @Size(max = 300) byte[] body) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         for (FrameType type : FrameType.values()) {
             byte[] bytes = body.clone();
             if (bytes.length > 0 && bytes[0] == 0) {
-                bytes[0] = 1; // version 0 would end it too early
+                bytes[0] = 1; // version 0 would be rejected immediately
             }
             decodeOrRefuse(type, bytes); // the first time may load classes, which allocates too
             long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
@@ -181,14 +181,14 @@ class FramesTest {
         }
     }
 
-    /** As from a node that has a bug: its checksums are right. */
+    /** Simulates a buggy peer, whose checksums are valid. */
     @Property(tries = 300)
-    void aSpoiledBodyGivesAFrameOrATypedError(@ForAll long seed, @ForAll int at, @ForAll byte spoil) {
+    void corruptBodyDecodesOrThrowsFrameException(@ForAll long seed, @ForAll int at, @ForAll byte garbage) {
         for (Frame frame : allFrames(seed)) {
             byte[] whole = encode(frame);
             byte[] body = body(whole);
             int first = Math.floorMod(at, body.length);
-            Arrays.fill(body, first, Math.min(body.length, first + 1 + Math.floorMod(seed, 9)), spoil);
+            Arrays.fill(body, first, Math.min(body.length, first + 1 + Math.floorMod(seed, 9)), garbage);
             try {
                 assertThat(decode(frame(whole[4], body))).hasSize(1);
             } catch (FrameException e) {
@@ -198,34 +198,34 @@ class FramesTest {
     }
 
     @Test
-    void aCountOrLengthBeyondTheBodyIsRefusedBeforeAnythingIsAllocated() {
+    void rejectsOversizedCountBeforeAllocating() {
         byte[] hugeList = {1, 1, 0, 0, 0, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7};
         byte[] hugeBytes = {1, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7};
         byte[] negative = {1, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1};
         assertThatThrownBy(() -> decode(frame(FrameType.REPLICATION_REQUEST.code(), hugeList)))
                 .isInstanceOf(FrameException.class)
-                .hasMessageContaining("a count says 2147483647, but at most 0");
+                .hasMessageContaining("a count is 2147483647, but at most 0");
         assertThatThrownBy(() -> decode(frame(FrameType.CLIENT_REQUEST.code(), hugeBytes)))
                 .isInstanceOf(FrameException.class)
-                .hasMessageContaining("a count says");
+                .hasMessageContaining("a count is");
         assertThatThrownBy(() -> decode(frame(FrameType.CLIENT_REQUEST.code(), negative)))
                 .isInstanceOf(FrameException.class)
-                .hasMessageContaining("a count says 18446744073709551615");
+                .hasMessageContaining("a count is 18446744073709551615");
     }
 
-    /** Whoever took these for true could neither go on nor count on: one message would end a node's service. */
+    /** Accepting any of these would let a single message take a node out of service. */
     @Test
-    void numbersAndEntriesThatCannotBeAreRefused() {
+    void rejectsInvalidNumbersAndEntries() {
         LogPosition previous = new LogPosition(3, 7);
         LogEntry next = new LogEntry(8, 3, 0, EntryKind.NO_OP, new byte[0]);
-        LogEntry behindAGap = new LogEntry(9, 3, 0, EntryKind.NO_OP, new byte[0]);
+        LogEntry afterGap = new LogEntry(9, 3, 0, EntryKind.NO_OP, new byte[0]);
         assertThat(decode(encode(new ReplicationRequest(3, previous, 0, List.of(next)))))
                 .hasSize(1);
         for (Message message : List.of(
                 new ElectionRequest(false, Long.MAX_VALUE, previous, 1, false),
                 new ElectionRequest(false, -1, previous, 1, false),
                 new ElectionRequest(false, 1, new LogPosition(1, -1), 1, false),
-                new ReplicationRequest(3, previous, 0, List.of(behindAGap)),
+                new ReplicationRequest(3, previous, 0, List.of(afterGap)),
                 new ReplicationRequest(2, previous, 0, List.of(next)),
                 new LogEntries(1, 3, previous, previous, List.of(next, next)))) {
             assertThatThrownBy(() -> decode(encode(message))).as("%s", message).isInstanceOf(FrameException.class);
@@ -233,7 +233,7 @@ class FramesTest {
     }
 
     @Test
-    void aFrameThatIsTooLongIsRefusedByItsHeaderAlone() {
+    void rejectsOversizedFrameFromHeader() {
         byte[] header = {0, 0x10, 0, 1, (byte) FrameType.CLIENT_REQUEST.code(), 0, 0, 0, 0, 0, 0, 0};
         assertThatThrownBy(() -> decode(header))
                 .isInstanceOf(FrameException.class)
@@ -245,9 +245,9 @@ class FramesTest {
     }
 
     @Test
-    void aFrameOfTheGreatestLengthComesThroughAndNoLongerOne() {
+    void acceptsFrameOfExactlyMaximumLength() {
         int max = TransportOptions.DEFAULT_MAX_FRAME_BYTES;
-        ClientRequest longest = new ClientRequest(new byte[max - 5]); // behind version and length
+        ClientRequest longest = new ClientRequest(new byte[max - 5]); // 5 bytes for version and length
         byte[] frame = bytes(Frames.encode(UnpooledByteBufAllocator.DEFAULT, longest, max));
         FrameDecoder decoder = new FrameDecoder();
         decoder.allowMessages(max);
@@ -266,15 +266,15 @@ class FramesTest {
     }
 
     @Test
-    void aMessageThatIsTooLongIsNotSent() {
+    void refusesToEncodeOversizedMessage() {
         ClientRequest message = new ClientRequest(new byte[100]);
         assertThatThrownBy(() -> Frames.encode(UnpooledByteBufAllocator.DEFAULT, message, 99))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("CLIENT_REQUEST has 102 bytes, more than a frame may have: 99");
+                .hasMessageContaining("CLIENT_REQUEST has 102 bytes, which exceeds the frame limit of 99");
     }
 
     @Test
-    void unknownTypesFlagsAndGroupsAreRefused() {
+    void rejectsUnknownTypesFlagsAndGroups() {
         byte[] good = encode(new Frame.Payload(new ClientRequest(new byte[3])));
         for (int offset : new int[] {4, 5, 6, 7}) {
             byte[] bad = good.clone();
@@ -284,7 +284,7 @@ class FramesTest {
     }
 
     @Test
-    void messagesBeforeTheHandshakeIsOverAreRefused() {
+    void rejectsMessagesBeforeHandshake() {
         EmbeddedChannel channel = new EmbeddedChannel(new FrameDecoder());
         byte[] message = encode(new Frame.Payload(new ClientRequest(new byte[3])));
         assertThatThrownBy(() -> channel.writeInbound(Unpooled.wrappedBuffer(message)))
@@ -293,7 +293,7 @@ class FramesTest {
     }
 
     @Test
-    void nothingIsReadBehindABrokenFrame() {
+    void discardsInputAfterMalformedFrame() {
         EmbeddedChannel channel = new EmbeddedChannel(new FrameDecoder());
         byte[] good = encode(new Ready(1));
         byte[] bad = good.clone();

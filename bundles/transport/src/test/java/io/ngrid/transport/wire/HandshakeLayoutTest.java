@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The node's version in the bytes of a handshake. */
+/** The encoding of the node's version in a handshake. */
 class HandshakeLayoutTest {
     private static final String MAGIC_AND_PROTOCOLS = "4e475244" + "0001" + "0001";
 
@@ -50,26 +50,26 @@ class HandshakeLayoutTest {
     }
 
     @Test
-    void theVersionFollowsTheFieldsThatOlderNodesRead() {
+    void appendsVersionAfterExistingFields() {
         String body = MAGIC_AND_PROTOCOLS + "04" + FIELDS_OF_VERSION_3 + "05312e302e30";
         assertThat(encode(handshake("1.0.0"))).isEqualTo(body);
         assertThat(decode(body)).isEqualTo(handshake("1.0.0"));
     }
 
     @Test
-    void anOlderHandshakeHasNoVersion() {
+    void olderHandshakeHasNoVersion() {
         assertThat(decode(MAGIC_AND_PROTOCOLS + "03" + FIELDS_OF_VERSION_3)).isEqualTo(handshake(""));
     }
 
     @Test
-    void aLongVersionIsTruncated() {
+    void truncatesLongVersion() {
         assertThat(received("1".repeat(64))).isEqualTo("1".repeat(64));
         assertThat(received("1".repeat(65))).isEqualTo("1".repeat(64));
         assertThat(received("\n".repeat(100_000))).isEqualTo("?".repeat(64));
     }
 
     @Test
-    void controlCharactersAndSeparatorsAreReplaced() {
+    void replacesControlCharactersAndSeparators() {
         assertThat(received("1.2.3-rc_1+B7")).isEqualTo("1.2.3-rc_1+B7");
         assertThat(received("1\u001b[m\n\t |=\u00e92")).isEqualTo("1??m???????2");
     }

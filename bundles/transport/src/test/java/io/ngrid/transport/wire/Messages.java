@@ -34,7 +34,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Frames of every kind, from a seed. */
+/** Generates random frames of every type from a seed. */
 final class Messages {
     private final SplittableRandom random;
 
@@ -141,7 +141,7 @@ final class Messages {
         return new LogPosition(number(), number());
     }
 
-    /** Positions that fall. */
+    /** Descending positions. */
     private List<LogPosition> ends() {
         List<LogPosition> ends = new ArrayList<>();
         ends.add(new LogPosition(number() >>> 1, number() >>> 1));
@@ -157,9 +157,9 @@ final class Messages {
         List<LogEntry> entries = new ArrayList<>();
         long time = number() >>> 1;
         for (LogEntry any : list(this::entry)) {
-            long behind = entries.size() + 1;
+            long offset = entries.size() + 1;
             entries.add(new LogEntry(
-                    previous.index() + behind, previous.epoch() + behind, time + behind, any.kind(), any.payload()));
+                    previous.index() + offset, previous.epoch() + offset, time + offset, any.kind(), any.payload()));
         }
         return entries;
     }

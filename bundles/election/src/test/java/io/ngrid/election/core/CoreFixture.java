@@ -25,19 +25,19 @@ import java.util.Random;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Node-2 of three voters, its log at 4:9, its promise (5, none); its peers are played by the test. */
-final class Solo {
+/** Node-2 of three voters, with its log at 4:9 and no vote in epoch 5. The test plays its peers. */
+final class CoreFixture {
     static final LogPosition LOG = new LogPosition(4, 9);
 
     final ElectionCore core;
     long now = -5;
     private long attempts;
 
-    Solo() {
+    CoreFixture() {
         this(member(2), voters(1, 2, 3));
     }
 
-    Solo(Member self, Configuration configuration) {
+    CoreFixture(Member self, Configuration configuration) {
         core = new ElectionCore(
                 new ElectionOptions(
                         self, new Vote(5, null), configuration, LOG, HEARTBEAT, TIMEOUT, TestCluster.HANDBACK, false),
@@ -59,45 +59,45 @@ final class Solo {
         return core.handle(event, now);
     }
 
-    List<ElectionEffect> receives(Message message, Member from) {
+    List<ElectionEffect> receive(Message message, Member from) {
         return handle(new ElectionEvent.Received(from, message));
     }
 
-    /** Lets an election time-out pass in silence, so that a leader counts as lost. */
-    Solo forgetsItsLeader() {
+    /** Lets an election timeout pass in silence, so that the leader counts as lost. */
+    CoreFixture loseLeader() {
         now += TIMEOUT + 1;
         handle(new ElectionEvent.Tick());
         return this;
     }
 
-    /** Stands, at the end of its first time-out, with node-1 on its side. */
-    ElectionRequest stands() {
-        forgetsItsLeader();
-        receives(lost(1, 5, LOG), member(1));
+    /** Starts a campaign after the first timeout, with node-1 reachable. */
+    ElectionRequest campaign() {
+        loseLeader();
+        receive(leaderlessHeartbeat(1, 5, LOG), member(1));
         now += HEARTBEAT;
         return request(handle(new ElectionEvent.Tick()), 1);
     }
 
-    /** Stands when its turn has come, whatever its ID. */
-    ElectionRequest standsAtLast() {
+    /** Starts a campaign when the fallback timer expires, regardless of its ID. */
+    ElectionRequest campaignAfterFallback() {
         for (int i = 0; i < 21; i++) {
             now += HEARTBEAT;
             List<ElectionEffect> effects = new ArrayList<>();
             for (int peer : new int[] {1, 3, 4}) {
-                effects.addAll(receives(lost(peer, 5, LOG), member(peer)));
+                effects.addAll(receive(leaderlessHeartbeat(peer, 5, LOG), member(peer)));
             }
             if (core.view().role() == Role.CANDIDATE) {
                 return request(effects, 1);
             }
         }
-        throw new AssertionError("it does not stand: " + core.view());
+        throw new AssertionError("it did not campaign: " + core.view());
     }
 
-    /** Leads epoch 6 by the vote of node-1. */
-    Solo leads() {
-        ElectionRequest preVote = stands();
-        ElectionRequest vote = request(receives(grant(preVote), member(1)), 1);
-        receives(grant(vote), member(1));
+    /** Becomes the leader of epoch 6 with the vote of node-1. */
+    CoreFixture becomeLeader() {
+        ElectionRequest preVote = campaign();
+        ElectionRequest vote = request(receive(grant(preVote), member(1)), 1);
+        receive(grant(vote), member(1));
         return this;
     }
 
@@ -127,17 +127,17 @@ final class Solo {
                 request.preVote() ? request.epoch() - 1 : request.epoch());
     }
 
-    /** A heartbeat of a leader. */
-    static Heartbeat leading(int node, long epoch) {
+    /** A heartbeat from a leader. */
+    static Heartbeat leaderHeartbeat(int node, long epoch) {
         return heartbeat(epoch, member(node).node(), LOG, false, 0, 0);
     }
 
-    /** A heartbeat of a node that has lost its leader and hears node-2. */
-    static Heartbeat lost(int node, long epoch, LogPosition last) {
+    /** A heartbeat from a node that has lost its leader and reaches node-2. */
+    static Heartbeat leaderlessHeartbeat(int node, long epoch, LogPosition last) {
         return heartbeat(epoch, null, last, true, 0, 0);
     }
 
-    /** A heartbeat of a follower of node-2. */
+    /** A heartbeat from a follower of node-2. */
     static Heartbeat echo(long epoch, long echoRound, long echoEpoch) {
         return heartbeat(epoch, member(2).node(), LOG, false, echoRound, echoEpoch);
     }

@@ -22,12 +22,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots go over a connection of their own, opened by who sends one. */
-class BulkTest {
-    private static final Duration SOON = Timeouts.HANG;
+/** Snapshots use a dedicated connection, which the sender opens. */
+class SnapshotConnectionTest {
+    private static final Duration TIMEOUT = Timeouts.HANG;
     private static final LogPosition SNAPSHOT = new LogPosition(3, 1_000);
     private static final NodeId NODE_1 = new NodeId("node-1");
-    private static final int PIECE = 256 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
 
     private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -43,12 +43,12 @@ class BulkTest {
         }
     }
 
-    private static void awaitConnected(Mate a, Mate b) {
-        await().atMost(SOON).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
+    private static void awaitConnected(TestTransport a, TestTransport b) {
+        await().atMost(TIMEOUT).until(() -> a.isConnectedTo(b) && b.isConnectedTo(a));
     }
 
-    static SnapshotChunk piece(int number) {
-        return new SnapshotChunk(3, SNAPSHOT, 1 << 20, (long) number * PIECE, new byte[PIECE]);
+    static SnapshotChunk chunk(int number) {
+        return new SnapshotChunk(3, SNAPSHOT, 1 << 20, (long) number * CHUNK_BYTES, new byte[CHUNK_BYTES]);
     }
 
     private static List<Long> positions(List<Message> received) {
@@ -59,101 +59,105 @@ class BulkTest {
     }
 
     @Test
-    void piecesComeInOrderOverAConnectionOfTheirOwnAndAnswersGoBackOverIt() throws Exception {
-        Mate a = closeLater(Mate.named("node-1").start());
-        Mate b = closeLater(Mate.named("node-2").peer(a.port()).start());
+    void sendsChunksAndAcksInOrderOnDedicatedConnection() throws Exception {
+        TestTransport a = closeLater(TestTransport.named("node-1").start());
+        TestTransport b =
+                closeLater(TestTransport.named("node-2").peer(a.port()).start());
         awaitConnected(a, b);
         b.onMessage = message -> {
-            if (message instanceof SnapshotChunk chunk) {
-                b.send(a, new SnapshotAck(3, SNAPSHOT, chunk.position(), SnapshotAck.Outcome.WANTED));
+            if (message instanceof SnapshotChunk received) {
+                b.send(a, new SnapshotAck(3, SNAPSHOT, received.position(), SnapshotAck.Outcome.WANTED));
             }
         };
         for (int i = 0; i < 20; i++) {
-            assertThat(a.send(b, piece(i))).isTrue();
+            assertThat(a.send(b, chunk(i))).isTrue();
         }
-        await().atMost(SOON).until(() -> a.received.size() == 20);
+        await().atMost(TIMEOUT).until(() -> a.received.size() == 20);
         assertThat(positions(b.received)).hasSize(20).isSorted();
         assertThat(a.transport.connections()).isEqualTo(2);
         assertThat(b.transport.connections()).isEqualTo(2);
         assertThat(a.transport.peers().get(0).reconnects())
-                .as("it is no connection of its own right, and the first one is none made again")
+                .as("neither the first connection nor the snapshot connection is a reconnect")
                 .isZero();
-        assertThat(a.transport.peers().get(0).bytesOut()).isGreaterThan(20L * PIECE);
-        assertThat(b.transport.peers().get(0).bytesIn()).isGreaterThan(20L * PIECE);
+        assertThat(a.transport.peers().get(0).bytesOut()).isGreaterThan(20L * CHUNK_BYTES);
+        assertThat(b.transport.peers().get(0).bytesIn()).isGreaterThan(20L * CHUNK_BYTES);
         assertThat(b.transport.peers().get(0).framesOut()).isGreaterThanOrEqualTo(20);
         assertThat(a.connected).hasSize(1);
         assertThat(b.connected).hasSize(1);
 
         a.transport.reconnect();
-        await().atMost(SOON).until(() -> a.connected.size() == 2 && b.connected.size() == 2);
-        await().atMost(SOON).until(() -> a.transport.connections() == 1 && b.transport.connections() == 1);
+        await().atMost(TIMEOUT).until(() -> a.connected.size() == 2 && b.connected.size() == 2);
+        await().atMost(TIMEOUT).until(() -> a.transport.connections() == 1 && b.transport.connections() == 1);
         assertThat(a.transport.peers().get(0).reconnects()).isEqualTo(1);
-        assertThat(a.send(b, piece(20))).isTrue();
-        await().atMost(SOON).until(() -> positions(b.received).size() == 21);
+        assertThat(a.send(b, chunk(20))).isTrue();
+        await().atMost(TIMEOUT).until(() -> positions(b.received).size() == 21);
     }
 
     /** At this pace the chunks would take minutes. The messages that are sent after them arrive first. */
     @Test
-    void H14_H16_heartbeatsDoNotWaitBehindASnapshotOnASlowLine() throws Exception {
-        Mate b = closeLater(Mate.named("node-1").start());
+    void H14_H16_snapshotOnSlowLinkDoesNotDelayOtherMessages() throws Exception {
+        TestTransport b = closeLater(TestTransport.named("node-1").start());
         FaultProxy proxy = closeLater(FaultProxy.to(b.port()));
-        Mate a = closeLater(Mate.named("node-2").peer(proxy.port()).start());
+        TestTransport a =
+                closeLater(TestTransport.named("node-2").peer(proxy.port()).start());
         awaitConnected(a, b);
         proxy.pace(8 << 10);
         for (int i = 0; i < 8; i++) {
-            assertThat(a.send(b, piece(i))).isTrue();
+            assertThat(a.send(b, chunk(i))).isTrue();
         }
         for (int i = 0; i < 10; i++) {
             assertThat(a.send(b, new ClientRequest(new byte[8]))).isTrue();
         }
         await().until(() ->
                 b.received.stream().filter(ClientRequest.class::isInstance).count() == 10);
-        assertThat(positions(b.received)).as("pieces that have come meanwhile").hasSizeLessThan(8);
+        assertThat(positions(b.received)).as("chunks received so far").hasSizeLessThan(8);
         proxy.heal();
-        await().atMost(SOON).until(() -> positions(b.received).size() == 8);
+        await().atMost(TIMEOUT).until(() -> positions(b.received).size() == 8);
     }
 
-    /** A peer of an earlier version skips what it does not know of a handshake, and takes the connection for another one. */
+    /** An older peer skips the unknown handshake field and treats the connection as a second primary one. */
     @Test
-    void toAPeerThatKnowsNoSuchConnectionPiecesGoOverTheOne() throws Exception {
+    void fallsBackToPrimaryConnectionForOlderPeer() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-            Mate a = closeLater(Mate.named("node-2").peer(server.getLocalPort()).start());
+            TestTransport a = closeLater(
+                    TestTransport.named("node-2").peer(server.getLocalPort()).start());
             StubPeer first = closeLater(new StubPeer(server.accept()));
             first.read(Handshake.class);
             first.send(StubPeer.handshake("node-1", server.getLocalPort()));
             first.read(Ready.class);
-            await().atMost(SOON).until(() -> !a.connected.isEmpty());
-            assertThat(a.transport.send(NODE_1, piece(0))).isTrue();
+            await().atMost(TIMEOUT).until(() -> !a.connected.isEmpty());
+            assertThat(a.transport.send(NODE_1, chunk(0))).isTrue();
             StubPeer second = closeLater(new StubPeer(server.accept()));
             assertThat(second.read(Handshake.class).bulk()).isTrue();
             second.send(StubPeer.handshake("node-1", server.getLocalPort()));
-            assertThat(second.read()).as("it is given up").isNull();
+            assertThat(second.read()).as("the snapshot connection is closed").isNull();
             assertThat(first.read(Frame.Payload.class).message()).isInstanceOf(SnapshotChunk.class);
-            assertThat(a.transport.send(NODE_1, piece(1))).isTrue();
+            assertThat(a.transport.send(NODE_1, chunk(1))).isTrue();
             assertThat(first.read(Frame.Payload.class).message()).isInstanceOf(SnapshotChunk.class);
             assertThat(a.disconnected).isEmpty();
         }
     }
 
-    /** As many as are let in before their handshake: a scan, or a flood. This node's own calls are none of theirs. */
+    /** A port scan or flood uses up all pending handshakes. Outbound connections are exempt from that limit. */
     @Test
-    void itOpensWhileStrangersTakeAllPlacesOfTheHandshake() throws Exception {
+    void opensWhileInboundHandshakeLimitIsReached() throws Exception {
 
-        Mate a = closeLater(Mate.named("node-2").start());
-        Mate b = closeLater(Mate.named("node-1").peer(a.port()).start());
+        TestTransport a = closeLater(TestTransport.named("node-2").start());
+        TestTransport b =
+                closeLater(TestTransport.named("node-1").peer(a.port()).start());
         awaitConnected(a, b);
         for (int i = 0; i < 256; i++) {
             closeLater(StubPeer.connect(a.port()));
         }
-        await().atMost(SOON).until(() -> a.transport.connections() == 257);
-        assertThat(a.send(b, piece(0))).isTrue();
-        await().atMost(SOON).until(() -> positions(b.received).size() == 1);
+        await().atMost(TIMEOUT).until(() -> a.transport.connections() == 257);
+        assertThat(a.send(b, chunk(0))).isTrue();
+        await().atMost(TIMEOUT).until(() -> positions(b.received).size() == 1);
         assertThat(a.transport.connections()).isEqualTo(258);
     }
 
     @Test
-    void nothingElseIsTakenFromIt() throws Exception {
-        Mate a = closeLater(Mate.named("node-2").start());
+    void rejectsOtherMessagesOnSnapshotConnection() throws Exception {
+        TestTransport a = closeLater(TestTransport.named("node-2").start());
         try (StubPeer first = StubPeer.connect(a.port());
                 StubPeer second = StubPeer.connect(a.port())) {
             first.send(StubPeer.handshake("node-1", 7400));
@@ -162,8 +166,8 @@ class BulkTest {
             first.read(Ready.class);
             second.send(StubPeer.handshake("node-1", 7400).forBulk());
             assertThat(second.read(Handshake.class).bulk()).isTrue();
-            second.send(piece(0));
-            await().atMost(SOON).until(() -> a.received.size() == 1);
+            second.send(chunk(0));
+            await().atMost(TIMEOUT).until(() -> a.received.size() == 1);
             second.send(new ClientRequest(new byte[8]));
             assertThat(second.read()).as("closed").isNull();
             assertThat(a.received).hasSize(1);
@@ -172,8 +176,8 @@ class BulkTest {
     }
 
     @Test
-    void withoutTheOtherConnectionItIsRefused() throws Exception {
-        Mate a = closeLater(Mate.named("node-2").start());
+    void rejectsSnapshotConnectionWithoutPrimary() throws Exception {
+        TestTransport a = closeLater(TestTransport.named("node-2").start());
         try (StubPeer stub = StubPeer.connect(a.port())) {
             stub.send(StubPeer.handshake("node-1", 7400).forBulk());
             assertThat(stub.read()).isNull();

@@ -28,9 +28,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
-/** A transport under test, and all that its listener heard. */
-final class Mate implements AutoCloseable, TransportListener {
-    /** For tests of what a timeout does. They must tolerate that other timeouts expire, too. */
+/** A transport under test, which records everything that its listener receives. */
+final class TestTransport implements AutoCloseable, TransportListener {
+    /** For tests of timeouts. They must tolerate other timeouts expiring too. */
     static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
 
     final NodeId id;
@@ -41,12 +41,12 @@ final class Mate implements AutoCloseable, TransportListener {
     final List<Refusal> refused = new CopyOnWriteArrayList<>();
     volatile Consumer<Message> onMessage = message -> {};
     volatile LocalIdentity identity = new LocalIdentity(new StorageId(UUID.randomUUID()), null, List.of(), false);
-    /** Names of the threads that asked for the identity: in a transport, who does has just changed something. */
-    final Set<String> askedBy = ConcurrentHashMap.newKeySet();
+    /** The names of the threads that requested the identity. The transport does so whenever its state changes. */
+    final Set<String> identityThreads = ConcurrentHashMap.newKeySet();
 
     final NettyTransport transport;
 
-    private Mate(Builder builder) {
+    private TestTransport(Builder builder) {
         id = new NodeId(builder.id);
         if (builder.identity != null) {
             identity = builder.identity;
@@ -59,7 +59,7 @@ final class Mate implements AutoCloseable, TransportListener {
                         builder.port,
                         builder.peers,
                         () -> {
-                            askedBy.add(Thread.currentThread().getName());
+                            identityThreads.add(Thread.currentThread().getName());
                             return identity;
                         },
                         builder.electionTimeout.toNanos(),
@@ -158,14 +158,14 @@ final class Mate implements AutoCloseable, TransportListener {
             return this;
         }
 
-        Mate notStarted() {
-            return new Mate(this);
+        TestTransport notStarted() {
+            return new TestTransport(this);
         }
 
-        Mate start() throws IOException {
-            Mate mate = new Mate(this);
-            mate.transport.start();
-            return mate;
+        TestTransport start() throws IOException {
+            TestTransport endpoint = new TestTransport(this);
+            endpoint.transport.start();
+            return endpoint;
         }
     }
 
@@ -177,11 +177,11 @@ final class Mate implements AutoCloseable, TransportListener {
         return new Member(id, identity.storage());
     }
 
-    boolean isConnectedTo(Mate other) {
+    boolean isConnectedTo(TestTransport other) {
         return transport.peers().stream().anyMatch(peer -> peer.node().id().equals(other.id) && peer.connected());
     }
 
-    boolean send(Mate to, Message message) {
+    boolean send(TestTransport to, Message message) {
         return transport.send(to.id, message);
     }
 

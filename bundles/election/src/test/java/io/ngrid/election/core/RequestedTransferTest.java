@@ -14,13 +14,13 @@ import io.ngrid.spi.message.LeadershipTransfer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** [E6] A leader that closes, or that an operator wants to be succeeded, hands over at once. */
-class AskedHandOverTest {
-    /** What a hand-over takes on links of 1 ms, and what the rest of a cluster notices of it. */
+/** [E6] A leader transfers leadership immediately when it closes or on an operator's request. */
+class RequestedTransferTest {
+    /** The duration of a transfer on 1 ms links, as seen by the rest of the cluster. */
     private static final long A_FEW_ROUND_TRIPS = 20 * MS;
 
-    /** The highest leads, and has for a while. */
-    private static TestCluster led(int size) {
+    /** A cluster in which the highest ID has been the leader for a while. */
+    private static TestCluster stableCluster(int size) {
         TestCluster cluster = TestCluster.of(size);
         cluster.handbackDelay = HANDBACK;
         cluster.startAll();
@@ -35,51 +35,51 @@ class AskedHandOverTest {
                 .toList();
     }
 
-    private static boolean leadsSoon(TestCluster cluster, int node, long atMostNanos) {
+    private static boolean leadsWithin(TestCluster cluster, int node, long atMostNanos) {
         return cluster.runUntil(() -> cluster.settledLeader() == node, atMostNanos);
     }
 
-    // ---- a leader that closes
+    // ---- closing leader
 
     @Test
-    void aLeaderThatClosesIsSucceededByTheHighestOfTheOthersWithoutATimeout() {
-        TestCluster cluster = led(3);
+    void closingLeaderTransfersToHighestIdWithoutTimeout() {
+        TestCluster cluster = stableCluster(3);
         long epoch = cluster.highestEpoch();
 
         cluster.close(3);
 
-        assertThat(leadsSoon(cluster, 2, A_FEW_ROUND_TRIPS)).isTrue();
+        assertThat(leadsWithin(cluster, 2, A_FEW_ROUND_TRIPS)).isTrue();
         assertThat(cluster.highestEpoch()).isEqualTo(epoch + 1);
         assertThat(failures(cluster, 3)).isEmpty();
     }
 
     @Test
-    void oneThatHasJustBegunToLeadHandsOverAsSoonAsOthersHaveItsFirstEntry() {
+    void newLeaderTransfersOnceOthersHaveItsFirstEntry() {
         TestCluster cluster = TestCluster.of(3);
         cluster.startAll();
         cluster.awaitLeader();
 
         cluster.close(3);
 
-        assertThat(leadsSoon(cluster, 2, 2 * HEARTBEAT)).isTrue();
+        assertThat(leadsWithin(cluster, 2, 2 * HEARTBEAT)).isTrue();
     }
 
     @Test
-    void afterTheCloseTheNodeThatIsStartedAgainGetsTheLeadershipBack() {
-        TestCluster cluster = led(3);
+    void restartedNodeRegainsLeadership() {
+        TestCluster cluster = stableCluster(3);
         cluster.close(3);
-        leadsSoon(cluster, 2, A_FEW_ROUND_TRIPS);
+        leadsWithin(cluster, 2, A_FEW_ROUND_TRIPS);
         cluster.crash(3);
         cluster.start(3);
 
-        assertThat(leadsSoon(cluster, 3, HANDBACK + 6 * HEARTBEAT)).isTrue();
+        assertThat(leadsWithin(cluster, 3, HANDBACK + 6 * HEARTBEAT)).isTrue();
     }
 
     @Test
-    void aNodeThatClosesIsNotHandedTheLeadershipBackHoweverLongThatTakes() {
-        TestCluster cluster = led(3);
+    void closingNodeNeverRegainsLeadership() {
+        TestCluster cluster = stableCluster(3);
         cluster.close(3);
-        leadsSoon(cluster, 2, A_FEW_ROUND_TRIPS);
+        leadsWithin(cluster, 2, A_FEW_ROUND_TRIPS);
 
         cluster.run(10 * HANDBACK);
 
@@ -87,42 +87,42 @@ class AskedHandOverTest {
     }
 
     @Test
-    void ifTheSuccessorIsGoneTheNextOneIsAsked() {
-        TestCluster cluster = led(3);
-        cluster.passes = (from, to, message) -> !(message instanceof LeadershipTransfer && to == 2);
+    void triesNextTargetWhenTargetCrashes() {
+        TestCluster cluster = stableCluster(3);
+        cluster.filter = (from, to, message) -> !(message instanceof LeadershipTransfer && to == 2);
 
         cluster.close(3);
         cluster.run(2 * MS);
         cluster.crash(2);
 
-        assertThat(leadsSoon(cluster, 1, A_FEW_ROUND_TRIPS)).isTrue();
+        assertThat(leadsWithin(cluster, 1, A_FEW_ROUND_TRIPS)).isTrue();
     }
 
     @Test
-    void ifTheSuccessorIsSilentTheNextOneIsAskedAfterHalfAnElectionTimeout() {
-        TestCluster cluster = led(3);
-        cluster.passes = (from, to, message) -> !(message instanceof LeadershipTransfer && to == 2);
+    void triesNextTargetAfterHalfATimeoutOfSilence() {
+        TestCluster cluster = stableCluster(3);
+        cluster.filter = (from, to, message) -> !(message instanceof LeadershipTransfer && to == 2);
 
         cluster.close(3);
 
-        assertThat(leadsSoon(cluster, 1, TIMEOUT / 2 + A_FEW_ROUND_TRIPS)).isTrue();
+        assertThat(leadsWithin(cluster, 1, TIMEOUT / 2 + A_FEW_ROUND_TRIPS)).isTrue();
         assertThat(cluster.highestEpoch()).isEqualTo(3);
     }
 
     @Test
-    void ifTheSuccessorDeclinesTheNextOneIsAsked() {
-        TestCluster cluster = led(3);
-        cluster.passes = (from, to, message) -> !(message instanceof ElectionRequest && from == 2);
+    void triesNextTargetWhenTargetDeclines() {
+        TestCluster cluster = stableCluster(3);
+        cluster.filter = (from, to, message) -> !(message instanceof ElectionRequest && from == 2);
 
         cluster.close(3);
 
-        assertThat(leadsSoon(cluster, 1, TIMEOUT / 2 + 2 * A_FEW_ROUND_TRIPS)).isTrue();
+        assertThat(leadsWithin(cluster, 1, TIMEOUT / 2 + 2 * A_FEW_ROUND_TRIPS)).isTrue();
     }
 
     @Test
-    void ifNobodyTakesItTheLeaderSaysSoWithinAnElectionTimeoutAndGoesOn() {
-        TestCluster cluster = led(3);
-        cluster.passes = (from, to, message) -> !(message instanceof LeadershipTransfer);
+    void reportsFailureWithinTimeoutAndKeepsLeading() {
+        TestCluster cluster = stableCluster(3);
+        cluster.filter = (from, to, message) -> !(message instanceof LeadershipTransfer);
 
         cluster.close(3);
         assertThat(cluster.runUntil(() -> !failures(cluster, 3).isEmpty(), TIMEOUT + MS))
@@ -130,13 +130,13 @@ class AskedHandOverTest {
 
         assertThat(failures(cluster, 3))
                 .containsExactly(
-                        "node-3 continues to lead: node-1 gave no answer in time, node-2 gave no answer in time");
+                        "node-3 continues to lead: node-1 did not respond in time, node-2 did not respond in time");
         assertThat(cluster.node(3).admits).isTrue();
         assertThat(cluster.settledLeader()).isEqualTo(3);
     }
 
     @Test
-    void aLeaderThatIsAloneSaysSoAtOnce() {
+    void singleLeaderFailsImmediately() {
         TestCluster cluster = TestCluster.of(1);
         cluster.startAll();
         cluster.awaitLeader();
@@ -147,21 +147,21 @@ class AskedHandOverTest {
     }
 
     @Test
-    void aFollowerThatClosesIsNoSuccessorAndDeclinesAtOnce() {
-        TestCluster cluster = led(3);
+    void closingFollowerDeclinesImmediately() {
+        TestCluster cluster = stableCluster(3);
 
         cluster.close(2);
-        cluster.close(3); // it has not heard of node-2 yet
+        cluster.close(3); // node-3 does not know yet that node-2 is closing
 
-        assertThat(leadsSoon(cluster, 1, 2 * A_FEW_ROUND_TRIPS)).isTrue();
+        assertThat(leadsWithin(cluster, 1, 2 * A_FEW_ROUND_TRIPS)).isTrue();
     }
 
-    /** The others need not wait for it in an election either. */
+    /** The others do not wait for it in an election either. */
     @Test
-    void aNodeThatClosesDoesNotStandWhileAnotherCan() {
-        TestCluster cluster = led(4);
+    void closingNodeDoesNotCampaignWhileAnotherCan() {
+        TestCluster cluster = stableCluster(4);
         cluster.close(4);
-        leadsSoon(cluster, 3, A_FEW_ROUND_TRIPS);
+        leadsWithin(cluster, 3, A_FEW_ROUND_TRIPS);
         cluster.run(2 * HEARTBEAT);
 
         cluster.crash(3);
@@ -169,53 +169,53 @@ class AskedHandOverTest {
         assertThat(cluster.awaitLeader(3 * HEARTBEAT)).isEqualTo(2);
     }
 
-    // ---- a leader that an operator wants to be succeeded
+    // ---- operator request
 
     @Test
-    void anOperatorsTransferGoesToTheNamedNodeAndHolds() {
-        TestCluster cluster = led(3);
+    void operatorTransferGoesToNamedNodeAndSticks() {
+        TestCluster cluster = stableCluster(3);
 
         cluster.transfer(3, 1);
 
-        assertThat(leadsSoon(cluster, 1, A_FEW_ROUND_TRIPS)).isTrue();
+        assertThat(leadsWithin(cluster, 1, A_FEW_ROUND_TRIPS)).isTrue();
         cluster.run(TransferCoordinator.STAND_ASIDE_NANOS - TIMEOUT);
         assertThat(cluster.settledLeader())
                 .as("neither node-3 nor node-2 gets it")
                 .isEqualTo(1);
-        assertThat(leadsSoon(cluster, 3, 2 * TIMEOUT + 3 * HANDBACK)).isTrue();
+        assertThat(leadsWithin(cluster, 3, 2 * TIMEOUT + 3 * HANDBACK)).isTrue();
     }
 
     @Test
-    void withoutANameItGoesToTheHighestOfTheOthers() {
-        TestCluster cluster = led(3);
+    void operatorTransferDefaultsToHighestId() {
+        TestCluster cluster = stableCluster(3);
 
         cluster.transfer(3, 0);
 
-        assertThat(leadsSoon(cluster, 2, A_FEW_ROUND_TRIPS)).isTrue();
+        assertThat(leadsWithin(cluster, 2, A_FEW_ROUND_TRIPS)).isTrue();
     }
 
     @Test
-    void anOperatorCanGiveItBackAtAnyTimeAndThenTheHighestIdCountsAsBefore() {
-        TestCluster cluster = led(3);
+    void transferBackRestoresPreferenceForHighestId() {
+        TestCluster cluster = stableCluster(3);
         cluster.transfer(3, 2);
-        leadsSoon(cluster, 2, A_FEW_ROUND_TRIPS);
+        leadsWithin(cluster, 2, A_FEW_ROUND_TRIPS);
         cluster.run(TIMEOUT);
 
         cluster.transfer(2, 3);
 
-        assertThat(leadsSoon(cluster, 3, A_FEW_ROUND_TRIPS)).isTrue();
+        assertThat(leadsWithin(cluster, 3, A_FEW_ROUND_TRIPS)).isTrue();
         cluster.run(TIMEOUT);
         cluster.crash(3);
         assertThat(cluster.awaitLeader(3 * HEARTBEAT))
-                .as("node-2 has not been put aside")
+                .as("node-2 does not stand aside")
                 .isEqualTo(2);
     }
 
     @Test
-    void theOperatorsWordHoldsWhenTheSuccessorFails() {
-        TestCluster cluster = led(3);
+    void formerLeaderStillStandsAsideWhenSuccessorFails() {
+        TestCluster cluster = stableCluster(3);
         cluster.transfer(3, 2);
-        leadsSoon(cluster, 2, A_FEW_ROUND_TRIPS);
+        leadsWithin(cluster, 2, A_FEW_ROUND_TRIPS);
         cluster.run(TIMEOUT);
 
         cluster.crash(2);
@@ -226,10 +226,10 @@ class AskedHandOverTest {
     }
 
     @Test
-    void theOneThatGaveItAwayLeadsAgainIfNobodyElseCan() {
-        TestCluster cluster = led(3);
+    void formerLeaderLeadsAgainWhenNoOtherCan() {
+        TestCluster cluster = stableCluster(3);
         cluster.transfer(3, 2);
-        leadsSoon(cluster, 2, A_FEW_ROUND_TRIPS);
+        leadsWithin(cluster, 2, A_FEW_ROUND_TRIPS);
         cluster.node(1).degrade();
         cluster.run(TIMEOUT);
 
@@ -244,28 +244,28 @@ class AskedHandOverTest {
     }
 
     @Test
-    void oneThatDoesNotLeadSaysWhoDoes() {
-        TestCluster cluster = led(3);
+    void followerNamesTheLeader() {
+        TestCluster cluster = stableCluster(3);
 
         cluster.transfer(1, 2);
 
-        assertThat(failures(cluster, 1)).containsExactly("node-3 leads: do it there");
+        assertThat(failures(cluster, 1)).containsExactly("node-3 is the leader: run the command there");
         cluster.crash(2, 3);
         cluster.run(TIMEOUT);
         cluster.transfer(1, 0);
-        assertThat(failures(cluster, 1)).last().isEqualTo("node-1 knows no leader now");
+        assertThat(failures(cluster, 1)).last().isEqualTo("node-1 currently has no leader");
     }
 
     @Test
-    void oneThatCannotLeadIsNamedWithItsReason() {
-        TestCluster cluster = led(3);
+    void explainsUnsuitableTarget() {
+        TestCluster cluster = stableCluster(3);
 
         cluster.transfer(3, 9);
         assertThat(failures(cluster, 3))
                 .last()
-                .isEqualTo("node-9 is no voter of this cluster; node-1, node-2, node-3 are");
+                .isEqualTo("node-9 is not a voter of this cluster; voters: node-1, node-2, node-3");
         cluster.transfer(3, 3);
-        assertThat(failures(cluster, 3)).last().isEqualTo("node-3 leads already");
+        assertThat(failures(cluster, 3)).last().isEqualTo("node-3 is already the leader");
 
         cluster.node(1).degrade();
         cluster.run(HEARTBEAT);
@@ -285,15 +285,15 @@ class AskedHandOverTest {
     }
 
     @Test
-    void oneThatIsTooFarBehindIsWaitedForAnElectionTimeout() {
-        TestCluster cluster = led(3);
+    void waitsOneTimeoutForLaggingTarget() {
+        TestCluster cluster = stableCluster(3);
         cluster.node(2).replicates = false;
         cluster.node(3).grow(5);
         cluster.run(5 * HEARTBEAT);
 
         cluster.transfer(3, 2);
         cluster.transfer(3, 1);
-        assertThat(failures(cluster, 3)).containsExactly("node-3 is handing over already");
+        assertThat(failures(cluster, 3)).containsExactly("node-3 is already transferring leadership");
         cluster.run(TIMEOUT + MS);
 
         assertThat(failures(cluster, 3)).last().isEqualTo("node-3 continues to lead: node-2 is too far behind");

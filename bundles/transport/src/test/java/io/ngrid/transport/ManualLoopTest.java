@@ -8,21 +8,21 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class OwnedLoopTest {
-    private static final long FOR_EVER = TimeUnit.HOURS.toNanos(1);
-    private static final long MOMENT = TimeUnit.MILLISECONDS.toNanos(20);
+class ManualLoopTest {
+    private static final long FOREVER = TimeUnit.HOURS.toNanos(1);
+    private static final long SHORT_WAIT = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final ManualLoop loop = new ManualLoop(Thread.currentThread());
 
     @AfterEach
-    void end() {
+    void shutDown() {
         loop.shutdown();
-        loop.wake(); // late, as other threads may be
+        loop.wake(); // other threads may wake it after shutdown
     }
 
     /** A wake that races with the start of a wait may end two waits, so the tests exclude that case. */
     @Test
-    void aWakeEndsOneWait() throws InterruptedException {
+    void wakeEndsOneWait() throws InterruptedException {
         Thread owner = Thread.currentThread();
         for (int i = 0; i < 10; i++) {
             Thread waker = new Thread(() -> {
@@ -30,26 +30,26 @@ class OwnedLoopTest {
                 loop.wake();
             });
             waker.start();
-            loop.run(FOR_EVER);
+            loop.run(FOREVER);
             waker.join();
             assertThatTheNextWaitBlocks();
         }
     }
 
     @Test
-    void aWakeBeforeAWaitEndsOnlyThatWait() throws InterruptedException {
+    void earlyWakeEndsOnlyNextWait() throws InterruptedException {
         Thread waker = new Thread(loop::wake);
         waker.start();
         waker.join();
-        loop.run(FOR_EVER);
+        loop.run(FOREVER);
         assertThatTheNextWaitBlocks();
     }
 
-    /** An early return would cost the event loop an idle turn. A slow machine only makes the wait longer. */
+    /** An early return would cost the event loop an idle iteration. A slow machine only makes the wait longer. */
     private void assertThatTheNextWaitBlocks() {
-        long began = System.nanoTime();
-        loop.run(MOMENT);
-        assertThat(System.nanoTime() - began).isGreaterThan(MOMENT / 2);
+        long start = System.nanoTime();
+        loop.run(SHORT_WAIT);
+        assertThat(System.nanoTime() - start).isGreaterThan(SHORT_WAIT / 2);
     }
 
     private static boolean isSelecting(Thread thread) {
@@ -59,8 +59,8 @@ class OwnedLoopTest {
     }
 
     @Test
-    void whatItsOwnThreadWantsKeepsItFromWaiting() {
+    void wakeFromOwnerThreadPreventsBlocking() {
         loop.netty().execute(loop::wake);
-        loop.run(FOR_EVER);
+        loop.run(FOREVER);
     }
 }

@@ -1,12 +1,12 @@
 package io.ngrid.election.core;
 
-import static io.ngrid.election.core.Solo.LOG;
-import static io.ngrid.election.core.Solo.echo;
-import static io.ngrid.election.core.Solo.grant;
-import static io.ngrid.election.core.Solo.leading;
-import static io.ngrid.election.core.Solo.only;
-import static io.ngrid.election.core.Solo.request;
-import static io.ngrid.election.core.Solo.sent;
+import static io.ngrid.election.core.CoreFixture.LOG;
+import static io.ngrid.election.core.CoreFixture.echo;
+import static io.ngrid.election.core.CoreFixture.grant;
+import static io.ngrid.election.core.CoreFixture.leaderHeartbeat;
+import static io.ngrid.election.core.CoreFixture.only;
+import static io.ngrid.election.core.CoreFixture.request;
+import static io.ngrid.election.core.CoreFixture.sent;
 import static io.ngrid.election.core.TestCluster.HEARTBEAT;
 import static io.ngrid.election.core.TestCluster.MS;
 import static io.ngrid.election.core.TestCluster.TIMEOUT;
@@ -33,16 +33,16 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** [E1], [E3], [E5], [L1] at the candidate and the leader. */
-class LeadingTest {
+/** [E1], [E3], [E5] and [L1] on the candidate and the leader. */
+class LeaderRoleTest {
     @Test
-    void theEpochRisesOnlyWithThePreVotesAndIsDurableBeforeVotesAreAskedFor() {
-        Solo node = new Solo();
-        ElectionRequest preVote = node.stands();
+    void persistsNewEpochAfterPreVoteAndBeforeRequestingVotes() {
+        CoreFixture node = new CoreFixture();
+        ElectionRequest preVote = node.campaign();
         assertThat(preVote).isEqualTo(new ElectionRequest(true, 6, LOG, 1, false));
         assertThat(node.core.view().epoch()).isEqualTo(5);
 
-        List<ElectionEffect> effects = node.receives(grant(preVote), member(1));
+        List<ElectionEffect> effects = node.receive(grant(preVote), member(1));
 
         assertThat(effects.subList(0, 2)).containsExactly(new PersistVote(Vote.of(6, member(2))), new Follow(6, null));
         assertThat(sent(effects, ElectionRequest.class))
@@ -51,12 +51,12 @@ class LeadingTest {
     }
 
     @Test
-    void aClusterOfOneLeadsAtOnce() {
+    void singleNodeLeadsImmediately() {
         ElectionCore core = new ElectionCore(
                 new ElectionOptions(
                         member(1),
                         new Vote(1, null),
-                        Solo.voters(1),
+                        CoreFixture.voters(1),
                         LogPosition.ZERO,
                         10,
                         50,
@@ -73,14 +73,14 @@ class LeadingTest {
         assertThat(core.nextTickNanos()).isEqualTo(10);
     }
 
-    /** They may know that its data directory is an older copy, of a time when it was the only voter [M8]. */
+    /** Its peers may know that it was rolled back to a time when it was the only voter [M8]. */
     @Test
-    void aClusterOfOneThatExpectsOthersWaitsForThemFirst() {
+    void singleNodeWaitsForExpectedPeers() {
         ElectionCore core = new ElectionCore(
                 new ElectionOptions(
                         member(1),
                         new Vote(1, null),
-                        Solo.voters(1),
+                        CoreFixture.voters(1),
                         LogPosition.ZERO,
                         HEARTBEAT,
                         TIMEOUT,
@@ -96,27 +96,27 @@ class LeadingTest {
     }
 
     @Test
-    void aLateAnswerToAnEarlierCandidacyDoesNotCount() {
-        Solo node = new Solo();
-        ElectionRequest first = node.stands();
+    void ignoresResponseToEarlierCandidacy() {
+        CoreFixture node = new CoreFixture();
+        ElectionRequest first = node.campaign();
         node.now += TIMEOUT;
-        node.handle(new ElectionEvent.Tick()); // gives up
+        node.handle(new ElectionEvent.Tick()); // abandons the candidacy
         assertThat(node.core.view().role()).isEqualTo(Role.FOLLOWER);
-        node.receives(Solo.lost(1, 5, LOG), member(1));
+        node.receive(CoreFixture.leaderlessHeartbeat(1, 5, LOG), member(1));
         node.now += 3 * HEARTBEAT;
         ElectionRequest second = request(node.handle(new ElectionEvent.Tick()), 1);
         assertThat(second.attempt()).isGreaterThan(first.attempt());
 
-        node.receives(grant(first), member(1));
+        node.receive(grant(first), member(1));
 
         assertThat(node.core.view().epoch()).isEqualTo(5);
     }
 
     @Test
-    void unansweredRequestsAreRepeatedWithTheHeartbeats() {
-        Solo node = new Solo();
-        ElectionRequest first = node.stands();
-        node.receives(new ElectionResponse(true, 6, first.attempt(), false, 5), member(3));
+    void resendsUnansweredRequestsWithHeartbeats() {
+        CoreFixture node = new CoreFixture();
+        ElectionRequest first = node.campaign();
+        node.receive(new ElectionResponse(true, 6, first.attempt(), false, 5), member(3));
         node.now += HEARTBEAT;
 
         assertThat(sent(node.handle(new ElectionEvent.Tick()), ElectionRequest.class))
@@ -124,20 +124,20 @@ class LeadingTest {
     }
 
     @Test
-    void aRefusalThatShowsAHigherEpochIsLearntFrom() {
-        Solo node = new Solo();
-        ElectionRequest first = node.stands();
+    void adoptsHigherEpochFromRejection() {
+        CoreFixture node = new CoreFixture();
+        ElectionRequest first = node.campaign();
 
         List<ElectionEffect> effects =
-                node.receives(new ElectionResponse(true, 6, first.attempt(), false, 8), member(1));
+                node.receive(new ElectionResponse(true, 6, first.attempt(), false, 8), member(1));
 
         assertThat(effects).startsWith(new PersistVote(new Vote(8, null)), new Follow(8, null));
         assertThat(request(effects, 1).epoch()).isEqualTo(9);
     }
 
     @Test
-    void aLeaderGivesWayToAHigherEpochThatItSees() {
-        Solo node = new Solo().leads();
+    void leaderStepsDownOnHigherEpoch() {
+        CoreFixture node = new CoreFixture().becomeLeader();
 
         List<ElectionEffect> effects = node.handle(new ElectionEvent.EpochSeen(9));
 
@@ -146,37 +146,37 @@ class LeadingTest {
     }
 
     @Test
-    void aFollowerOfALiveLeaderDoesNot() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.receives(leading(1, 5), member(1));
+    void followerOfLiveLeaderIgnoresHigherEpoch() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.receive(leaderHeartbeat(1, 5), member(1));
 
         assertThat(node.handle(new ElectionEvent.EpochSeen(9))).isEmpty();
-        node.receives(Solo.lost(3, 9, LOG), member(3));
+        node.receive(CoreFixture.leaderlessHeartbeat(3, 9, LOG), member(3));
 
         assertThat(node.core.view().leader()).isEqualTo(member(1).node());
         assertThat(node.core.view().epoch()).isEqualTo(5);
     }
 
     @Test
-    void aLeaderThatSaysItLeadsNoMoreIsLostAtOnce() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.receives(leading(1, 5), member(1));
+    void losesLeaderImmediatelyWhenItStepsDown() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.receive(leaderHeartbeat(1, 5), member(1));
 
-        List<ElectionEffect> effects = node.receives(Solo.lost(1, 5, LOG), member(1));
+        List<ElectionEffect> effects = node.receive(CoreFixture.leaderlessHeartbeat(1, 5, LOG), member(1));
 
         assertThat(effects).startsWith(new Follow(5, null));
         assertThat(sent(effects, Heartbeat.class)).hasSize(2).allMatch(Heartbeat::lostLeader);
     }
 
     @Test
-    void aHeartbeatThatWantsAReplyGetsOneAtOnceThatWantsNone() {
-        Solo node = new Solo().forgetsItsLeader();
-        Heartbeat h = leading(1, 5);
-        node.receives(h, member(1));
+    void repliesImmediatelyWithoutRequestingReply() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        Heartbeat h = leaderHeartbeat(1, 5);
+        node.receive(h, member(1));
 
-        Heartbeat asking = new Heartbeat(
+        Heartbeat probe = new Heartbeat(
                 5, h.leader(), LOG, 0, 0, h.reachable(), false, false, true, false, 77, 0, 0, true, StateHash.NONE);
-        List<ElectionEffect> effects = node.receives(asking, member(1));
+        List<ElectionEffect> effects = node.receive(probe, member(1));
 
         assertThat(effects).hasSize(1);
         Heartbeat reply = sent(effects, Heartbeat.class).get(0);
@@ -186,8 +186,8 @@ class LeadingTest {
     }
 
     @Test
-    void everyWaitingReadGetsARoundThatWasNotUsedBefore() {
-        Solo node = new Solo().leads();
+    void everyReadGetsNewRound() {
+        CoreFixture node = new CoreFixture().becomeLeader();
 
         for (int i = 0; i < 3; i++) {
             long round = node.core.nextRound();
@@ -199,53 +199,53 @@ class LeadingTest {
     }
 
     @Test
-    void H35_onlyEchoesInThisEpochFromVotersStillInItConfirm() {
-        Solo node = new Solo().leads();
+    void H35_countsOnlyEchoesFromVotersInCurrentEpoch() {
+        CoreFixture node = new CoreFixture().becomeLeader();
         long round = node.core.nextRound();
         node.handle(new ElectionEvent.RoundRequested());
 
-        assertThat(echoes(node.receives(echo(6, round, 5), member(1))))
-                .as("got in another epoch")
+        assertThat(echoes(node.receive(echo(6, round, 5), member(1))))
+                .as("received in another epoch")
                 .isEmpty();
-        assertThat(echoes(node.receives(echo(6, round + 1, 6), member(1))))
+        assertThat(echoes(node.receive(echo(6, round + 1, 6), member(1))))
                 .as("never sent")
                 .isEmpty();
-        assertThat(echoes(node.receives(echo(6, round, 6), wiped(1))))
-                .as("memory lost")
+        assertThat(echoes(node.receive(echo(6, round, 6), wiped(1))))
+                .as("storage replaced")
                 .isEmpty();
-        assertThat(echoes(node.receives(echo(6, round, 6), member(4))))
-                .as("no voter")
+        assertThat(echoes(node.receive(echo(6, round, 6), member(4))))
+                .as("not a voter")
                 .isEmpty();
-        assertThat(echoes(node.receives(echo(6, round, 6), member(1)))).containsExactly(new Echoed(member(1), round));
-        assertThat(echoes(node.receives(echo(6, round, 6), member(1))))
+        assertThat(echoes(node.receive(echo(6, round, 6), member(1)))).containsExactly(new Echoed(member(1), round));
+        assertThat(echoes(node.receive(echo(6, round, 6), member(1))))
                 .as("again")
                 .isEmpty();
 
-        List<ElectionEffect> promisedElsewhere = node.receives(echo(7, round, 6), member(3));
-        assertThat(echoes(promisedElsewhere)).isEmpty();
+        List<ElectionEffect> fromHigherEpoch = node.receive(echo(7, round, 6), member(3));
+        assertThat(echoes(fromHigherEpoch)).isEmpty();
         assertThat(node.core.view().role()).isEqualTo(Role.FOLLOWER);
     }
 
     @Test
-    void H35_aLeaderThatIsNoneAnyMoreConfirmsNothing() {
-        Solo node = new Solo().leads();
+    void H35_deposedLeaderConfirmsNothing() {
+        CoreFixture node = new CoreFixture().becomeLeader();
         long round = node.core.nextRound();
         node.handle(new ElectionEvent.RoundRequested());
-        node.receives(leading(3, 7), member(3));
+        node.receive(leaderHeartbeat(3, 7), member(3));
 
-        assertThat(echoes(node.receives(echo(6, round, 6), member(1)))).isEmpty();
+        assertThat(echoes(node.receive(echo(6, round, 6), member(1)))).isEmpty();
         assertThat(node.handle(new ElectionEvent.RoundRequested())).isEmpty();
     }
 
     @Test
-    void anEchoOfAnOldRoundIsNoSignOfLife() {
-        Solo node = new Solo().leads();
+    void echoOfOldRoundDoesNotExtendLeadership() {
+        CoreFixture node = new CoreFixture().becomeLeader();
         long round = node.core.nextRound();
         node.handle(new ElectionEvent.RoundRequested());
         node.now += TIMEOUT - 1;
         node.handle(new ElectionEvent.Tick());
 
-        assertThat(echoes(node.receives(echo(6, round, 6), member(1)))).hasSize(1);
+        assertThat(echoes(node.receive(echo(6, round, 6), member(1)))).hasSize(1);
         node.now += 1;
         node.handle(new ElectionEvent.Tick());
 
@@ -253,8 +253,8 @@ class LeadingTest {
     }
 
     @Test
-    void echoesKeepALeaderAndItsTickIsExact() {
-        Solo node = new Solo().leads();
+    void echoesExtendLeadershipUntilExactDeadline() {
+        CoreFixture node = new CoreFixture().becomeLeader();
         long echoedAt = node.now + TIMEOUT - 1;
         while (node.core.nextTickNanos() <= echoedAt) {
             node.now = node.core.nextTickNanos();
@@ -263,19 +263,19 @@ class LeadingTest {
         long round = node.core.nextRound();
         long sentAt = node.now = echoedAt;
         node.handle(new ElectionEvent.RoundRequested());
-        node.receives(echo(6, round, 6), member(1));
+        node.receive(echo(6, round, 6), member(1));
 
         while (node.core.view().role() == Role.LEADER && node.now - sentAt < 2 * TIMEOUT) {
             node.now = node.core.nextTickNanos();
             node.handle(new ElectionEvent.Tick());
         }
 
-        // The time of first use is kept in steps of a 64th of the time-out, rounded down.
+        // Send times are rounded down to 1/64 of the timeout.
         assertThat(node.now).isBetween(sentAt + TIMEOUT - TIMEOUT / 64, sentAt + TIMEOUT);
     }
 
     @Test
-    void aHundredThousandRoundsAreRememberedInBounds() {
+    void roundHistoryIsBounded() {
         HeartbeatRounds rounds = new HeartbeatRounds(TIMEOUT);
         rounds.startEpoch();
         for (int i = 0; i < 100_000; i++) {
@@ -288,23 +288,23 @@ class LeadingTest {
     }
 
     @Test
-    void aNewConfigurationEndsACandidacy() {
-        Solo node = new Solo();
-        ElectionRequest preVote = node.stands();
+    void configurationChangeEndsCandidacy() {
+        CoreFixture node = new CoreFixture();
+        ElectionRequest preVote = node.campaign();
 
-        node.handle(new ElectionEvent.Configured(Solo.voters(1, 2, 3, 4, 5)));
-        node.receives(grant(preVote), member(1));
+        node.handle(new ElectionEvent.Configured(CoreFixture.voters(1, 2, 3, 4, 5)));
+        node.receive(grant(preVote), member(1));
 
         assertThat(node.core.view().epoch()).isEqualTo(5);
     }
 
     @Test
-    void illegalChangesOfRoleAreRefused() {
+    void rejectsIllegalRoleTransitions() {
         ElectionState state = new ElectionState(
                 new ElectionOptions(
                         member(1),
                         new Vote(1, null),
-                        Solo.voters(1, 2, 3),
+                        CoreFixture.voters(1, 2, 3),
                         LogPosition.ZERO,
                         HEARTBEAT,
                         TIMEOUT,

@@ -19,12 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** [E6], and the hand-over of [E5]. */
-class HandOverTest {
+/** Automatic leadership transfers: to a higher ID [E6], and away from a leader that cannot accept writes [E5], [D3]. */
+class AutomaticTransferTest {
     private static final long SLACK = 5 * HEARTBEAT;
 
-    /** Node-2 leads epoch 3, node-3 has just come back. */
-    private static TestCluster returned() {
+    /** Node-2 leads epoch 3, and node-3 has just restarted. */
+    private static TestCluster clusterWithReturnedNode() {
         TestCluster cluster = TestCluster.of(3);
         cluster.handbackDelay = HANDBACK;
         cluster.startAll();
@@ -46,8 +46,8 @@ class HandOverTest {
     }
 
     @Test
-    void H26_aReturningHigherIdIsHandedTheLeadershipAfterItsTimeAndTheEpochRisesByOne() {
-        TestCluster cluster = returned();
+    void H26_transfersToReturningHigherIdAfterDelayInOneEpoch() {
+        TestCluster cluster = clusterWithReturnedNode();
 
         cluster.run(HANDBACK - HEARTBEAT);
         assertThat(cluster.settledLeader()).isEqualTo(2);
@@ -63,8 +63,8 @@ class HandOverTest {
     }
 
     @Test
-    void theClusterIsWithoutALeaderForAFewRoundTripsOnly() {
-        TestCluster cluster = returned();
+    void transferTakesOnlyAFewRoundTrips() {
+        TestCluster cluster = clusterWithReturnedNode();
         cluster.runUntil(() -> stops(cluster, 2) == 1, 2 * HANDBACK);
         long stopped = cluster.now();
 
@@ -74,8 +74,8 @@ class HandOverTest {
     }
 
     @Test
-    void withHandbackOffItStaysWhereItIs() {
-        TestCluster cluster = returned();
+    void doesNotTransferWhenDisabled() {
+        TestCluster cluster = clusterWithReturnedNode();
         cluster.crash(2);
         cluster.handbackDelay = ElectionOptions.NEVER;
         cluster.run(2 * TIMEOUT);
@@ -92,9 +92,9 @@ class HandOverTest {
     }
 
     @Test
-    void theTimeBeginsAnewWithABreakAndDoublesWithEachAttempt() {
-        TestCluster cluster = returned();
-        cluster.passes = (from, to, message) -> !(message instanceof ElectionRequest);
+    void delayRestartsAfterDisconnectAndDoublesPerAttempt() {
+        TestCluster cluster = clusterWithReturnedNode();
+        cluster.filter = (from, to, message) -> !(message instanceof ElectionRequest);
         cluster.run(HANDBACK - 2 * HEARTBEAT);
         cluster.sever(3).from(1, 2);
         cluster.run(HEARTBEAT);
@@ -104,8 +104,8 @@ class HandOverTest {
 
         List<Long> at = new ArrayList<>();
         for (int attempt = 1; attempt <= 4; attempt++) {
-            int so = attempt;
-            assertThat(cluster.runUntil(() -> stops(cluster, 2) == so, 9 * HANDBACK))
+            int expected = attempt;
+            assertThat(cluster.runUntil(() -> stops(cluster, 2) == expected, 9 * HANDBACK))
                     .isTrue();
             at.add(cluster.now());
         }
@@ -117,8 +117,8 @@ class HandOverTest {
     }
 
     @Test
-    void tenMinutesLaterTheTimeIsTheFirstAgain() {
-        TestCluster cluster = returned();
+    void delayResetsAfterTenMinutes() {
+        TestCluster cluster = clusterWithReturnedNode();
         cluster.runUntil(() -> cluster.settledLeader() == 3, 2 * HANDBACK);
         cluster.run(600_000 * MS);
         cluster.crash(3);
@@ -130,9 +130,9 @@ class HandOverTest {
     }
 
     @Test
-    void aRefusalMakesTheLeaderGoOnAtOnce() {
-        TestCluster cluster = returned();
-        cluster.passes = (from, to, message) -> !(message instanceof ElectionResponse);
+    void leaderResumesImmediatelyWhenTargetDeclines() {
+        TestCluster cluster = clusterWithReturnedNode();
+        cluster.filter = (from, to, message) -> !(message instanceof ElectionResponse);
         cluster.runUntil(() -> stops(cluster, 2) == 1, 2 * HANDBACK);
         assertThat(cluster.node(2).admits).isFalse();
 
@@ -145,9 +145,9 @@ class HandOverTest {
     }
 
     @Test
-    void silenceMakesTheLeaderGoOnAfterAnElectionTimeout() {
-        TestCluster cluster = returned();
-        cluster.passes = (from, to, message) -> !(message instanceof LeadershipTransfer);
+    void leaderResumesAfterTimeoutWhenTargetIsSilent() {
+        TestCluster cluster = clusterWithReturnedNode();
+        cluster.filter = (from, to, message) -> !(message instanceof LeadershipTransfer);
         cluster.runUntil(() -> stops(cluster, 2) == 1, 2 * HANDBACK);
         long stopped = cluster.now();
 
@@ -158,10 +158,10 @@ class HandOverTest {
     }
 
     @Test
-    void oneThatDoesNotGetEverythingIsNotWaitedFor() {
-        TestCluster same = returned();
+    void leaderResumesWhenTargetDoesNotCatchUp() {
+        TestCluster same = clusterWithReturnedNode();
         same.runUntil(() -> stops(same, 2) == 1, 2 * HANDBACK);
-        TestCluster cluster = returned();
+        TestCluster cluster = clusterWithReturnedNode();
         cluster.run(same.now() - cluster.now() - HEARTBEAT / 2);
         cluster.node(3).replicates = false;
         cluster.node(2).grow(1);
@@ -175,8 +175,8 @@ class HandOverTest {
     }
 
     @Test
-    void oneThatDoesNotKeepUpIsNotFit() {
-        TestCluster cluster = returned();
+    void skipsLaggingVoter() {
+        TestCluster cluster = clusterWithReturnedNode();
         cluster.runUntil(() -> cluster.node(3).log.equals(cluster.node(2).log), TIMEOUT);
         cluster.node(3).replicates = false;
         cluster.node(2).grow(5);
@@ -187,8 +187,8 @@ class HandOverTest {
     }
 
     @Test
-    void oneThatIsDegradedIsNotFit() {
-        TestCluster cluster = returned();
+    void skipsDegradedVoter() {
+        TestCluster cluster = clusterWithReturnedNode();
         cluster.run(TIMEOUT);
         cluster.node(3).degrade();
 
@@ -198,8 +198,9 @@ class HandOverTest {
     }
 
     @Test
-    void oneThatReachesFewerThanEIsNotFit() {
-        TestCluster cluster = new TestCluster(5, 2, 3); // E is 4: node-5 hears W, and itself, node-1 and node-4 are 3
+    void skipsVoterThatReachesFewerThanE() {
+        // E is 4, but node-5 reaches only itself, node-1 and node-4, which satisfies W
+        TestCluster cluster = new TestCluster(5, 2, 3);
         cluster.handbackDelay = HANDBACK;
         cluster.start(1, 2, 3, 4);
         assertThat(cluster.awaitLeader()).isEqualTo(4);
@@ -215,7 +216,7 @@ class HandOverTest {
     }
 
     @Test
-    void oneThatHearsFewerThanWIsNotFitWhileTheLeaderHearsW() {
+    void skipsVoterThatReachesFewerThanWWhileLeaderReachesW() {
         TestCluster cluster = new TestCluster(3, 3, 3);
         cluster.handbackDelay = HANDBACK;
         cluster.start(1, 2);
@@ -230,96 +231,97 @@ class HandOverTest {
     }
 
     @Test
-    void theTransferIsObeyedOnceAndOnlyByAFollowerOfThatLeaderInThatEpoch() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.receives(Solo.leading(1, 5), member(1));
+    void acceptsTransferOnceAndOnlyFromCurrentLeaderAndEpoch() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.receive(CoreFixture.leaderHeartbeat(1, 5), member(1));
 
-        assertThat(asked(node, new LeadershipTransfer(4, 1, false), 1))
+        assertThat(preVotesRequested(node, new LeadershipTransfer(4, 1, false), 1))
                 .as("an earlier epoch")
                 .isZero();
-        assertThat(asked(node, new LeadershipTransfer(6, 1, false), 1))
+        assertThat(preVotesRequested(node, new LeadershipTransfer(6, 1, false), 1))
                 .as("a later epoch")
                 .isZero();
-        assertThat(asked(node, new LeadershipTransfer(5, 1, false), 3))
-                .as("of another")
+        assertThat(preVotesRequested(node, new LeadershipTransfer(5, 1, false), 3))
+                .as("from another node")
                 .isZero();
-        assertThat(asked(node, new LeadershipTransfer(5, 7, false), 1)).isEqualTo(2);
-        assertThat(asked(node, new LeadershipTransfer(5, 7, false), 1))
+        assertThat(preVotesRequested(node, new LeadershipTransfer(5, 7, false), 1))
+                .isEqualTo(2);
+        assertThat(preVotesRequested(node, new LeadershipTransfer(5, 7, false), 1))
                 .as("again")
                 .isZero();
-        assertThat(asked(node, new LeadershipTransfer(5, 6, false), 1))
-                .as("a late one")
+        assertThat(preVotesRequested(node, new LeadershipTransfer(5, 6, false), 1))
+                .as("a stale attempt")
                 .isZero();
-        assertThat(asked(node, new LeadershipTransfer(5, 8, false), 1))
+        assertThat(preVotesRequested(node, new LeadershipTransfer(5, 8, false), 1))
                 .as("another attempt")
                 .isEqualTo(2);
         assertThat(node.core.view().epoch()).isEqualTo(5);
         assertThat(node.core.view().role()).isEqualTo(Role.FOLLOWER);
     }
 
-    private static long asked(Solo node, LeadershipTransfer transfer, int from) {
-        return Solo.sent(node.receives(transfer, member(from)), ElectionRequest.class).stream()
+    private static long preVotesRequested(CoreFixture node, LeadershipTransfer transfer, int from) {
+        return CoreFixture.sent(node.receive(transfer, member(from)), ElectionRequest.class).stream()
                 .filter(request -> request.preVote() && request.transfer() && request.epoch() == 6)
                 .count();
     }
 
     @Test
-    void aFollowerOfThatLeaderGrantsByLogAlone() {
+    void followerGrantsTransferVoteByLogAlone() {
         for (boolean preVote : new boolean[] {true, false}) {
-            assertThat(Solo.granted(request(follower(), preVote, true, 6, Solo.LOG.index())))
+            assertThat(CoreFixture.granted(request(follower(), preVote, true, 6, CoreFixture.LOG.index())))
                     .isTrue();
-            assertThat(Solo.granted(request(follower(), preVote, false, 6, Solo.LOG.index())))
+            assertThat(CoreFixture.granted(request(follower(), preVote, false, 6, CoreFixture.LOG.index())))
                     .as("a plain request")
                     .isFalse();
-            assertThat(Solo.granted(request(follower(), preVote, true, 7, Solo.LOG.index())))
+            assertThat(CoreFixture.granted(request(follower(), preVote, true, 7, CoreFixture.LOG.index())))
                     .as("an epoch that is not the next")
                     .isFalse();
-            assertThat(Solo.granted(request(follower(), preVote, true, 6, Solo.LOG.index() - 1)))
+            assertThat(CoreFixture.granted(request(follower(), preVote, true, 6, CoreFixture.LOG.index() - 1)))
                     .as("a log that is behind")
                     .isFalse();
-            assertThat(Solo.granted(request(new Solo(), preVote, true, 6, Solo.LOG.index())))
-                    .as("one that has just started and knows no leader")
+            assertThat(CoreFixture.granted(request(new CoreFixture(), preVote, true, 6, CoreFixture.LOG.index())))
+                    .as("a node that has just started and has no leader")
                     .isFalse();
         }
     }
 
     @Test
-    void theLeaderItselfGrantsByLogAloneAndFollowsThen() {
-        Solo leader = new Solo().leads();
-        assertThat(Solo.granted(request(leader, true, true, 7, Solo.LOG.index())))
+    void leaderGrantsTransferVoteByLogAloneAndStepsDown() {
+        CoreFixture leader = new CoreFixture().becomeLeader();
+        assertThat(CoreFixture.granted(request(leader, true, true, 7, CoreFixture.LOG.index())))
                 .isTrue();
         assertThat(leader.core.view().role()).isEqualTo(Role.LEADER);
-        assertThat(Solo.granted(request(leader, false, false, 7, Solo.LOG.index())))
+        assertThat(CoreFixture.granted(request(leader, false, false, 7, CoreFixture.LOG.index())))
                 .isFalse();
 
-        assertThat(Solo.granted(request(leader, false, true, 7, Solo.LOG.index())))
+        assertThat(CoreFixture.granted(request(leader, false, true, 7, CoreFixture.LOG.index())))
                 .isTrue();
 
         assertThat(leader.core.view().role()).isEqualTo(Role.FOLLOWER);
         assertThat(leader.core.view().epoch()).isEqualTo(7);
     }
 
-    private static Solo follower() {
-        Solo node = new Solo().forgetsItsLeader();
-        node.receives(Solo.leading(1, 5), member(1));
+    private static CoreFixture follower() {
+        CoreFixture node = new CoreFixture().loseLeader();
+        node.receive(CoreFixture.leaderHeartbeat(1, 5), member(1));
         return node;
     }
 
     private static List<io.ngrid.spi.election.ElectionEffect> request(
-            Solo node, boolean preVote, boolean handOver, long epoch, long lastIndex) {
-        return node.receives(
+            CoreFixture node, boolean preVote, boolean transfer, long epoch, long lastIndex) {
+        return node.receive(
                 new ElectionRequest(
                         preVote,
                         epoch,
-                        new io.ngrid.spi.LogPosition(Solo.LOG.epoch(), lastIndex),
+                        new io.ngrid.spi.LogPosition(CoreFixture.LOG.epoch(), lastIndex),
                         900 + lastIndex,
-                        handOver),
+                        transfer),
                 member(3));
     }
 
-    /** [E5] N=3, W=3: the leader loses its link to node-1, node-2 has both. */
+    /** [E5] N=3, W=3: the leader loses its link to node-1, while node-2 keeps both links. */
     @Test
-    void aLeaderThatHearsFewerThanWHandsOverToOneThatHearsW() {
+    void leaderBelowWTransfersToVoterThatReachesW() {
         TestCluster cluster = CheckQuorumTest.started(3, 3);
 
         cluster.sever(3).from(1);
@@ -331,9 +333,9 @@ class HandOverTest {
         assertThat(cluster.highestEpoch()).as("and it stays there").isEqualTo(3);
     }
 
-    /** [E5] Node-1 is gone, which the leader learns at once, node-2 only by its silence. */
+    /** [E5] Node-1 is gone. The leader notices immediately, and node-2 only after a timeout. */
     @Test
-    void aLeaderThatHearsFewerThanWDoesNotBelieveOneThatHasNotNoticedYet() {
+    void leaderBelowWIgnoresStaleReachabilityReport() {
         TestCluster cluster = CheckQuorumTest.started(3, 3);
         cluster.run(10 * TIMEOUT);
 
@@ -345,9 +347,9 @@ class HandOverTest {
         assertThat(stops(cluster, 3)).isZero();
     }
 
-    /** [E5] Node-3 is heard by both others, but hears nobody: no leader gets its echo. */
+    /** [E5] Node-3 can send but not receive, so no leader gets its echo. */
     @Test
-    void theLeadershipDoesNotGoToAndFroForAVoterThatHearsNobody() {
+    void leadershipDoesNotFlapWhenVoterReceivesNothing() {
         TestCluster cluster = CheckQuorumTest.started(3, 3);
 
         cluster.cutOneWay(1).to(3);
@@ -359,7 +361,7 @@ class HandOverTest {
     }
 
     @Test
-    void aLeaderThatHearsFewerThanWStaysIfNobodyHearsW() {
+    void leaderBelowWStaysWhenNoVoterReachesW() {
         TestCluster cluster = CheckQuorumTest.started(5, 5);
 
         cluster.crash(2);
@@ -371,7 +373,7 @@ class HandOverTest {
 
     /** [D3] */
     @Test
-    void aLeaderWithAFullDiskHandsOverToOneWithSpaceAndGetsItBackWhenItHasSpace() {
+    void leaderWithFullDiskTransfersAndRegainsLeadershipWithSpace() {
         TestCluster cluster = TestCluster.of(3);
         cluster.handbackDelay = HANDBACK;
         cluster.startAll();
@@ -391,10 +393,10 @@ class HandOverTest {
         assertThat(cluster.highestEpoch()).isEqualTo(4);
     }
 
-    /** [E6] Node-1 reaches node-2 only: its callers would lose their leader. */
+    /** [E6] Node-1 reaches only node-2, so its callers would lose their leader. */
     @Test
-    void aHigherIdThatDoesNotReachAllOthersIsHandedTheLeadershipOnlyWhenItDoes() {
-        TestCluster cluster = returned();
+    void waitsUntilHigherIdReachesAllVoters() {
+        TestCluster cluster = clusterWithReturnedNode();
         cluster.sever(3).from(1);
 
         cluster.run(10 * HANDBACK);
@@ -406,9 +408,9 @@ class HandOverTest {
                 .isTrue();
     }
 
-    /** [D3] N=3, W=1: electing another takes all three votes. */
+    /** [D3] N=3, W=1: an election needs all three votes. */
     @Test
-    void aLeaderWhoseDiskHangsStaysIfNobodyCanBeElectedWithoutItsVote() {
+    void leaderWithHungDiskStaysWhenItsVoteIsNeeded() {
         TestCluster cluster = CheckQuorumTest.started(3, 1);
         cluster.run(2 * TIMEOUT);
 
@@ -421,7 +423,7 @@ class HandOverTest {
 
     /** [D3] */
     @Test
-    void aNodeWithAFullDiskDoesNotStandWhileOneWithSpaceDoes() {
+    void nodeWithFullDiskDefersToNodeWithSpace() {
         TestCluster cluster = CheckQuorumTest.started(5, 0);
         cluster.node(4).handle(new ElectionEvent.DiskChanged(true, false), cluster.now());
         cluster.run(2 * TIMEOUT);
@@ -432,9 +434,9 @@ class HandOverTest {
         assertThat(cluster.highestEpoch()).isEqualTo(3);
     }
 
-    /** [D3] Polls make room, and need a leader. */
+    /** [D3] Polls free up space, and they need a leader. */
     @Test
-    void ifNobodyHasSpaceTheHighestIdStandsAtOnce() {
+    void highestIdCampaignsImmediatelyWhenAllDisksAreFull() {
         TestCluster cluster = CheckQuorumTest.started(5, 0);
         for (int node = 1; node <= 5; node++) {
             cluster.node(node).handle(new ElectionEvent.DiskChanged(true, false), cluster.now());
@@ -447,12 +449,14 @@ class HandOverTest {
         cluster.run(2 * TIMEOUT);
         cluster.close(4);
         cluster.runUntil(() -> cluster.settledLeader() == 3, TIMEOUT);
-        assertThat(cluster.settledLeader()).as("it hands over when it closes").isEqualTo(3);
+        assertThat(cluster.settledLeader())
+                .as("it transfers leadership on close")
+                .isEqualTo(3);
     }
 
     /** [D3] */
     @Test
-    void aLeaderWithAFullDiskStaysIfTheOthersHaveNoSpaceEither() {
+    void leaderWithFullDiskStaysWhenAllDisksAreFull() {
         TestCluster cluster = TestCluster.of(3);
         cluster.startAll();
         cluster.awaitLeader();
@@ -464,6 +468,7 @@ class HandOverTest {
         cluster.run(60 * TIMEOUT);
 
         assertThat(cluster.settledLeader()).isEqualTo(3);
-        assertThat(stops(cluster, 3)).isLessThanOrEqualTo(1); // before it heard of their disks
+        // at most one attempt, before it learned that their disks are full too
+        assertThat(stops(cluster, 3)).isLessThanOrEqualTo(1);
     }
 }

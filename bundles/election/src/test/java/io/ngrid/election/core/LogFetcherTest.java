@@ -1,9 +1,9 @@
 package io.ngrid.election.core;
 
-import static io.ngrid.election.core.Solo.LOG;
-import static io.ngrid.election.core.Solo.lost;
-import static io.ngrid.election.core.Solo.only;
-import static io.ngrid.election.core.Solo.sent;
+import static io.ngrid.election.core.CoreFixture.LOG;
+import static io.ngrid.election.core.CoreFixture.leaderlessHeartbeat;
+import static io.ngrid.election.core.CoreFixture.only;
+import static io.ngrid.election.core.CoreFixture.sent;
 import static io.ngrid.election.core.TestCluster.HEARTBEAT;
 import static io.ngrid.election.core.TestCluster.TIMEOUT;
 import static io.ngrid.election.core.TestCluster.member;
@@ -25,16 +25,19 @@ import io.ngrid.spi.message.LogEntries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** [E4] Node-2, which is the highest there is but behind node-1, fetches before it stands: every guard of the answer. */
-class FetchingTest {
+/**
+ * [E4] Node-2 has the highest live ID but lags node-1, so it fetches before it campaigns. Tests every check on the
+ * response.
+ */
+class LogFetcherTest {
     private static final LogPosition AHEAD = new LogPosition(4, 12);
 
-    private final Solo node = new Solo();
-    private final long number = asks();
+    private final CoreFixture node = new CoreFixture();
+    private final long number = startFetch();
 
-    private long asks() {
-        node.forgetsItsLeader();
-        List<ElectionEffect> effects = node.receives(lost(1, 5, AHEAD), member(1));
+    private long startFetch() {
+        node.loseLeader();
+        List<ElectionEffect> effects = node.receive(leaderlessHeartbeat(1, 5, AHEAD), member(1));
         assertThat(only(effects, Fetch.class)).hasSize(1);
         assertThat(sent(effects, ElectionRequest.class)).isEmpty();
         return only(effects, Fetch.class).get(0).number();
@@ -45,27 +48,27 @@ class FetchingTest {
         return new LogEntries(number, epoch, last, LOG, List.of(entry));
     }
 
-    private static boolean takes(List<ElectionEffect> effects) {
+    private static boolean appends(List<ElectionEffect> effects) {
         return !only(effects, AppendFetched.class).isEmpty();
     }
 
     @Test
-    void theSendersEpochIsDurableBeforeTheLogIsTouched() {
-        LogEntries answer = entries(number, 7, new LogPosition(6, 11));
+    void persistsSendersEpochBeforeAppending() {
+        LogEntries response = entries(number, 7, new LogPosition(6, 11));
 
-        List<ElectionEffect> effects = node.receives(answer, member(1));
+        List<ElectionEffect> effects = node.receive(response, member(1));
 
         assertThat(effects)
                 .containsSubsequence(
-                        new PersistVote(new Vote(7, null)), new Follow(7, null), new AppendFetched(answer));
+                        new PersistVote(new Vote(7, null)), new Follow(7, null), new AppendFetched(response));
         assertThat(sent(effects, ElectionRequest.class)).isEmpty();
     }
 
     @Test
-    void whatIsSentInTheSameStepShowsTheOldLogSoItGoesBefore() {
+    void appendsAfterMessagesThatDescribeOldLog() {
         node.now += HEARTBEAT;
 
-        List<ElectionEffect> effects = node.receives(entries(number, 5, AHEAD), member(1));
+        List<ElectionEffect> effects = node.receive(entries(number, 5, AHEAD), member(1));
 
         assertThat(sent(effects, Heartbeat.class))
                 .isNotEmpty()
@@ -73,46 +76,46 @@ class FetchingTest {
         assertThat(effects).last().isInstanceOf(AppendFetched.class);
     }
 
-    /** The leader of epoch 5 may count what it acknowledged there, also if it comes back. */
+    /** The leader of epoch 5 may count this node's acknowledgements in that epoch, even after it reconnects. */
     @Test
-    void aTailIsCutInAnEpochOfItsOwn() {
-        LogPosition meeting = new LogPosition(LOG.epoch(), LOG.index() - 1);
+    void truncatesTailInNewEpoch() {
+        LogPosition common = new LogPosition(LOG.epoch(), LOG.index() - 1);
         LogEntry entry = new LogEntry(LOG.index(), AHEAD.epoch(), 0, EntryKind.COMMAND, new byte[0]);
-        LogEntries answer = new LogEntries(number, 5, AHEAD, meeting, List.of(entry));
+        LogEntries response = new LogEntries(number, 5, AHEAD, common, List.of(entry));
 
-        List<ElectionEffect> effects = node.receives(answer, member(1));
+        List<ElectionEffect> effects = node.receive(response, member(1));
 
         assertThat(effects)
                 .containsSubsequence(
-                        new PersistVote(new Vote(6, null)), new Follow(6, null), new AppendFetched(answer));
+                        new PersistVote(new Vote(6, null)), new Follow(6, null), new AppendFetched(response));
     }
 
-    /** Its winner would hear of a higher epoch, and step down. */
+    /** Otherwise the winner would see a higher epoch and step down. */
     @Test
-    void whoHasGivenItsVoteMeanwhileHasNoUseForTheAnswer() {
-        LogPosition meeting = new LogPosition(LOG.epoch(), LOG.index() - 1);
+    void dropsResponseAfterVotingForAnother() {
+        LogPosition common = new LogPosition(LOG.epoch(), LOG.index() - 1);
         LogEntry entry = new LogEntry(LOG.index(), AHEAD.epoch(), 0, EntryKind.COMMAND, new byte[0]);
-        List<ElectionEffect> voted = node.receives(new ElectionRequest(false, 5, AHEAD, 1, false), member(3));
+        List<ElectionEffect> voted = node.receive(new ElectionRequest(false, 5, AHEAD, 1, false), member(3));
         assertThat(only(voted, PersistVote.class)).containsExactly(new PersistVote(Vote.of(5, member(3))));
 
         List<ElectionEffect> effects =
-                node.receives(new LogEntries(number, 5, AHEAD, meeting, List.of(entry)), member(1));
+                node.receive(new LogEntries(number, 5, AHEAD, common, List.of(entry)), member(1));
 
-        assertThat(takes(effects)).isFalse();
+        assertThat(appends(effects)).isFalse();
         assertThat(only(effects, PersistVote.class)).isEmpty();
     }
 
     @Test
-    void anEpochThatIsNoHigherPromisesNothing() {
-        List<ElectionEffect> effects = node.receives(entries(number, 5, AHEAD), member(1));
+    void doesNotPersistUnchangedEpoch() {
+        List<ElectionEffect> effects = node.receive(entries(number, 5, AHEAD), member(1));
 
-        assertThat(takes(effects)).isTrue();
+        assertThat(appends(effects)).isTrue();
         assertThat(only(effects, PersistVote.class)).isEmpty();
     }
 
     @Test
-    void preVotesAreAskedForOnlyWhenAllIsDurable() {
-        node.receives(entries(number, 5, AHEAD), member(1));
+    void requestsPreVotesOnlyAfterEntriesAreDurable() {
+        node.receive(entries(number, 5, AHEAD), member(1));
         assertThat(sent(node.handle(new ElectionEvent.LogChanged(AHEAD, 0, 0)), ElectionRequest.class))
                 .isEmpty();
         node.now += HEARTBEAT;
@@ -129,78 +132,78 @@ class FetchingTest {
     }
 
     @Test
-    void theQuorumIsCountedAgainOverTheConfigurationThatWasFetched() {
-        node.receives(entries(number, 5, AHEAD), member(1));
+    void recountsQuorumWithFetchedConfiguration() {
+        node.receive(entries(number, 5, AHEAD), member(1));
         node.handle(new ElectionEvent.LogChanged(AHEAD, 0, 0));
-        node.handle(new ElectionEvent.Configured(Solo.voters(1, 2, 3, 4, 5)));
+        node.handle(new ElectionEvent.Configured(CoreFixture.voters(1, 2, 3, 4, 5)));
 
         List<ElectionEffect> effects = node.handle(new ElectionEvent.FetchEnded(number, true));
 
         assertThat(sent(effects, ElectionRequest.class))
-                .as("two of five are not three")
+                .as("two of five voters are not a quorum")
                 .isEmpty();
         assertThat(only(effects, Fetch.class)).isEmpty();
     }
 
     @Test
-    void anAnswerWithAnotherNumberIsDropped() {
-        assertThat(node.receives(entries(number + 1, 5, AHEAD), member(1))).isEmpty();
-        assertThat(node.receives(entries(number - 1, 5, AHEAD), member(1))).isEmpty();
-        assertThat(node.receives(entries(number, 5, AHEAD), member(3)))
-                .as("of another")
+    void dropsResponseWithWrongIdOrSender() {
+        assertThat(node.receive(entries(number + 1, 5, AHEAD), member(1))).isEmpty();
+        assertThat(node.receive(entries(number - 1, 5, AHEAD), member(1))).isEmpty();
+        assertThat(node.receive(entries(number, 5, AHEAD), member(3)))
+                .as("from another sender")
                 .isEmpty();
     }
 
     @Test
-    void anAnswerToAnEarlierFetchIsDroppedThoughAnotherIsUnderWay() {
+    void dropsResponseToEarlierFetch() {
         node.now += TIMEOUT / 2;
         List<ElectionEffect> again = node.handle(new ElectionEvent.Tick());
         assertThat(only(again, Fetch.class)).extracting(Fetch::number).containsExactly(number + 1);
 
-        assertThat(takes(node.receives(entries(number, 5, AHEAD), member(1)))).isFalse();
-        assertThat(takes(node.receives(entries(number + 1, 5, AHEAD), member(1))))
+        assertThat(appends(node.receive(entries(number, 5, AHEAD), member(1)))).isFalse();
+        assertThat(appends(node.receive(entries(number + 1, 5, AHEAD), member(1))))
                 .isTrue();
     }
 
     @Test
-    void anAnswerThatCameTwiceIsUsedOnce() {
-        assertThat(takes(node.receives(entries(number, 5, AHEAD), member(1)))).isTrue();
-        assertThat(takes(node.receives(entries(number, 5, AHEAD), member(1)))).isFalse();
+    void usesDuplicateResponseOnce() {
+        assertThat(appends(node.receive(entries(number, 5, AHEAD), member(1)))).isTrue();
+        assertThat(appends(node.receive(entries(number, 5, AHEAD), member(1)))).isFalse();
         node.handle(new ElectionEvent.LogChanged(AHEAD, 0, 0));
         node.handle(new ElectionEvent.FetchEnded(number, true));
-        assertThat(takes(node.receives(entries(number, 5, new LogPosition(4, 13)), member(1))))
+        assertThat(appends(node.receive(entries(number, 5, new LogPosition(4, 13)), member(1))))
                 .isFalse();
     }
 
     @Test
-    void anAnswerIsDroppedIfTheEpochHasChangedSince() {
-        node.receives(node.vote(6, AHEAD), member(3));
+    void dropsResponseAfterEpochChange() {
+        node.receive(node.vote(6, AHEAD), member(3));
         assertThat(node.core.view().epoch()).isEqualTo(6);
 
-        assertThat(takes(node.receives(entries(number, 5, AHEAD), member(1)))).isFalse();
+        assertThat(appends(node.receive(entries(number, 5, AHEAD), member(1)))).isFalse();
     }
 
     @Test
-    void anAnswerIsDroppedIfALeaderIsKnown() {
-        node.receives(Solo.leading(3, 5), member(3));
+    void dropsResponseWhenLeaderIsKnown() {
+        node.receive(CoreFixture.leaderHeartbeat(3, 5), member(3));
 
-        assertThat(takes(node.receives(entries(number, 5, AHEAD), member(1)))).isFalse();
+        assertThat(appends(node.receive(entries(number, 5, AHEAD), member(1)))).isFalse();
     }
 
     @Test
-    void anAnswerIsDroppedIfItsSenderIsAheadNoMore() {
+    void dropsResponseWhenSenderIsNoLongerAhead() {
         node.handle(new ElectionEvent.LogChanged(AHEAD, 0, 0));
 
-        assertThat(takes(node.receives(entries(number, 5, AHEAD), member(1)))).isFalse();
-        assertThat(takes(node.receives(entries(number, 5, new LogPosition(3, 99)), member(1))))
+        assertThat(appends(node.receive(entries(number, 5, AHEAD), member(1)))).isFalse();
+        assertThat(appends(node.receive(entries(number, 5, new LogPosition(3, 99)), member(1))))
                 .isFalse();
     }
 
     @Test
-    void whatWasTakenOverLateChangesNothing() {
-        node.receives(entries(number, 5, AHEAD), member(1));
+    void ignoresLateFetchCompletion() {
+        node.receive(entries(number, 5, AHEAD), member(1));
         node.handle(new ElectionEvent.LogChanged(AHEAD, 0, 0));
-        node.receives(Solo.leading(3, 5), member(3));
+        node.receive(CoreFixture.leaderHeartbeat(3, 5), member(3));
 
         List<ElectionEffect> effects = node.handle(new ElectionEvent.FetchEnded(number, true));
 
@@ -209,9 +212,9 @@ class FetchingTest {
     }
 
     @Test
-    void oneThatLacksTooMuchForfeitsAndSaysSo() {
+    void forfeitsWhenTooFarBehind() {
         List<ElectionEffect> effects =
-                node.receives(new LogEntries(number, 5, AHEAD, LogPosition.ZERO, List.of()), member(1));
+                node.receive(new LogEntries(number, 5, AHEAD, LogPosition.ZERO, List.of()), member(1));
 
         assertThat(sent(effects, Heartbeat.class)).hasSize(2).allMatch(Heartbeat::forfeits);
         node.now += HEARTBEAT;
@@ -219,11 +222,11 @@ class FetchingTest {
     }
 
     @Test
-    void oneWhoseLogRefusesTwiceForfeitsAndSaysSo() {
-        node.receives(entries(number, 5, AHEAD), member(1));
+    void forfeitsAfterTwoRejectedAppends() {
+        node.receive(entries(number, 5, AHEAD), member(1));
         List<ElectionEffect> first = node.handle(new ElectionEvent.FetchEnded(number, false));
         assertThat(only(first, Fetch.class)).extracting(Fetch::number).containsExactly(number + 1);
-        node.receives(entries(number + 1, 5, AHEAD), member(1));
+        node.receive(entries(number + 1, 5, AHEAD), member(1));
 
         List<ElectionEffect> second = node.handle(new ElectionEvent.FetchEnded(number + 1, false));
 
@@ -232,10 +235,10 @@ class FetchingTest {
     }
 
     @Test
-    void aLeaderEndsTheForfeit() {
-        node.receives(new LogEntries(number, 5, AHEAD, LogPosition.ZERO, List.of()), member(1));
+    void newLeaderClearsForfeit() {
+        node.receive(new LogEntries(number, 5, AHEAD, LogPosition.ZERO, List.of()), member(1));
 
-        List<ElectionEffect> effects = node.receives(Solo.leading(3, 6), member(3));
+        List<ElectionEffect> effects = node.receive(CoreFixture.leaderHeartbeat(3, 6), member(3));
 
         assertThat(sent(effects, Heartbeat.class)).isNotEmpty().noneMatch(Heartbeat::forfeits);
     }
