@@ -396,9 +396,9 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
         @Override
         public byte @Nullable [] get(byte[] key) {
-            String distrusted = engine.distrusted();
-            if (!distrusted.isEmpty()) {
-                throw new NotExecutedException("not executed: " + distrusted);
+            Optional<String> distrust = engine.distrustReason();
+            if (distrust.isPresent()) {
+                throw new NotExecutedException("not executed: " + distrust.get());
             }
             GridState state = engine.state();
             return state != null && state.query(new Query.Get(map, key)) instanceof Answer.Value found
@@ -418,7 +418,7 @@ final class RunningNode implements NGridNode, NodeView, ListenerHost {
 
         @Override
         public @Nullable GridState stateIncluding(long index) {
-            return engine.distrusted().isEmpty() ? engine.watch().awaitApplied(index, CATCH_UP_NANOS) : null;
+            return engine.distrustReason().isEmpty() ? engine.watch().awaitApplied(index, CATCH_UP_NANOS) : null;
         }
     }
 }

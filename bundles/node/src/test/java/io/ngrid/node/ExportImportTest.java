@@ -213,7 +213,7 @@ class ExportImportTest {
                 settings + element + "{\"queue\":\"q\",\"element\":1}",
                 "line 3: it needs a member element with a text",
                 settings + element + "{\"queue\":\"q\"",
-                "line 3: this is no JSON, at character 13",
+                "line 3: invalid JSON at character 13",
                 element,
                 "line 1: a line with the codec of queue q must precede its content",
                 "{\"queue\":\"a b\",\"codec\":\"string\"}",

@@ -9,6 +9,7 @@ import io.ngrid.spi.replication.FormationEvent;
 import io.ngrid.spi.replication.FormationOptions;
 import io.ngrid.spi.transport.Transport;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -96,8 +97,8 @@ final class FormationDriver {
     }
 
     /** The reason why the cluster formed without this node, if it did. */
-    String exclusionReason() {
-        return formation != null && formation.isExcluded() ? formation.reason() : "";
+    Optional<String> exclusionReason() {
+        return formation != null && formation.isExcluded() ? Optional.of(formation.reason()) : Optional.empty();
     }
 
     private void perform(List<FormationEffect> effects) {

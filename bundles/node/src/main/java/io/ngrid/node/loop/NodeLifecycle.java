@@ -111,9 +111,9 @@ final class NodeLifecycle {
             return NodeState.REFUSED;
         }
         if (group == null) {
-            return refusedByCluster || !formation.exclusionReason().isEmpty() ? NodeState.REFUSED : NodeState.FORMING;
+            return refusedByCluster || formation.exclusionReason().isPresent() ? NodeState.REFUSED : NodeState.FORMING;
         }
-        if (!group.agreement().division().isEmpty()) {
+        if (group.agreement().division().isPresent()) {
             return NodeState.DEGRADED;
         }
         NodeId leader = group.leader();
@@ -148,7 +148,7 @@ final class NodeLifecycle {
     String reason(NodeId self, FormationDriver formation, @Nullable ReplicatedGroup group) {
         return switch (state(self, formation, group)) {
             case FORMING -> refusal.isEmpty() ? formation.reason() : formation.reason() + "; " + refusal;
-            case REFUSED -> removed || formation.exclusionReason().isEmpty() ? refusal : formation.exclusionReason();
+            case REFUSED -> removed ? refusal : formation.exclusionReason().orElse(refusal);
             case ELECTING -> {
                 String missing = group == null ? "" : group.electionView().reason();
                 yield refusal.isEmpty() || missing.isEmpty() ? missing + refusal : missing + "; " + refusal;
@@ -157,7 +157,7 @@ final class NodeLifecycle {
             case DEGRADED ->
                 stage == NodeState.DEGRADED || group == null
                         ? stageReason
-                        : group.agreement().division();
+                        : group.agreement().division().orElseThrow();
             case STARTING, CLOSED -> stageReason;
         };
     }

@@ -2,9 +2,9 @@ package io.ngrid.node.loop;
 
 import io.ngrid.api.NodeClosedException;
 import io.ngrid.api.NodeId;
-import io.ngrid.api.NodeState;
 import io.ngrid.node.loop.group.ReplicatedGroup;
 import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.node.loop.lanes.Lanes;
 import io.ngrid.node.loop.membership.LeadershipTransferTracker;
 import io.ngrid.node.loop.membership.MembershipController;
 import io.ngrid.node.loop.membership.QuorumLossAnalyzer;
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,25 +29,6 @@ import org.jspecify.annotations.Nullable;
  * future that fails with an {@link IllegalStateException} explains why the operation was rejected.
  */
 public final class NodeOperations {
-    /** The node that the operations act on. Event loop only. */
-    interface Host {
-        NodeId id();
-
-        /** The storage, or null if it is not open. */
-        @Nullable
-        Storage storage();
-
-        boolean isDegraded();
-
-        NodeState state();
-
-        /** The reason for {@link #state}. */
-        String reason();
-
-        /** Builds, publishes and returns the current status. */
-        NodeStatus status();
-    }
-
     /** A status request that waits until an index is applied or its deadline passes. */
     private record StatusRequest(long index, long deadlineNanos, CompletableFuture<NodeStatus> result) {}
 
@@ -66,45 +48,50 @@ public final class NodeOperations {
         void write(LogPosition last, long epoch);
     }
 
-    private final Host self;
-    private final NodeContext node;
+    private final NodeId self;
+    private final NodeResources node;
+    private final GroupSupervisor supervisor;
+    private final Supplier<NodeStatus> freshStatus;
     private final Lane loop;
     private final LeadershipTransferTracker transfers;
     private final UpgradeCoordinator upgrades;
-    private final MembershipController changes;
+    private final MembershipController membership;
     private final QuorumLossAnalyzer quorumLoss;
     private final BackgroundFileTask verifyTask;
     private final BackgroundFileTask backupTask;
     private final List<StatusRequest> statusRequests = new ArrayList<>();
 
     NodeOperations(
-            Host self,
-            NodeContext node,
+            NodeId self,
+            NodeResources node,
+            GroupSupervisor supervisor,
+            Supplier<NodeStatus> freshStatus,
             Lane loop,
             LeadershipTransferTracker transfers,
             UpgradeCoordinator upgrades,
-            MembershipController changes,
+            MembershipController membership,
             QuorumLossAnalyzer quorumLoss,
-            BackgroundFileTask verifyTask,
-            BackgroundFileTask backupTask) {
+            Lanes lanes) {
         this.self = self;
         this.node = node;
+        this.supervisor = supervisor;
+        this.freshStatus = freshStatus;
         this.loop = loop;
         this.transfers = transfers;
         this.upgrades = upgrades;
-        this.changes = changes;
+        this.membership = membership;
         this.quorumLoss = quorumLoss;
-        this.verifyTask = verifyTask;
-        this.backupTask = backupTask;
+        this.verifyTask = new BackgroundFileTask(lanes, loop);
+        this.backupTask = new BackgroundFileTask(lanes, loop, "backup", "a backup is being written");
     }
 
     /** Fails all pending operations because the node is closing. Event loop only. */
     void close() {
         verifyTask.close();
         backupTask.close();
-        NodeClosedException closed = new NodeClosedException("node " + self.id() + " is closed");
+        NodeClosedException closed = new NodeClosedException("node " + self + " is closed");
         transfers.failPending(closed);
-        changes.failPending(closed);
+        membership.failPending(closed);
         statusRequests.forEach(request -> request.result.completeExceptionally(closed));
         statusRequests.clear();
     }
@@ -122,7 +109,7 @@ public final class NodeOperations {
                 .filter(request -> request.index <= appliedIndex || request.deadlineNanos - now <= 0)
                 .toList();
         statusRequests.removeAll(due);
-        due.forEach(request -> request.result.complete(self.status()));
+        due.forEach(request -> request.result.complete(freshStatus.get()));
         return statusRequests.stream()
                 .mapToLong(StatusRequest::deadlineNanos)
                 .min()
@@ -140,19 +127,19 @@ public final class NodeOperations {
             }
         });
         if (!open) {
-            result.completeExceptionally(new NodeClosedException("node " + self.id() + " is closed"));
+            result.completeExceptionally(new NodeClosedException("node " + self + " is closed"));
         }
         return result;
     }
 
     private CompletableFuture<String> onLeader(LeaderOperation onLeader) {
         return submit(result -> {
-            ReplicatedGroup group = self.isDegraded() ? null : node.group();
+            ReplicatedGroup group = supervisor.lifecycle.isDegraded() ? null : node.group();
             NodeId leader = group == null ? null : group.leader();
             if (group == null || leader == null) {
-                throw new IllegalStateException("the cluster has no leader now: " + self.reason());
+                throw new IllegalStateException("the cluster has no leader now: " + supervisor.reason());
             }
-            if (!leader.equals(self.id())) {
+            if (!leader.equals(self)) {
                 throw new IllegalStateException(leader + " is the leader: run the command there");
             }
             onLeader.begin(group, result);
@@ -161,8 +148,8 @@ public final class NodeOperations {
 
     private ReplicatedGroup member() {
         ReplicatedGroup group = node.group();
-        if (group == null || self.isDegraded()) {
-            throw new IllegalStateException("node " + self.id() + " has no state to read: it is " + self.state());
+        if (group == null || supervisor.lifecycle.isDegraded()) {
+            throw new IllegalStateException("node " + self + " has no state to read: it is " + supervisor.state());
         }
         return group;
     }
@@ -175,8 +162,8 @@ public final class NodeOperations {
      */
     public CompletableFuture<NodeStatus> status(long index, long timeoutNanos) {
         return submit(result -> {
-            if (self.storage() == null) {
-                throw new NodeClosedException("node " + self.id() + " is closed");
+            if (node.storage() == null) {
+                throw new NodeClosedException("node " + self + " is closed");
             }
             statusRequests.add(new StatusRequest(index, node.now() + timeoutNanos, result));
         });
@@ -186,13 +173,13 @@ public final class NodeOperations {
     public CompletableFuture<StorageReport> verify() {
         return submit(result -> {
             ReplicatedGroup group = node.group();
-            Storage storage = self.storage();
+            Storage storage = node.storage();
             if (group != null) {
                 verifyTask.start(group.store()::verify, result);
-            } else if (storage != null && self.isDegraded()) { // nothing is writing
+            } else if (storage != null && supervisor.lifecycle.isDegraded()) { // nothing is writing
                 verifyTask.start(storage::verify, result);
             } else {
-                throw new IllegalStateException("node " + self.id() + " has nothing to verify: it is " + self.state());
+                throw new IllegalStateException("node " + self + " has nothing to verify: it is " + supervisor.state());
             }
         });
     }
@@ -251,7 +238,8 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> promote(NodeId learner) {
-        return onLeader((leading, result) -> changes.promote(learner, leading, node.connections(), node.now(), result));
+        return onLeader(
+                (leading, result) -> membership.promote(learner, leading, node.connections(), node.now(), result));
     }
 
     /**
@@ -260,7 +248,8 @@ public final class NodeOperations {
      * @return a message for the operator
      */
     public CompletableFuture<String> remove(NodeId member) {
-        return onLeader((leading, result) -> changes.remove(member, leading, node.connections(), node.now(), result));
+        return onLeader(
+                (leading, result) -> membership.remove(member, leading, node.connections(), node.now(), result));
     }
 
     /**
@@ -271,7 +260,7 @@ public final class NodeOperations {
      */
     public CompletableFuture<String> replicationQuorum(int value) {
         return onLeader((leading, result) ->
-                changes.setReplicationQuorum(value, leading, node.connections(), node.now(), result));
+                membership.setReplicationQuorum(value, leading, node.connections(), node.now(), result));
     }
 
     /**
@@ -285,11 +274,11 @@ public final class NodeOperations {
         return submit(result -> {
             ReplicatedGroup group = node.group();
             if (group == null) {
-                throw new IllegalStateException("node " + self.id() + " has no log that it can read: it is "
-                        + self.state() + ". " + self.reason());
+                throw new IllegalStateException("node " + self + " has no log that it can read: it is "
+                        + supervisor.state() + ". " + supervisor.reason());
             }
             QuorumLossAnalyzer.Analysis analysis = quorumLoss.analyze(
-                    QuorumLossAnalyzer.LocalNode.of(node.self(), group, !self.isDegraded()),
+                    QuorumLossAnalyzer.LocalNode.of(node.self(), group, !supervisor.lifecycle.isDegraded()),
                     node.connections(),
                     node.now());
             if (marker == null) {
@@ -301,7 +290,7 @@ public final class NodeOperations {
                 backupTask.start(
                         step -> {
                             marker.write(analysis.last(), analysis.epoch());
-                            return self.id() + " becomes a new cluster at its next start: restart it within an hour";
+                            return self + " becomes a new cluster at its next start: restart it within an hour";
                         },
                         result);
             }

@@ -3,7 +3,9 @@ package io.ngrid.node.loop;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Printable;
 import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.spi.Backoff;
 import io.ngrid.spi.storage.UnfinishedException;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,17 +16,16 @@ import org.slf4j.LoggerFactory;
  */
 final class Suspension {
     private static final Logger LOG = LoggerFactory.getLogger(Suspension.class);
-    private static final long MIN_PAUSE_NANOS = 250_000_000L;
-    private static final long MAX_PAUSE_NANOS = 4_000_000_000L;
 
     /** The pauses keep growing if the node fails again within this time: it may be able to reopen, but not to work. */
     private static final long STABLE_NANOS = 10_000_000_000L;
 
     private final NodeId node;
+    private final Backoff backoff = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(4));
     private @Nullable Runnable retry;
     private boolean queued;
     private String reason = "";
-    private long pauseNanos = MIN_PAUSE_NANOS;
+    private long pauseNanos = backoff.nextNanos();
     private long dueNanos;
 
     Suspension(NodeId node) {
@@ -37,7 +38,10 @@ final class Suspension {
                 + ". The node resumes without a restart";
         if (retry == null) {
             retry = step;
-            pauseNanos = now - dueNanos > STABLE_NANOS ? MIN_PAUSE_NANOS : pauseNanos;
+            if (now - dueNanos > STABLE_NANOS) {
+                backoff.reset();
+                pauseNanos = backoff.nextNanos();
+            }
             LOG.warn("state=suspended node={} reason=\"{}\"", node, reason);
         }
         dueNanos = now + pauseNanos;
@@ -58,7 +62,7 @@ final class Suspension {
     private void attempt() {
         queued = false;
         if (retry != null) {
-            pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
+            pauseNanos = backoff.nextNanos();
             retry.run();
         }
         if (isActive()) { // otherwise the node was closed or degraded

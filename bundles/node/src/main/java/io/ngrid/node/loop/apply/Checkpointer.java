@@ -10,6 +10,7 @@ import io.ngrid.spi.storage.UnfinishedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ public final class Checkpointer {
     private boolean publishFailed;
     private long publishNotBeforeNanos;
     private volatile long lastBytes;
-    private volatile String shortage = "";
+    private volatile @Nullable String shortage;
 
     public Checkpointer(Group store, LongConsumer published) {
         this.store = store;
@@ -86,13 +87,13 @@ public final class Checkpointer {
      * The shortage that failed the last attempt, unless it was disk space, which {@link DiskSpaceMonitor} reports. Any
      * thread.
      */
-    public String shortage() {
-        return shortage;
+    public Optional<String> shortage() {
+        return Optional.ofNullable(shortage);
     }
 
     private void recordShortage(UnfinishedException failure) {
         Shortage cause = Shortage.of(failure);
-        shortage = cause == null || cause == Shortage.SPACE ? "" : String.valueOf(failure.getMessage());
+        shortage = cause == null || cause == Shortage.SPACE ? null : String.valueOf(failure.getMessage());
     }
 
     public void bind(Applier stateOwner, GroupLanes groupLanes) {
@@ -204,7 +205,7 @@ public final class Checkpointer {
         }
         written = null;
         publishFailed = false;
-        shortage = "";
+        shortage = null;
         Objects.requireNonNull(lanes).loop().execute(() -> finished(frozen, null));
         return Long.MAX_VALUE;
     }

@@ -4,6 +4,9 @@ import io.ngrid.spi.storage.Group;
 import io.ngrid.spi.storage.Group.Space;
 import io.ngrid.spi.storage.Shortage;
 import io.ngrid.spi.storage.UnfinishedException;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,8 +20,8 @@ public final class DiskSpaceMonitor {
     private static final long RESERVE_STEP_NANOS = 20_000_000L;
 
     private final Group store;
-    private volatile String full = "";
-    private volatile String shortage = "";
+    private volatile @Nullable String full;
+    private volatile @Nullable String shortage;
     private String reserveFailure = "";
     private boolean started;
     private long nextNanos;
@@ -30,13 +33,13 @@ public final class DiskSpaceMonitor {
     /**
      * Present while the disk is full: writes that need space are rejected, and another node should lead. Any thread.
      */
-    public String full() {
-        return full;
+    public Optional<String> full() {
+        return Optional.ofNullable(full);
     }
 
     /** The reason, other than a full disk, why the storage cannot open or write files, if any. Any thread. */
-    public String shortage() {
-        return shortage;
+    public Optional<String> shortage() {
+        return Optional.ofNullable(shortage);
     }
 
     /** Returns the time of the next tick. */
@@ -48,7 +51,7 @@ public final class DiskSpaceMonitor {
         nextNanos = now + CHECK_INTERVAL_NANOS;
         try {
             Space space = store.space();
-            reportShortage("");
+            reportShortage(null);
             evaluate(space);
             long reserveThreshold =
                     space.isCritical() ? space.enoughBytes() + space.reserveShortfall() : 4 * space.lowBytes();
@@ -80,31 +83,31 @@ public final class DiskSpaceMonitor {
         }
     }
 
-    private void reportShortage(String reason) {
-        if (reason.isEmpty() && !shortage.isEmpty()) {
+    private void reportShortage(@Nullable String reason) {
+        if (reason == null && shortage != null) {
             LOG.info("state=shortage_ended");
-        } else if (!reason.isEmpty() && shortage.isEmpty()) {
+        } else if (reason != null && shortage == null) {
             LOG.warn("state=shortage reason=\"{}\"", reason);
         }
         shortage = reason;
     }
 
-    private void reportFull(String reason) {
-        if (reason.isEmpty() != full.isEmpty()) {
-            LOG.warn("state={} {}", reason.isEmpty() ? "storage_not_full" : "storage_full", reason);
+    private void reportFull(@Nullable String reason) {
+        if ((reason == null) != (full == null)) {
+            LOG.warn("state={} {}", reason == null ? "storage_not_full" : "storage_full", Objects.toString(reason, ""));
         }
         full = reason;
     }
 
     /** A full disk stays full until it has a quarter more than the minimum free space and the reserve is restored. */
     private void evaluate(Space space) {
-        boolean wasFull = !full.isEmpty();
+        boolean wasFull = full != null;
         long required = wasFull || space.isCritical() ? space.enoughBytes() : space.lowBytes();
         if (space.isCritical()) {
             required += space.reserveShortfall();
         }
         boolean low = space.freeBytes() < required || space.isCritical();
-        String reason = "";
+        String reason = null;
         if (low) {
             reason = "storage full: " + Math.max(0, space.freeBytes() >> 20) + " MiB will be left on the disk after the"
                     + " next checkpoint, " + ceilMib(required) + " MiB are needed to accept writes"

@@ -6,6 +6,7 @@ import io.ngrid.spi.Member;
 import io.ngrid.spi.StateHash;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -133,8 +134,8 @@ public final class StateAgreement {
     }
 
     /** The reason why no node serves requests, if the verdict is {@link Verdict#DIVIDED}. */
-    public String division() {
-        return verdict == Verdict.DIVIDED ? reason : "";
+    public Optional<String> division() {
+        return verdict == Verdict.DIVIDED ? Optional.of(reason) : Optional.empty();
     }
 
     /** The highest index at which a majority of voters, including this node, is known to have the same state. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Reports a follower's progress through the entries that it missed. The follower has caught up once its log reaches the
  * last index in the leader's heartbeat; any later gap is ordinary lag and is not reported here. Event loop only.
  */
-public final class CatchUpTracker {
+final class CatchUpTracker {
     private @Nullable NodeId leader;
     private @Nullable ProgressEstimate estimate;
 
@@ -17,7 +17,7 @@ public final class CatchUpTracker {
      *
      * @param currentLeader the leader, or null if none is reachable
      */
-    public String describe(@Nullable NodeId currentLeader, long lastIndex, long leaderLastIndex, long now) {
+    String describe(@Nullable NodeId currentLeader, long lastIndex, long leaderLastIndex, long now) {
         if (currentLeader == null) {
             leader = null;
             estimate = null;

@@ -1,6 +1,9 @@
 package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NodeId;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +26,7 @@ final class FsyncMonitor {
     private boolean timing;
     private long ticket;
     private long startNanos;
-    private String problem = "";
+    private @Nullable String problem;
 
     /** A write is slow if it takes a fifth of the election timeout, and hung if it takes twice the timeout. */
     FsyncMonitor(NodeId self, long electionTimeoutNanos) {
@@ -66,26 +69,26 @@ final class FsyncMonitor {
     }
 
     /** Logs when the disk becomes slow or hangs, and when it recovers. */
-    void report(boolean hangs) {
-        String next = "";
-        if (hangs) {
+    void report(boolean hung) {
+        String next = null;
+        if (hung) {
             next = "disk hangs: a write has taken longer than " + timeoutNanos / MILLI + " ms and has not ended";
         } else if (isSlow()) {
             next = "disk slow: writes to the log take " + slowNanos / MILLI + " ms or longer";
         }
-        if (next.equals(problem)) {
+        if (Objects.equals(next, problem)) {
             return;
         }
         problem = next;
-        if (next.isEmpty()) {
+        if (next == null) {
             LOG.info("state=disk_ok node={}", self);
         } else {
-            LOG.warn("state={} node={} {}", hangs ? "disk_hangs" : "disk_slow", self, next);
+            LOG.warn("state={} node={} {}", hung ? "disk_hangs" : "disk_slow", self, next);
         }
     }
 
     /** The problem last passed to the log by {@link #report}, if any. */
-    String problem() {
-        return problem;
+    Optional<String> problem() {
+        return Optional.ofNullable(problem);
     }
 }

@@ -1,5 +1,6 @@
 package io.ngrid.node.loop.group;
 
+import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.node.loop.lanes.RateLimiter;
 import io.ngrid.node.loop.leader.ElementReader;
@@ -7,6 +8,7 @@ import io.ngrid.node.loop.leader.LeaderRequests;
 import io.ngrid.node.loop.leader.LeaderSessions;
 import io.ngrid.node.loop.leader.RequestLimiter;
 import io.ngrid.node.loop.snapshot.SnapshotSender;
+import io.ngrid.node.state.GridState;
 import io.ngrid.node.state.MemoryLimits;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.Member;
@@ -19,36 +21,52 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a node has only while it leads, for one epoch: the requests of all callers, and the snapshots on their way to
- * followers. Connects both with the cores of its group. Event loop only.
+ * The state that exists only while this node leads, for one epoch: client requests, and snapshot transfers to
+ * followers. Connects both to the group's cores. Event loop only.
  */
 final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
-    private final ReplicatedGroup group;
     final LeaderRequests requests;
     final SnapshotSender snapshots;
-    private final Set<Member> weakDisks = new HashSet<>();
+    private final GroupContext context;
+    private final ElectionDriver election;
+    private final ReplicationDriver replication;
+    private final Timekeeper time;
+    private final Set<Member> impairedDisks = new HashSet<>();
 
-    /** Made before the replication core hears of the epoch: its first entry is the no-op [R2]. */
-    LeaderRole(long epoch, ReplicatedGroup group, ElementReader bodies, long now) {
-        this.group = group;
-        long timeoutNanos = group.config.electionTimeout().toNanos();
+    /** Must be created before the replication core learns of the epoch, so that the next entry is the no-op [R2]. */
+    LeaderRole(
+            long epoch,
+            GroupContext context,
+            ElectionDriver election,
+            ReplicationDriver replication,
+            Timekeeper time,
+            GridState state,
+            LeaderRequests.Out clients,
+            ElementReader reader,
+            long now) {
+        this.context = context;
+        this.election = election;
+        this.replication = replication;
+        this.time = time;
+        NGridConfig config = context.config();
+        long timeoutNanos = config.electionTimeout().toNanos();
         snapshots = new SnapshotSender(
                 epoch,
-                group.store.checkpoints(),
-                group.lanes,
+                context.store().checkpoints(),
+                context.lanes(),
                 timeoutNanos,
-                new RateLimiter(group.config.snapshotRate(), now),
+                new RateLimiter(config.snapshotRate(), now),
                 this);
         requests = new LeaderRequests(
                 lastIndex() + 1,
                 timeoutNanos,
-                new LeaderSessions(group.self, group.config.sessionTimeout().toNanos(), now),
+                new LeaderSessions(context.self(), config.sessionTimeout().toNanos(), now),
                 RequestLimiter.withDefaults(),
-                new MemoryLimits(group.config.mapsMemoryMax()),
-                group.state(),
+                new MemoryLimits(config.mapsMemoryMax()),
+                state,
                 this,
-                group.callers,
-                bodies);
+                clients,
+                reader);
     }
 
     void disconnected(Member peer, long now) {
@@ -56,14 +74,14 @@ final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
         snapshots.disconnected(peer, now);
     }
 
-    /** Writes do not wait for a voter whose disk is weak [R7]. */
-    void onHeartbeat(Member from, Heartbeat beat) {
-        boolean weak = beat.reportsImpairedDisk();
-        if (weak) {
-            weakDisks.add(from);
+    /** Writes do not wait for a voter whose disk is full or slow [R7]. */
+    void onHeartbeat(Member from, Heartbeat heartbeat) {
+        boolean impaired = heartbeat.reportsImpairedDisk();
+        if (impaired) {
+            impairedDisks.add(from);
         }
-        if (weak || weakDisks.remove(from)) {
-            group.replicate(new ReplicationEvent.DiskReported(from, weak));
+        if (impaired || impairedDisks.remove(from)) {
+            replication.handle(new ReplicationEvent.DiskReported(from, impaired));
         }
     }
 
@@ -76,74 +94,74 @@ final class LeaderRole implements LeaderRequests.Log, SnapshotSender.Host {
         return Math.min(snapshots.nextNanos(), requests.nextNanos());
     }
 
-    void end() {
+    void close() {
         requests.end();
         snapshots.stop();
     }
 
-    // ---- the log, for requests
+    // ---- callbacks for client requests
 
     @Override
     public long lastIndex() {
-        return group.log().last().index();
+        return context.store().log().last().index();
     }
 
     @Override
     public void propose(List<byte[]> payloads) {
-        group.replicate(new ReplicationEvent.Proposed(payloads.stream()
+        replication.handle(new ReplicationEvent.Proposed(payloads.stream()
                 .map(payload -> new ReplicationEvent.Proposal(EntryKind.COMMAND, payload))
                 .toList()));
     }
 
     @Override
     public long room() {
-        long behind = group.log().stagedBytes(); // the leader's own disk counts like any other [R7]
-        return Math.min(group.replication.room(), Math.max(0, group.config.replicationLagMax() - behind));
+        long localLag = context.store().log().stagedBytes(); // the leader's disk counts like any other [R7]
+        return Math.min(replication.core().room(), Math.max(0, context.config().replicationLagMax() - localLag));
     }
 
     @Override
     public long time() {
-        return group.logTime();
+        return time.logTime(context.lanes().nanoTime());
     }
 
     @Override
     public List<NodeId> laggingVoters() {
-        return group.awaited();
+        return replication.laggingVoters();
     }
 
     @Override
     public void confirmReads(long firstRead, long lastRead) {
-        long round = group.election.nextRound();
+        long round = election.core().nextRound();
         for (long read = firstRead; read <= lastRead; read++) {
-            group.replicate(new ReplicationEvent.ReadRequested(read, round));
+            replication.handle(new ReplicationEvent.ReadRequested(read, round));
         }
-        group.elect(new ElectionEvent.RoundRequested());
+        election.handle(new ElectionEvent.RoundRequested());
     }
 
     @Override
     public boolean isKnownTo(Member follower, long index) {
-        return group.replication.isKnownTo(follower, index);
+        return replication.core().isKnownTo(follower, index);
     }
 
     @Override
     public void busiestNodeChanged(Member node) {
-        group.replicate(new ReplicationEvent.BusiestNodeChanged(node));
+        replication.handle(new ReplicationEvent.BusiestNodeChanged(node));
     }
 
-    // ---- the followers, for snapshots
+    // ---- callbacks for snapshot transfers
 
     @Override
     public void send(NodeId to, SnapshotChunk chunk) {
-        group.host.send(to, chunk);
+        context.host().send(to, chunk);
     }
 
     @Override
     public void pinned(Member to, long index) {
-        group.replicate(new ReplicationEvent.SnapshotPinned(to, index));
+        replication.handle(new ReplicationEvent.SnapshotPinned(to, index));
     }
 
     @Override
     public void progressed(Member to, long bytes) {
-        group.replicate(new ReplicationEvent.SnapshotProgressed(to, bytes));
+        replication.handle(new ReplicationEvent.SnapshotProgressed(to, bytes));
     }
 }

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,7 @@ final class RollbackDetector {
         this.saved = store.histories();
         this.announceDueNanos = now;
         this.saveDueNanos = now;
-        saved.forEach(heard -> known.put(heard.member(), heard.history()));
+        saved.forEach(reported -> known.put(reported.member(), reported.history()));
     }
 
     // ---- local storage
@@ -159,13 +160,13 @@ final class RollbackDetector {
     void received(Member from, StorageHistories message, Lane checkpoint) {
         boolean wasRolledBack = rolledBack;
         boolean wasRejected = rejects(from);
-        for (Known heard : message.known()) {
-            if (heard.member().equals(self)) {
-                checkOwn(heard.history(), from.node());
-            } else if (heard.member().equals(from)) {
-                checkPeer(from, heard.history());
+        for (Known reported : message.known()) {
+            if (reported.member().equals(self)) {
+                checkOwn(reported.history(), from.node());
+            } else if (reported.member().equals(from)) {
+                checkPeer(from, reported.history());
             } else {
-                mergeReported(heard.member(), heard.history());
+                mergeReported(reported.member(), reported.history());
             }
         }
         if (!wasRolledBack && (rolledBack || (!wasRejected && rejects(from)))) {
@@ -173,24 +174,25 @@ final class RollbackDetector {
         }
     }
 
-    private void checkOwn(StorageHistory heard, NodeId from) {
-        if (rolledBack || currentHistory().includes(heard)) {
+    private void checkOwn(StorageHistory reported, NodeId from) {
+        if (rolledBack || currentHistory().includes(reported)) {
             return;
         }
         rolledBack = true;
-        known.put(self, heard); // persisted, so that it survives a restart
+        known.put(self, reported); // persisted, so that it survives a restart
         host.rollbackDetected("the data directory is an older copy: " + from
                 + " knows that this node had reached epoch "
-                + heard.epoch() + (heard.acknowledged() == 0 ? "" : " and acknowledged entry " + heard.acknowledged())
+                + reported.epoch()
+                + (reported.acknowledged() == 0 ? "" : " and acknowledged entry " + reported.acknowledged())
                 + ", but the local log ends at entry " + currentHistory().end() + " in epoch " + own.epoch()
                 + ". The node has stopped responding, and refills from its peers once they have a leader");
     }
 
     /** Checks the history that a peer announces for its own storage. */
-    private void checkPeer(Member from, StorageHistory heard) {
-        if (includes(heard, known.get(from)) && includes(heard, forked.get(from))) {
+    private void checkPeer(Member from, StorageHistory reported) {
+        if (includes(reported, known.get(from)) && includes(reported, forked.get(from))) {
             rejected.remove(from);
-            remember(from, heard);
+            remember(from, reported);
         } else {
             rejected.add(from); // it was sent the known history when it connected
         }
@@ -205,28 +207,28 @@ final class RollbackDetector {
     }
 
     /** Merges a history that a peer reports for a third storage. */
-    private void mergeReported(Member member, StorageHistory heard) {
+    private void mergeReported(Member member, StorageHistory reported) {
         StorageHistory recorded = known.get(member);
         if (recorded == null
-                || heard.includes(recorded)
-                || heard.votes().equals(recorded.votes())) { // same lineage, observed at different times
-            remember(member, heard);
-        } else if (!recorded.includes(heard)) {
-            forked.put(member, heard);
+                || reported.includes(recorded)
+                || reported.votes().equals(recorded.votes())) { // same lineage, observed at different times
+            remember(member, reported);
+        } else if (!recorded.includes(reported)) {
+            forked.put(member, reported);
             rejected.add(member);
             if (connected.contains(member)) {
-                host.send(member.node(), new StorageHistories(List.of(new Known(member, heard))));
+                host.send(member.node(), new StorageHistories(List.of(new Known(member, reported))));
             }
         }
     }
 
-    private void remember(Member member, StorageHistory heard) {
+    private void remember(Member member, StorageHistory reported) {
         StorageHistory before = known.get(member);
         known.put(
                 member,
-                before == null || !before.votes().equals(heard.votes())
-                        ? heard
-                        : before.merge(heard.end(), heard.acknowledged()));
+                before == null || !before.votes().equals(reported.votes())
+                        ? reported
+                        : before.merge(reported.end(), reported.acknowledged()));
     }
 
     private static boolean includes(StorageHistory history, @Nullable StorageHistory earlier) {
@@ -237,27 +239,31 @@ final class RollbackDetector {
      * The reason, if any, why the log must not be truncated from an index, whatever the leader requests. A storage
      * acknowledged those entries before it was rolled back, so this may be the last log that has them.
      */
-    String truncationVeto(long fromIndex) {
+    Optional<String> truncationVeto(long fromIndex) {
         for (Member member : rejected) {
             for (StorageHistory lost : List.of(
                     known.getOrDefault(member, StorageHistory.NONE),
                     forked.getOrDefault(member, StorageHistory.NONE))) {
                 if (lost.acknowledged() >= fromIndex && hasEntryOf(lost.epoch(), fromIndex)) {
-                    return "the cluster continues without entries " + fromIndex + " to "
-                            + Math.min(lost.acknowledged(), store.log().last().index()) + " of this node's log, which "
-                            + member + " had acknowledged before its data directory was replaced by an older copy."
-                            + " This may be the last log that has them, so it is left unchanged: keep a copy of the data directory";
+                    return Optional.of(
+                            "the cluster continues without entries " + fromIndex + " to "
+                                    + Math.min(
+                                            lost.acknowledged(),
+                                            store.log().last().index()) + " of this node's log, which "
+                                    + member
+                                    + " had acknowledged before its data directory was replaced by an older copy."
+                                    + " This may be the last log that has them, so it is left unchanged: keep a copy of the data directory");
                 }
             }
         }
-        return "";
+        return Optional.empty();
     }
 
     /**
      * The same check for the entries that a snapshot would replace. The snapshot covers everything before its last
      * entry, including all earlier entries of that entry's epoch, because an epoch has only one leader.
      */
-    String truncationVeto(IncomingSnapshot snapshot, long commitIndex) {
+    Optional<String> truncationVeto(IncomingSnapshot snapshot, long commitIndex) {
         return truncationVeto(lastEntryOf(snapshot.epoch(), commitIndex + 1, snapshot.index()) + 1);
     }
 

@@ -1,13 +1,14 @@
 package io.ngrid.node.loop.group;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.loop.leader.LeaderRequests;
+import io.ngrid.node.state.GridState;
 import io.ngrid.spi.EpochStart;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.ClockReport;
 import io.ngrid.spi.message.ElectionResponse;
+import io.ngrid.spi.replication.Replication;
 import io.ngrid.spi.replication.ReplicationEvent;
 import io.ngrid.spi.storage.ChangeLog;
 import io.ngrid.spi.storage.SavedClock;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +35,10 @@ public final class Timekeeper {
 
     private record Received(ClockReport report, long atNanos) {}
 
-    private final ReplicatedGroup group;
+    private final GroupContext context;
+    private final GroupState state;
+    private final Replication replication;
+    private final Supplier<GridState> applied;
     private final ChangeLog log;
     private final InstantSource wallClock;
     private final NodeClock clock;
@@ -51,25 +56,33 @@ public final class Timekeeper {
 
     private long dueNanos;
 
-    Timekeeper(ReplicatedGroup group, Options options, long now) {
-        this.group = group;
-        this.log = group.log();
+    Timekeeper(
+            GroupContext context,
+            GroupState state,
+            Replication replication,
+            Supplier<GridState> applied,
+            Options options) {
+        this.context = context;
+        this.state = state;
+        this.replication = replication;
+        this.applied = applied;
+        this.log = context.store().log();
         this.wallClock = options.wallClock();
-        SavedClock saved = group.store.savedClock();
-        clock = new NodeClock(saved, log.last(), now);
-        writer = new ClockWriter(group.store, group.lanes.checkpoint(), saved);
+        SavedClock saved = context.store().savedClock();
+        clock = new NodeClock(saved, log.last(), state.now);
+        writer = new ClockWriter(context.store(), context.lanes().checkpoint(), saved);
         wasIdle = saved.idle();
-        dueNanos = now;
+        dueNanos = state.now;
         downtimeMax = options.downtimeMax();
     }
 
     /** The current log time, without downtime that no leader has bridged yet. */
     long logTime(long now) {
-        return Math.max(group.replication.logTime(now), clock.measured(log.last(), now));
+        return Math.max(replication.logTime(now), clock.measured(log.last(), now));
     }
 
     /** The limit that applies if this node is elected now. */
-    public Duration downtimeMax() {
+    Duration downtimeMax() {
         return hasLevel(FeatureLevel.DOWNTIME) ? downtimeMax : Duration.ZERO;
     }
 
@@ -83,11 +96,11 @@ public final class Timekeeper {
     }
 
     void received(Member from, ClockReport report, long now) {
-        if (from.node().equals(group.leader()) && report.syncedEpoch() == group.epoch()) {
+        if (from.node().equals(state.leader) && report.syncedEpoch() == state.epoch) {
             clock.sync(report.syncedEpoch(), report.timeline(), report.measured(), now);
             reports.clear();
             dueNanos = now;
-        } else if (group.leadership() == null) {
+        } else if (state.role == null) {
             reports.put(from, new Received(report, now));
         }
     }
@@ -100,7 +113,7 @@ public final class Timekeeper {
 
     void sendReport(NodeId to, long now) {
         if (hasLevel(FeatureLevel.DOWNTIME)) {
-            group.host.send(to, report(now));
+            context.host().send(to, report(now));
         }
     }
 
@@ -109,12 +122,12 @@ public final class Timekeeper {
         if (dueNanos - now > 0) {
             return;
         }
-        LeaderRequests leadership = group.leadership();
-        if (leadership != null) {
-            if (!leadership.isReady()) {
+        LeaderRole role = state.role;
+        if (role != null) {
+            if (!role.requests.isReady()) {
                 return; // its decision about the downtime is not committed yet
             }
-            clock.sync(group.epoch(), timeline, group.replication.logTime(now), now);
+            clock.sync(state.epoch, timeline, replication.logTime(now), now);
             peers.forEach(peer -> sendReport(peer.node(), now));
         }
         if (isEpochDurable()) {
@@ -122,8 +135,8 @@ public final class Timekeeper {
             if (hasLevel(FeatureLevel.DELIVERIES)) {
                 writer.update(toSave(!mayHaveDeadline(), now));
             }
-        } else if (leadership != null) {
-            dueNanos = now + group.config.heartbeat().toNanos();
+        } else if (role != null) {
+            dueNanos = now + context.config().heartbeat().toNanos();
         }
     }
 
@@ -134,7 +147,7 @@ public final class Timekeeper {
         }
     }
 
-    /** This node was elected: decides the log time of its first entry. */
+    /** Decides the log time of the first entry after this node was elected. */
     ReplicationEvent.Lead lead(long epoch, long now) {
         dueNanos = now;
         if (!hasLevel(FeatureLevel.DOWNTIME)) {
@@ -143,7 +156,7 @@ public final class Timekeeper {
         }
         List<ClockReport> quorum = new ArrayList<>(List.of(report(now)));
         List<ClockReport> all = new ArrayList<>(quorum);
-        for (Member voter : group.replicationView().configuration().allVoters()) {
+        for (Member voter : replication.view().configuration().allVoters()) {
             Received received = reports.get(voter);
             ClockReport report = received == null ? NO_REPORT : received.report.after(now - received.atNanos);
             all.add(report);
@@ -189,7 +202,7 @@ public final class Timekeeper {
     }
 
     private void logDecision(Downtime downtime) {
-        NodeId node = group.self.node();
+        NodeId node = context.self().node();
         long seconds = Duration.ofNanos(downtime.gap()).toSeconds();
         switch (downtime.verdict()) {
             case MEASURED -> {}
@@ -222,9 +235,9 @@ public final class Timekeeper {
 
     /** After a restart, entries are applied only once there is a leader; until then their deadlines are unknown. */
     private boolean mayHaveDeadline() {
-        return group.state().nextDeadline() != Long.MAX_VALUE
-                || (group.leader() == null
-                        && group.state().appliedIndex() < log.last().index());
+        return applied.get().nextDeadline() != Long.MAX_VALUE
+                || (state.leader == null
+                        && applied.get().appliedIndex() < log.last().index());
     }
 
     /** A saved time is valid only with an entry of its epoch, so it must not reach the disk first. */
@@ -234,7 +247,7 @@ public final class Timekeeper {
     }
 
     private boolean hasLevel(int level) {
-        return group.replicationView().configuration().level() >= level;
+        return replication.view().configuration().level() >= level;
     }
 
     private ClockReport report(long now) {
@@ -247,6 +260,6 @@ public final class Timekeeper {
 
     /** The wall clock at a monotonic instant, which may lie before a slow step of the current turn. */
     private long wallMillis(long now) {
-        return wallClock.millis() - (group.lanes.nanoTime() - now) / 1_000_000;
+        return wallClock.millis() - (context.lanes().nanoTime() - now) / 1_000_000;
     }
 }

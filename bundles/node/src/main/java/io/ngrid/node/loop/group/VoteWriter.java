@@ -1,14 +1,11 @@
 package io.ngrid.node.loop.group;
 
 import io.ngrid.node.loop.lanes.GroupLanes;
-import io.ngrid.spi.LogPosition;
 import io.ngrid.spi.StorageHistory;
 import io.ngrid.spi.election.Vote;
-import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.storage.VoteStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Persists votes on the log lane, and acts as a barrier that defers all other work of the group until the vote is
@@ -63,7 +60,11 @@ final class VoteWriter {
 
     /** Runs a step now, or as soon as the vote in flight is durable. Steps run in submission order. */
     void whenDurable(Runnable step) {
-        deferred.add(step);
+        if (writing) {
+            deferred.add(step);
+        } else {
+            step.run();
+        }
     }
 
     /** Discards the deferred steps. */
@@ -84,32 +85,5 @@ final class VoteWriter {
             steps.remove().run();
         }
         deferred.addAll(steps); // after the steps deferred by the next vote
-    }
-
-    /**
-     * The heartbeat to send while a vote blocks the node: it is alive, but peers need not wait for it.
-     *
-     * @param last the previous heartbeat
-     * @param end the end of the log, which may have been truncated since
-     */
-    static @Nullable Heartbeat keepAlive(@Nullable Heartbeat last, LogPosition end) {
-        return last == null
-                ? null
-                : new Heartbeat(
-                        last.epoch(),
-                        null,
-                        end,
-                        last.commitIndex(),
-                        0,
-                        last.reachable(),
-                        false,
-                        true,
-                        last.healthy(),
-                        true,
-                        last.round(),
-                        0,
-                        0,
-                        false,
-                        last.state());
     }
 }

@@ -1,29 +1,31 @@
 package io.ngrid.node.loop.lanes;
 
-/** The pauses behind attempts that fail: a second, then twice as long each time, half a minute at most. */
-public final class RetryTimer {
-    private static final long FIRST_NANOS = 1_000_000_000L;
-    private static final long LONGEST_NANOS = 30_000_000_000L;
+import io.ngrid.spi.Backoff;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
-    private long pauseNanos;
-    private long untilNanos;
+/** Schedules retries with exponential backoff, from one second up to 30 seconds. */
+public final class RetryTimer {
+    private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
+    private long delayNanos;
+    private long dueNanos;
 
     public void failed(long nowNanos) {
-        pauseNanos = Math.min(LONGEST_NANOS, Math.max(FIRST_NANOS, 2 * pauseNanos));
-        untilNanos = nowNanos + pauseNanos;
+        delayNanos = backoff.nextNanos();
+        dueNanos = nowNanos + delayNanos;
     }
 
     public void succeeded() {
-        pauseNanos = 0;
+        backoff.reset();
+        delayNanos = 0;
     }
 
-    /** Whether it may be tried again. */
     public boolean isDue(long nowNanos) {
-        return pauseNanos == 0 || nowNanos - untilNanos >= 0;
+        return delayNanos == 0 || nowNanos - dueNanos >= 0;
     }
 
-    /** The present pause, for people. */
+    /** The current delay, for log messages. */
     public long seconds() {
-        return pauseNanos / 1_000_000_000L;
+        return TimeUnit.NANOSECONDS.toSeconds(delayNanos);
     }
 }

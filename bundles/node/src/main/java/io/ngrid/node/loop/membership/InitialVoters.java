@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * node: with only some of them, leadership could move to a node that does not know which of the others are fresh. Event
  * loop only.
  */
-public final class InitialVoters {
+final class InitialVoters {
     private final ConfiguredPeers peers;
     private final int replicationQuorum;
     private final Set<Member> fresh = new HashSet<>();
@@ -26,7 +26,7 @@ public final class InitialVoters {
     /** Keyed by node ID, so that a learner remains a learner when its disk is replaced. */
     private final Set<NodeId> existing = new HashSet<>();
 
-    public InitialVoters(NGridConfig config, ConfiguredPeers peers) {
+    InitialVoters(NGridConfig config, ConfiguredPeers peers) {
         this.peers = peers;
         this.replicationQuorum = config.replicationQuorum();
     }
@@ -35,7 +35,7 @@ public final class InitialVoters {
      * A node sends a heartbeat before it accepts entries. The handshake does not show whether it is fresh, because
      * another learner may already have sent it the formation entry.
      */
-    public void onHeartbeat(Member from, Heartbeat heartbeat) {
+    void onHeartbeat(Member from, Heartbeat heartbeat) {
         if (heartbeat.last().index() <= 1) {
             fresh.add(from);
         } else if (!fresh.contains(from)) {

@@ -5,11 +5,13 @@ import io.ngrid.api.NGridConfig;
 import io.ngrid.api.NodeId;
 import io.ngrid.api.Replace;
 import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.FeatureLevel;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.VoterSet;
+import io.ngrid.spi.message.Heartbeat;
 import io.ngrid.spi.replication.ReplicationView;
 import io.ngrid.spi.transport.Refusal;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +66,8 @@ public final class MembershipController {
 
     private long checkedNanos;
 
-    public MembershipController(NGridConfig config, InitialVoters initial, long nowNanos) {
-        this.initial = initial;
+    public MembershipController(NGridConfig config, ConfiguredPeers peers, long nowNanos) {
+        this.initial = new InitialVoters(config, peers);
         this.self = config.nodeId();
         this.policy = config.membership();
         this.startedNanos = nowNanos;
@@ -74,6 +77,10 @@ public final class MembershipController {
     /** Called when a member connects or disconnects. */
     public void onConnectionChange(Member member, long now) {
         onConnectionChange.put(member, now);
+    }
+
+    public void onHeartbeat(Member from, Heartbeat heartbeat) {
+        initial.onHeartbeat(from, heartbeat);
     }
 
     public void tick(ReplicatedGroup group, Connections connections, long now) {
@@ -159,7 +166,7 @@ public final class MembershipController {
     }
 
     /** The reason why a learner cannot be promoted yet, if any. */
-    private static String promotionObstacle(ReplicatedGroup group, Member learner) {
+    private static Optional<String> promotionObstacle(ReplicatedGroup group, Member learner) {
         for (ReplicationView.Progress progress : group.progress()) {
             if (progress.member().equals(learner) && progress.connected()) {
                 long matchIndex = Math.max(progress.matchIndex(), group.log().firstIndex() - 1);
@@ -168,11 +175,12 @@ public final class MembershipController {
                         progress.matchIndex() >= group.replicationView().noOpIndex()
                                 && bytes <= MAX_PROMOTION_LAG_BYTES;
                 return hasCaughtUp
-                        ? ""
-                        : learner.node() + " has not caught up yet: " + (bytes >> 10) + " KiB of the log remain";
+                        ? Optional.empty()
+                        : Optional.of(
+                                learner.node() + " has not caught up yet: " + (bytes >> 10) + " KiB of the log remain");
             }
         }
-        return learner.node() + " is not connected";
+        return Optional.of(learner.node() + " is not connected");
     }
 
     // ---- operator requests
@@ -204,9 +212,9 @@ public final class MembershipController {
         if (current.voter(node) == null && current.voters().size() >= MAX_VOTERS) {
             throw new IllegalStateException("the cluster has " + MAX_VOTERS + " voters, which is the maximum");
         }
-        String promotionObstacle = promotionObstacle(group, learner);
-        if (!promotionObstacle.isEmpty()) {
-            throw new IllegalStateException(promotionObstacle);
+        Optional<String> obstacle = promotionObstacle(group, learner);
+        if (obstacle.isPresent()) {
+            throw new IllegalStateException(obstacle.get());
         }
         propose(group, connections, current, with(current, learner), null, node + " is a voter now", now, result);
     }

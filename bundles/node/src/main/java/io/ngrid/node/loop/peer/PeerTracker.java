@@ -1,7 +1,6 @@
 package io.ngrid.node.loop.peer;
 
 import io.ngrid.api.NodeId;
-import io.ngrid.node.loop.NodeVersion;
 import io.ngrid.spi.Configuration;
 import io.ngrid.spi.Member;
 import io.ngrid.spi.message.Heartbeat;
@@ -23,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 public final class PeerTracker {
+    /** Shown for a node that reports no version. */
+    public static final String UNKNOWN_VERSION = "unknown";
+
     /** The storage with which each node last connected. */
     private final Map<NodeId, Member> members = new HashMap<>();
 
@@ -111,7 +113,7 @@ public final class PeerTracker {
     }
 
     private static String version(PeerStatus peer) {
-        return peer.connected() && peer.version().isEmpty() ? NodeVersion.UNKNOWN : peer.version();
+        return peer.connected() && peer.version().isEmpty() ? UNKNOWN_VERSION : peer.version();
     }
 
     /**

@@ -54,7 +54,7 @@ public final class StatusBuilder {
     private static final long INTERVAL_PER_STRUCTURE_NANOS = 100_000L;
 
     private final NGridConfig config;
-    public final PeerTracker peers = new PeerTracker();
+    private final PeerTracker peers;
     private final QueueRates rates = new QueueRates();
     private final QuorumMonitor quorumMonitor;
     private final MembershipWarning warning;
@@ -68,8 +68,9 @@ public final class StatusBuilder {
     private @Nullable GridState lastApplied;
     private LogPosition lastLogEnd = LogPosition.ZERO;
 
-    public StatusBuilder(NGridConfig config, MembershipWarning warning, long nowNanos) {
+    public StatusBuilder(NGridConfig config, PeerTracker peers, MembershipWarning warning, long nowNanos) {
         this.config = config;
+        this.peers = peers;
         this.warning = warning;
         this.quorumMonitor =
                 new QuorumMonitor(config.nodeId(), config.electionTimeout().toNanos(), nowNanos);
@@ -103,6 +104,11 @@ public final class StatusBuilder {
                         && (pending > 0
                                 || applied != lastApplied
                                 || !logEnd(group).equals(lastLogEnd));
+    }
+
+    /** Whether a node in this state serves calls, or will once there is a leader. */
+    public static boolean isInService(NodeState state) {
+        return state != NodeState.DEGRADED && state != NodeState.REFUSED;
     }
 
     private static LogPosition logEnd(@Nullable ReplicatedGroup group) {
@@ -168,7 +174,7 @@ public final class StatusBuilder {
                 leaderHeartbeat == null ? 0 : leaderHeartbeat.last().index();
         Member self = new Member(config.nodeId(), identity.storage());
         QuorumHealth health = group == null ? null : health(self, nodeState, group, now);
-        boolean inService = nodeState != NodeState.DEGRADED && nodeState != NodeState.REFUSED;
+        boolean inService = isInService(nodeState);
         if (health != null && inService) {
             quorumMonitor.update(health, now);
         }
@@ -214,7 +220,7 @@ public final class StatusBuilder {
                 new NodeStatus.DiskView(
                         group == null ? 0 : group.store().diskBytes(),
                         disk(nodeState, group),
-                        note(group, leaderLastIndex, now),
+                        group == null ? "" : group.statusNote(leaderLastIndex, now),
                         figures.forces(),
                         figures.lastForceNanos() / 1_000,
                         figures.maxForceNanos() / 1_000),
@@ -229,7 +235,7 @@ public final class StatusBuilder {
                 peers.views(now, links, group == null ? List.of() : group.progress(), configuration, log),
                 group == null || state == null ? List.of() : queues(state.at(group.logTime()), proxy, now),
                 state == null ? List.of() : maps(state),
-                group == null ? Duration.ZERO : group.time.downtimeMax(),
+                group == null ? Duration.ZERO : group.downtimeMax(),
                 identity.version());
     }
 
@@ -239,7 +245,7 @@ public final class StatusBuilder {
         if (state != NodeState.REFUSED) {
             disks.put(self, disk(state, group));
         }
-        if (!group.agreement().division().isEmpty()) { // every voter is degraded, which heartbeats do not show [R6]
+        if (group.agreement().division().isPresent()) { // every voter is degraded, which heartbeats do not show [R6]
             disks.replaceAll((member, disk) -> DiskHealth.DAMAGED);
         }
         return new QuorumHealth(group.replicationView().configuration(), disks);
@@ -270,17 +276,6 @@ public final class StatusBuilder {
             return DiskHealth.DAMAGED;
         }
         return group == null ? DiskHealth.UNKNOWN : group.disk();
-    }
-
-    /** The storage's current problem or activity, or else this node's catch-up progress. */
-    private static String note(@Nullable ReplicatedGroup group, long leaderLastIndex, long now) {
-        if (group == null) {
-            return "";
-        }
-        String catchUp = group.catchingUp.describe(
-                leaderLastIndex == 0 ? null : group.leader(), group.log().last().index(), leaderLastIndex, now);
-        String note = group.storageNote();
-        return note.isEmpty() ? catchUp : note;
     }
 
     private List<NodeStatus.QueueView> queues(GridState state, @Nullable ClientProxy proxy, long now) {

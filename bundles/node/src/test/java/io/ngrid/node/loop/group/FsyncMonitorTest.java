@@ -26,7 +26,7 @@ class FsyncMonitorTest {
             assertThat(monitor.problem()).isEmpty();
         }
         write(200);
-        assertThat(monitor.problem()).isEqualTo("disk slow: writes to the log take 200 ms or longer");
+        assertThat(monitor.problem()).contains("disk slow: writes to the log take 200 ms or longer");
         write(199);
         assertThat(monitor.isSlow()).isFalse();
         assertThat(monitor.problem()).isEmpty();
@@ -58,7 +58,7 @@ class FsyncMonitorTest {
         assertThat(monitor.isHung(now + 2_000 * MILLI)).isTrue();
 
         monitor.report(true);
-        assertThat(monitor.problem()).isEqualTo("disk hangs: a write has taken longer than 1000 ms and has not ended");
+        assertThat(monitor.problem()).contains("disk hangs: a write has taken longer than 1000 ms and has not ended");
         monitor.flushed(1, now + 3_000 * MILLI);
         assertThat(monitor.isHung(now + 9_000 * MILLI)).isFalse();
     }

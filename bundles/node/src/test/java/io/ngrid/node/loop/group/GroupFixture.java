@@ -50,7 +50,7 @@ import java.util.function.Consumer;
  * The group of node-2 in a three-node cluster, with real cores and storage. The test acts as the other nodes and runs
  * the lanes manually; tasks for the event loop run immediately.
  */
-final class GroupFixture implements ReplicatedGroup.Host, LeaderRequests.Out {
+final class GroupFixture implements GroupHost, LeaderRequests.Out {
     final MemoryDisk disk = new MemoryDisk(1);
     final Member self;
     final Member one = new Member(new NodeId("node-1"), new StorageId(new UUID(0, 1)));
@@ -202,7 +202,7 @@ final class GroupFixture implements ReplicatedGroup.Host, LeaderRequests.Out {
     public void applied(GridState state) {}
 
     @Override
-    public void changed(GridState state, List<MapChange> changes) {}
+    public void mapsChanged(GridState state, List<MapChange> changes) {}
 
     @Override
     public void install(IncomingSnapshot snapshot) {
@@ -226,6 +226,9 @@ final class GroupFixture implements ReplicatedGroup.Host, LeaderRequests.Out {
 
     @Override
     public void divided(String reason) {}
+
+    @Override
+    public void divisionResolved() {}
 
     private final class ManualLanes implements Lanes {
         @Override

@@ -16,6 +16,7 @@ import io.ngrid.node.loop.apply.Applier;
 import io.ngrid.node.loop.leader.MemoryBodies;
 import io.ngrid.node.loop.peer.ConfiguredPeers;
 import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.loop.peer.PeerTracker;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.EntryKind;
 import io.ngrid.spi.LogEntry;
@@ -35,7 +36,10 @@ class StatusBuilderTest {
     private static StatusBuilder builder(String host) {
         NGridConfig config = NGridConfig.builder().nodeId("node-1").host(host).build();
         StatusBuilder builder = new StatusBuilder(
-                config, new MembershipWarning(config, new ConfiguredPeers(config), new Connections()), 0);
+                config,
+                new PeerTracker(),
+                new MembershipWarning(config, new ConfiguredPeers(config), new Connections()),
+                0);
         builder.listening(7400, () -> 0);
         return builder;
     }

@@ -1,0 +1,415 @@
+package io.ngrid.node.loop;
+
+import io.ngrid.api.ConfigurationException;
+import io.ngrid.api.NGridConfig;
+import io.ngrid.api.NodeId;
+import io.ngrid.api.NodeState;
+import io.ngrid.api.Printable;
+import io.ngrid.node.loop.apply.Applier;
+import io.ngrid.node.loop.group.GroupHost;
+import io.ngrid.node.loop.group.ReplicatedGroup;
+import io.ngrid.node.loop.lanes.GroupLanes;
+import io.ngrid.node.loop.lanes.Lane;
+import io.ngrid.node.loop.membership.LeadershipTransferTracker;
+import io.ngrid.node.loop.membership.RefillPolicy;
+import io.ngrid.node.loop.membership.UpgradeCoordinator;
+import io.ngrid.node.loop.peer.Connections;
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapChange;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.message.Message;
+import io.ngrid.spi.storage.CorruptionException;
+import io.ngrid.spi.storage.Group;
+import io.ngrid.spi.storage.IncomingSnapshot;
+import io.ngrid.spi.storage.Storage;
+import io.ngrid.spi.storage.UnfinishedException;
+import io.ngrid.spi.transport.TransportListener;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Supervises a node's replicated group: forms or recovers it, reopens it after a snapshot or a resource shortage,
+ * degrades it after a failure, and drops it when the node must start from scratch. Event loop only.
+ */
+final class GroupSupervisor implements GroupHost {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupSupervisor.class);
+
+    final NodeLifecycle lifecycle = new NodeLifecycle();
+    final FormationDriver formation;
+    final Suspension suspension;
+    final RefillPolicy refillPolicy;
+
+    private final NGridConfig config;
+    private final NodeDependencies dependencies;
+    private final Lane loop;
+    private final NodeResources node;
+    private final PublishedState published;
+    private final UpgradeCoordinator upgrades;
+    private final LeadershipTransferTracker transfers;
+
+    GroupSupervisor(
+            NGridConfig config,
+            NodeDependencies dependencies,
+            Lane loop,
+            NodeResources node,
+            PublishedState published,
+            UpgradeCoordinator upgrades,
+            LeadershipTransferTracker transfers) {
+        this.config = config;
+        this.dependencies = dependencies;
+        this.loop = loop;
+        this.node = node;
+        this.published = published;
+        this.upgrades = upgrades;
+        this.transfers = transfers;
+        this.formation = new FormationDriver(config, node, this::adopt);
+        this.suspension = new Suspension(config.nodeId());
+        this.refillPolicy = new RefillPolicy(node.now());
+    }
+
+    NodeState state() {
+        return suspension.isActive() ? NodeState.STARTING : lifecycle.state(config.nodeId(), formation, node.group());
+    }
+
+    String reason() {
+        return suspension.isActive() ? suspension.reason() : lifecycle.reason(config.nodeId(), formation, node.group());
+    }
+
+    /** The leader that local calls are sent to, or null. */
+    @Nullable
+    NodeId leader() {
+        ReplicatedGroup group = node.group();
+        return group == null || lifecycle.isDegraded() || lifecycle.isRemoved() ? null : group.leader();
+    }
+
+    // ---- opening the group
+
+    /** Opens the storage, the group if the node belongs to a cluster, and the transport. */
+    void start(Lane callback, TransportListener listener) {
+        long now = node.now();
+        node.openStorage(callback);
+        if (storage().identity().cluster() != null) {
+            recover(now);
+        }
+        node.openTransport(listener);
+        lifecycle.opened();
+        startFormation();
+    }
+
+    private Storage storage() {
+        return Objects.requireNonNull(node.storage());
+    }
+
+    private void startFormation() {
+        if (lifecycle.isOpen()) {
+            ReplicatedGroup group = node.group();
+            formation.start(dependencies, group == null ? null : group.formationEntry());
+        }
+    }
+
+    private void recover(long now) {
+        try {
+            GroupBootstrap bootstrap = GroupBootstrap.recover(storage(), config);
+            if (bootstrap.dropsProvisional()) {
+                LOG.warn(
+                        "node={} drops its provisional one-node cluster {}, which held nothing, because it was given peers",
+                        config.nodeId(),
+                        storage().identity().cluster());
+                storage().dropCluster();
+                forgetCluster();
+            } else {
+                openGroup(bootstrap, now);
+            }
+        } catch (CorruptionException e) {
+            if (!lifecycle.isOpen() && !GroupBootstrap.hasPeers(config)) { // no peer to refill from [D2]
+                throw new ConfigurationException(NodeLifecycle.reason(e, config), e);
+            }
+            degrade(e);
+        }
+    }
+
+    private void adopt(LogEntry entry) {
+        Configuration configuration = Configuration.decode(entry.payload());
+        LOG.info(
+                "formed node={} cluster={} voters={} replication.quorum={}",
+                config.nodeId(),
+                configuration.cluster(),
+                configuration.voters(),
+                configuration.quorums().replication());
+        lifecycle.adopted();
+        storage().raise(configuration.level());
+        Group store = storage().form(entry, configuration.cluster());
+        // A node without a cluster accepts any handshake. Nodes that did not form this cluster may belong to another
+        // one [M1].
+        Connections connections = node.connections();
+        boolean unverified =
+                !configuration.isVoter(node.self()) || !configuration.voters().containsAll(connections.members());
+        if (unverified) {
+            connections.members().forEach(connections::disconnected);
+        }
+        openGroup(GroupBootstrap.fresh(store, configuration), node.now());
+        if (unverified) {
+            node.reconnect();
+        }
+    }
+
+    private void openGroup(GroupBootstrap bootstrap, long now) {
+        Member self = node.self();
+        Group store = bootstrap.group();
+        node.identity().recovered(bootstrap.provisional());
+        ReplicatedGroup group;
+        try {
+            group = new ReplicatedGroup(
+                    self,
+                    store,
+                    dependencies.election().create(bootstrap.electionOptions(self, config), dependencies.random(), now),
+                    dependencies.replication().create(bootstrap.replicationOptions(self, config), store.log(), now),
+                    bootstrap.state(),
+                    GroupLanes.on(loop, dependencies.lanes(), e -> loop.execute(() -> handleFailure(e))),
+                    config,
+                    this,
+                    Objects.requireNonNull(node.link()),
+                    dependencies.random()::nextLong,
+                    bootstrap.timeOptions(config, dependencies.wallClock()),
+                    now);
+        } catch (UnfinishedException e) {
+            store.close();
+            throw e;
+        }
+        node.setGroup(group);
+        published.groupOpened(bootstrap.state());
+        // Before anything is applied, the level is that of the formation entry.
+        advance(bootstrap.state(), bootstrap.applied().level());
+        group.start();
+        node.connections().members().forEach(member -> group.connected(member, now));
+    }
+
+    private void advance(GridState state, int level) {
+        if (published.advance(state, level)) {
+            node.identity().applied(state);
+        }
+    }
+
+    /** The log must not reach a node that does not support its level. The repeated handshake refuses that node [U1]. */
+    void disconnectOlderPeers() {
+        if (upgrades.hasPeerBelow(node.identity().get().level(), node.connections())) {
+            node.reconnect();
+        }
+    }
+
+    // ---- failures
+
+    void handleFailure(Throwable failure) {
+        if (failure instanceof UnfinishedException shortage && lifecycle.isOpen()) {
+            suspend(shortage, this::reopen);
+        } else {
+            degrade(failure);
+        }
+    }
+
+    /** Closes the group, and retries the step until it succeeds [D3]. */
+    private void suspend(UnfinishedException cause, Runnable step) {
+        suspension.begin(cause, step, node.now());
+        formation.stop();
+        ReplicatedGroup interrupted = node.group();
+        node.setGroup(null);
+        if (interrupted != null) {
+            try {
+                interrupted.abandon();
+            } catch (RuntimeException e) {
+                handleFailure(e);
+            }
+            node.reconnect();
+        }
+    }
+
+    private void reopen() {
+        if (storage().identity().cluster() != null) {
+            recover(node.now());
+        } else {
+            forgetCluster();
+        }
+        startFormation();
+        node.reconnect(); // the new cores have missed the first messages of each connection
+    }
+
+    private void degrade(Throwable failure) {
+        if (!lifecycle.isDegraded()) {
+            refillPolicy.failed(failure);
+        }
+        degrade(NodeLifecycle.reason(failure, config), failure);
+    }
+
+    /** Stops voting, acknowledging and leading, but keeps running to report the reason [D1], [R6]. */
+    private void degrade(String reason, @Nullable Throwable cause) {
+        suspension.end();
+        if (lifecycle.degrade(reason)) {
+            LOG.error(
+                    "state=degraded node={} reason={}",
+                    config.nodeId(),
+                    reason,
+                    cause == null ? null : Printable.trace(cause));
+            formation.stop();
+        } else {
+            LOG.debug("another failure of a degraded or closed node: {}", reason, cause);
+        }
+        ReplicatedGroup group = node.group();
+        if (group != null) {
+            group.degrade(node.now());
+        }
+    }
+
+    // ---- leaving the cluster
+
+    /** A removed node serves no calls, not even local reads, and ignores the cluster's messages [M5]. */
+    void removed(String reason) {
+        if (lifecycle.removed(reason)) {
+            LOG.warn("state=removed node={}", config.nodeId());
+            published.distrust(reason);
+        }
+    }
+
+    /** Discards this node's damaged files, so that it receives everything from a cluster that works without it [D2]. */
+    void refill(Member leader) {
+        LOG.warn(
+                "state=refilling node={} leader={}: deleting the old files, since the other nodes have all data",
+                config.nodeId(),
+                leader);
+        dropCluster();
+        lifecycle.reset();
+    }
+
+    void dropCluster() {
+        suspension.end();
+        try {
+            dropClusterNow();
+        } catch (UnfinishedException e) {
+            suspend(e, this::dropClusterNow);
+        }
+    }
+
+    private void dropClusterNow() {
+        ReplicatedGroup group = node.group();
+        if (group != null) {
+            group.close();
+            node.setGroup(null);
+        }
+        storage().dropCluster();
+        forgetCluster();
+        formation.start(dependencies, null);
+        node.reconnect();
+    }
+
+    private void forgetCluster() {
+        node.identity().opened(storage().identity());
+        published.reset();
+    }
+
+    // ---- callbacks from the group
+
+    @Override
+    public void send(NodeId to, Message message) {
+        node.send(to, message);
+    }
+
+    @Override
+    public void applied(GridState state) {
+        advance(state, state.level());
+    }
+
+    @Override
+    public void mapsChanged(GridState state, List<MapChange> changes) {
+        published.watch().applied(state, changes);
+    }
+
+    /** Older versions must refuse the directory before anything of a newer level is on disk [U1]. */
+    @Override
+    public void configuring(Configuration configuration) {
+        storage().raise(configuration.level());
+    }
+
+    @Override
+    public void configured(Configuration configuration) {
+        node.identity().configured(configuration, node.self());
+        if (node.storage() != null) {
+            storage().raise(configuration.level()); // the level may have come with a snapshot
+        }
+        disconnectOlderPeers();
+    }
+
+    /** Installs a snapshot and reopens the group, as if the node had started with the snapshot in its directory. */
+    @Override
+    public void install(IncomingSnapshot snapshot) {
+        ReplicatedGroup group = node.group();
+        if (group == null || !group.acceptSnapshot(snapshot)) {
+            return;
+        }
+        LOG.info(
+                "state=installing_snapshot node={} index={} applied={}",
+                config.nodeId(),
+                snapshot.index(),
+                group.state().appliedIndex());
+        node.setGroup(null);
+        try {
+            group.install(snapshot);
+        } catch (UnfinishedException e) { // the old state is intact, and the leader will resend the snapshot
+            LOG.warn("state=snapshot_failed node={} reason=\"{}\"", config.nodeId(), e.getMessage());
+        }
+        node.reconnect();
+        recover(node.now());
+    }
+
+    @Override
+    public void transferFailed(String reason) {
+        transfers.failed(reason);
+    }
+
+    @Override
+    public void diverged(String reason) {
+        if (lifecycle.isOpen()) {
+            published.distrust(reason);
+            degrade(reason, null);
+        }
+    }
+
+    @Override
+    public void divided(String reason) {
+        LOG.error("state=divided node={} reason={}", config.nodeId(), reason);
+        published.distrust(reason);
+    }
+
+    @Override
+    public void divisionResolved() {
+        LOG.info(
+                "state=agreed node={} was={}",
+                config.nodeId(),
+                published.distrustReason().orElse(""));
+        published.trust();
+    }
+
+    @Override
+    public void rollbackDetected(String reason) {
+        refillPolicy.request();
+        degrade(reason, null);
+    }
+
+    @Override
+    public void truncationVetoed(String reason) {
+        degrade(reason, null);
+    }
+
+    @Override
+    public boolean isAwaited(Applier.AppliedCommand command) {
+        return node.proxy().awaits(command.entry().payload());
+    }
+
+    @Override
+    public void complete(Applier.AppliedCommand command) {
+        node.proxy().onApplied(command.entry().payload(), command.outcome(), node.now());
+    }
+}

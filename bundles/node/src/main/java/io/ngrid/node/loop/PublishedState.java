@@ -1,0 +1,95 @@
+package io.ngrid.node.loop;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.client.map.MapWatch;
+import io.ngrid.node.loop.status.StatusBuilder;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.view.NodeStatus;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The state of a node that other threads may read. Written by the event loop only. */
+final class PublishedState {
+    private final MapWatch watch;
+    private final Runnable notifyListeners;
+    private volatile @Nullable GridState state;
+    private volatile int level = GridClient.UNKNOWN;
+    private volatile @Nullable NodeStatus status;
+    private volatile @Nullable String distrustReason;
+
+    PublishedState(NodeId node, Runnable notifyListeners) {
+        this.watch = new MapWatch(node);
+        this.notifyListeners = notifyListeners;
+    }
+
+    /** Notifies map listeners that a group was opened with the given state. */
+    void groupOpened(GridState initial) {
+        if (state == null) {
+            watch.stateReplaced(initial);
+        } else {
+            watch.reopened(initial);
+        }
+    }
+
+    /**
+     * Publishes a state unless it is older than the current one. A reopened group replays its log from the checkpoint,
+     * but local reads must not go back in time.
+     *
+     * @return whether the state was published
+     */
+    boolean advance(GridState next, int nextLevel) {
+        GridState current = state;
+        if (current != null && next.appliedIndex() < current.appliedIndex()) {
+            return false;
+        }
+        state = next;
+        level = nextLevel;
+        return true;
+    }
+
+    /** Discards the state after the node has dropped its cluster. */
+    void reset() {
+        state = null;
+        level = GridClient.UNKNOWN;
+    }
+
+    void publish(NodeStatus next) {
+        NodeStatus previous = status;
+        status = next;
+        if (previous == null || StatusBuilder.isSignificantChange(previous, next)) {
+            notifyListeners.run();
+        }
+    }
+
+    /** Blocks local reads, because the state may be wrong [R6] or the node was removed [M5]. */
+    void distrust(String reason) {
+        distrustReason = reason;
+    }
+
+    void trust() {
+        distrustReason = null;
+    }
+
+    Optional<String> distrustReason() {
+        return Optional.ofNullable(distrustReason);
+    }
+
+    MapWatch watch() {
+        return watch;
+    }
+
+    @Nullable
+    GridState state() {
+        return state;
+    }
+
+    int level() {
+        return level;
+    }
+
+    @Nullable
+    NodeStatus status() {
+        return status;
+    }
+}

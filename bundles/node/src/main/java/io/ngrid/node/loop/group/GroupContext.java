@@ -1,0 +1,22 @@
+package io.ngrid.node.loop.group;
+
+import io.ngrid.api.NGridConfig;
+import io.ngrid.node.loop.apply.StateAgreement;
+import io.ngrid.node.loop.lanes.GroupLanes;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.storage.Group;
+
+/**
+ * The collaborators that the components of one {@link ReplicatedGroup} share.
+ *
+ * @param votes the barrier that both drivers pass through, so that no effect overtakes a vote's fsync [E1]
+ */
+record GroupContext(
+        Member self,
+        NGridConfig config,
+        Group store,
+        GroupLanes lanes,
+        GroupHost host,
+        VoteWriter votes,
+        RollbackDetector rollbacks,
+        StateAgreement agreement) {}

@@ -1,0 +1,40 @@
+package io.ngrid.node.loop.group;
+
+import io.ngrid.node.state.GridState;
+import io.ngrid.node.state.map.MapChange;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.storage.IncomingSnapshot;
+import java.util.List;
+
+/** Callbacks from a {@link ReplicatedGroup} to its node. They run on the event loop unless stated otherwise. */
+public interface GroupHost extends RollbackDetector.Host, FollowerResponder.LocalCalls {
+    /** The voters, W or the feature level changed. */
+    void configured(Configuration configuration);
+
+    /** An entry with this configuration is about to be appended to the log. */
+    void configuring(Configuration configuration);
+
+    /** A batch of entries was applied. */
+    void applied(GridState state);
+
+    /** A batch changed maps. Called on the thread that applied it, which may not be the event loop. */
+    void mapsChanged(GridState state, List<MapChange> changes);
+
+    /** A requested leadership transfer failed [E6]. */
+    void transferFailed(String reason);
+
+    /** The leader requires discarding entries that may exist only in this node's log [M8]. */
+    void truncationVetoed(String reason);
+
+    /** A snapshot is complete and durable. The node must close this group to install it [C1]. */
+    void install(IncomingSnapshot snapshot);
+
+    /** This node's state differs from that of a majority of voters [R6]. */
+    void diverged(String reason);
+
+    /** The voters' states differ, and no majority agrees on one [R6]. */
+    void divided(String reason);
+
+    /** A majority agrees again after {@link #divided}. */
+    void divisionResolved();
+}

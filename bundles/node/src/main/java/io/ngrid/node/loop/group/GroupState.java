@@ -1,0 +1,35 @@
+package io.ngrid.node.loop.group;
+
+import io.ngrid.api.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/** This node's current role in its group, shared by the election and replication drivers. Event loop only. */
+final class GroupState {
+    /** The time of the latest input. A step that waited for a vote sees the time at which it resumes. */
+    long now;
+
+    long epoch;
+
+    @Nullable
+    NodeId leader;
+
+    /** Non-null while this node leads. */
+    @Nullable
+    LeaderRole role;
+
+    /** Whether a failure has permanently stopped this node from voting, acknowledging and leading [D1]. */
+    boolean degraded;
+
+    GroupState(long epoch, long now) {
+        this.epoch = epoch;
+        this.now = now;
+    }
+
+    void stepDown() {
+        LeaderRole previous = role;
+        role = null;
+        if (previous != null) {
+            previous.close();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.ngrid.node.loop.group;
+
+import io.ngrid.node.loop.snapshot.SnapshotReceiver;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.election.ElectionEvent;
+import io.ngrid.spi.message.ClockReport;
+import io.ngrid.spi.message.ElectionResponse;
+import io.ngrid.spi.message.Heartbeat;
+import io.ngrid.spi.message.LogFetch;
+import io.ngrid.spi.message.Message;
+import io.ngrid.spi.message.ReplicationAck;
+import io.ngrid.spi.message.ReplicationRequest;
+import io.ngrid.spi.message.SnapshotAck;
+import io.ngrid.spi.message.SnapshotChunk;
+import io.ngrid.spi.message.StorageHistories;
+import io.ngrid.spi.replication.ReplicationEvent;
+
+/** Routes peer messages to the components of a group, after any vote in flight is durable [E1]. Event loop only. */
+final class MessageRouter {
+    private final GroupContext context;
+    private final GroupState state;
+    private final ElectionDriver election;
+    private final ReplicationDriver replication;
+    private final Timekeeper time;
+    private final SnapshotReceiver snapshots;
+    private final Runnable compareStates;
+
+    MessageRouter(
+            GroupContext context,
+            GroupState state,
+            ElectionDriver election,
+            ReplicationDriver replication,
+            Timekeeper time,
+            SnapshotReceiver snapshots,
+            Runnable compareStates) {
+        this.context = context;
+        this.state = state;
+        this.election = election;
+        this.replication = replication;
+        this.time = time;
+        this.snapshots = snapshots;
+        this.compareStates = compareStates;
+    }
+
+    void received(Member from, Message message, long now) {
+        VoteWriter votes = context.votes();
+        if (votes.isOverdue(now)) {
+            trackLeader(from, message);
+        } else if (votes.isWriting()) {
+            votes.whenDurable(() -> received(from, message, state.now));
+        } else {
+            state.now = now;
+            if (message instanceof StorageHistories histories) {
+                context.rollbacks().received(from, histories, context.lanes().checkpoint());
+            } else if (!context.rollbacks().rejects(from)) {
+                route(from, message);
+            }
+        }
+    }
+
+    /** A node whose disk hangs can only track the current leader, so that local calls still reach it. */
+    private void trackLeader(Member from, Message message) {
+        if (message instanceof Heartbeat heartbeat
+                && from.node().equals(heartbeat.leader())
+                && heartbeat.epoch() >= state.epoch) {
+            state.epoch = heartbeat.epoch();
+            state.leader = from.node();
+        }
+    }
+
+    private void route(Member from, Message message) {
+        if (state.role != null) {
+            state.role.requests.recordContact(from, state.now);
+        }
+        if (message instanceof ReplicationRequest request) {
+            if (request.epoch() >= state.epoch) {
+                election.handle(new ElectionEvent.LeaderSeen(from, request.epoch()));
+            }
+            replication.handle(new ReplicationEvent.Requested(from, request));
+        } else if (message instanceof ReplicationAck ack) {
+            context.rollbacks().onAck(from, ack);
+            if (ack.epoch() > state.epoch) {
+                election.handle(new ElectionEvent.EpochSeen(ack.epoch()));
+            }
+            replication.handle(new ReplicationEvent.Acked(from, ack));
+        } else if (message instanceof LogFetch fetch) {
+            replication.handle(new ReplicationEvent.FetchReceived(from, fetch));
+        } else if (message instanceof SnapshotChunk chunk) {
+            if (isCurrentLeader(from, chunk.epoch()) && state.role == null) {
+                snapshots.received(from, chunk);
+            }
+        } else if (message instanceof SnapshotAck ack) {
+            if (state.role != null) {
+                state.role.snapshots.acked(from, ack, state.now);
+            }
+        } else if (message instanceof ClockReport report) {
+            time.received(from, report, state.now);
+        } else {
+            if (message instanceof ElectionResponse response) {
+                time.received(from, response);
+            }
+            election.handle(new ElectionEvent.Received(from, message));
+            if (message instanceof Heartbeat heartbeat) {
+                context.votes().whenDurable(() -> onHeartbeat(from, heartbeat));
+            }
+        }
+    }
+
+    private void onHeartbeat(Member from, Heartbeat heartbeat) {
+        if (from.node().equals(heartbeat.leader()) && isCurrentLeader(from, heartbeat.epoch())) {
+            replication.handle(new ReplicationEvent.LeaderCommit(
+                    from, heartbeat.epoch(), heartbeat.commitIndex(), heartbeat.releaseIndex()));
+            context.agreement().leaderIndex(heartbeat.state().index());
+        }
+        if (state.role != null) {
+            state.role.onHeartbeat(from, heartbeat);
+        }
+        context.agreement().onPeerHash(from, heartbeat.state(), state.now);
+        compareStates.run();
+    }
+
+    private boolean isCurrentLeader(Member sender, long epoch) {
+        return epoch == state.epoch && sender.node().equals(state.leader);
+    }
+}

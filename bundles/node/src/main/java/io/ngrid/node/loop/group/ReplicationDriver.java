@@ -1,0 +1,210 @@
+package io.ngrid.node.loop.group;
+
+import io.ngrid.api.NodeId;
+import io.ngrid.node.loop.apply.Applier;
+import io.ngrid.node.loop.apply.ApplyScheduler;
+import io.ngrid.spi.Configuration;
+import io.ngrid.spi.EntryKind;
+import io.ngrid.spi.LogEntry;
+import io.ngrid.spi.Member;
+import io.ngrid.spi.election.ElectionEvent;
+import io.ngrid.spi.replication.Replication;
+import io.ngrid.spi.replication.ReplicationEffect;
+import io.ngrid.spi.replication.ReplicationEvent;
+import io.ngrid.spi.replication.ReplicationView;
+import io.ngrid.spi.storage.ChangeLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Feeds events to the replication core and executes its effects in order. The log is flushed on its own lane, and the
+ * core holds back acknowledgements until then [R1]. Event loop only.
+ */
+final class ReplicationDriver {
+    private final Replication core;
+    private final GroupContext context;
+    private final GroupState state;
+    private final ApplyScheduler applier;
+    private final FsyncMonitor fsyncs;
+    private final Consumer<ElectionEvent> election;
+    private final FollowerResponder responder;
+    private final ChangeLog log;
+
+    private List<Member> removed;
+    private long commitIndex;
+    private long releaseIndex;
+    private long reportedDeadline = Long.MAX_VALUE;
+
+    ReplicationDriver(
+            Replication core,
+            GroupContext context,
+            GroupState state,
+            ApplyScheduler applier,
+            FsyncMonitor fsyncs,
+            Consumer<ElectionEvent> election) {
+        this.core = core;
+        this.context = context;
+        this.state = state;
+        this.applier = applier;
+        this.fsyncs = fsyncs;
+        this.election = election;
+        this.responder = new FollowerResponder(context.host());
+        this.log = context.store().log();
+        this.removed = core.view().configuration().finallyRemoved();
+        this.commitIndex = applier.state().appliedIndex();
+    }
+
+    Replication core() {
+        return core;
+    }
+
+    /** The latest configuration in the log, committed or not. */
+    Configuration configuration() {
+        return core.view().configuration();
+    }
+
+    long commitIndex() {
+        return commitIndex;
+    }
+
+    /** The index up to which the voters no longer need this node's log. */
+    long releaseIndex() {
+        return releaseIndex;
+    }
+
+    boolean isRemoved(Member member) {
+        return removed.contains(member);
+    }
+
+    /** The progress of the followers; empty unless this node leads. */
+    List<ReplicationView.Progress> progress() {
+        return state.role == null ? List.of() : core.view().progress();
+    }
+
+    /** The voters that lag so far that writes wait for them [R7]. */
+    List<NodeId> laggingVoters() {
+        List<NodeId> lagging = new ArrayList<>();
+        if (state.role != null && log.stagedBytes() >= context.config().replicationLagMax()) {
+            lagging.add(context.self().node());
+        }
+        progress().stream()
+                .filter(ReplicationView.Progress::awaited)
+                .map(ReplicationView.Progress::node)
+                .forEach(lagging::add);
+        return lagging;
+    }
+
+    long nextTickNanos() {
+        return state.degraded ? Long.MAX_VALUE : core.nextTickNanos();
+    }
+
+    void tick() {
+        if (nextTickNanos() != Long.MAX_VALUE && nextTickNanos() - state.now <= 0) {
+            handle(new ReplicationEvent.Tick());
+        }
+    }
+
+    void flushed(long ticket, long now) {
+        if (state.degraded) { // nothing is acknowledged any more, whichever file failed [D1]
+            return;
+        }
+        state.now = now;
+        fsyncs.flushed(ticket, now);
+        if (state.role != null) {
+            context.rollbacks().acknowledged(log.flushedIndex());
+        }
+        handle(new ReplicationEvent.Flushed(ticket));
+    }
+
+    /** Reports the earliest deadline in the applied state, so that a leader can append an entry when it is due. */
+    void reportDeadline(long deadline) {
+        if (deadline != reportedDeadline) {
+            reportedDeadline = deadline;
+            handle(new ReplicationEvent.DeadlineSet(deadline));
+        }
+    }
+
+    void completeLocalCalls(List<Applier.AppliedCommand> commands) {
+        if (respondsAsFollower()) {
+            responder.applied(commands);
+        }
+    }
+
+    /** A state that may be wrong must not produce results [R6]. */
+    private boolean respondsAsFollower() {
+        return state.role == null
+                && !state.degraded
+                && context.agreement().division().isEmpty();
+    }
+
+    void handle(ReplicationEvent event) {
+        context.votes().whenDurable(() -> handleNow(event));
+    }
+
+    private void handleNow(ReplicationEvent event) {
+        if (state.degraded) { // the failure may have left the core ahead of its log
+            return;
+        }
+        for (ReplicationEffect effect : core.handle(event, state.now)) {
+            if (effect instanceof ReplicationEffect.Truncate truncate) {
+                Optional<String> veto = context.rollbacks().truncationVeto(truncate.fromIndex());
+                if (veto.isPresent()) {
+                    context.host().truncationVetoed(veto.get());
+                    return;
+                }
+                log.truncate(truncate.ticket(), truncate.fromIndex());
+                context.lanes().writer().wake();
+            } else {
+                execute(effect);
+            }
+        }
+    }
+
+    private void execute(ReplicationEffect effect) {
+        if (effect instanceof ReplicationEffect.Append append) {
+            append(append.ticket(), append.entries());
+        } else if (effect instanceof ReplicationEffect.Send send) {
+            context.rollbacks().acknowledged(send.message());
+            context.host().send(send.to(), send.message());
+        } else if (effect instanceof ReplicationEffect.Committed committed) {
+            commitIndex = committed.index();
+            applier.committed(commitIndex);
+        } else if (effect instanceof ReplicationEffect.Answerable answerable) {
+            if (state.role != null) {
+                state.role.requests.answerable(answerable.index());
+            } else if (respondsAsFollower()) {
+                responder.answerable(answerable.index());
+            }
+        } else if (effect instanceof ReplicationEffect.ReadConfirmed read && state.role != null) {
+            state.role.requests.readConfirmed(read.read(), read.index());
+        } else if (effect instanceof ReplicationEffect.Releasable releasable) {
+            releaseIndex = releasable.index();
+        } else if (effect instanceof ReplicationEffect.SnapshotNeeded needed && state.role != null) {
+            state.role.snapshots.needed(needed.to(), log.firstIndex(), state.now);
+        } else if (effect instanceof ReplicationEffect.SnapshotDone done && state.role != null) {
+            state.role.snapshots.done(done.to());
+        } else if (effect instanceof ReplicationEffect.CaughtUp caughtUp) {
+            election.accept(new ElectionEvent.CaughtUp(caughtUp.voter()));
+        } else if (effect instanceof ReplicationEffect.FetchEnded ended) {
+            election.accept(new ElectionEvent.FetchEnded(ended.number(), ended.appended()));
+        } else if (effect instanceof ReplicationEffect.Configured configured) {
+            removed = configured.configuration().finallyRemoved();
+            context.host().configured(configured.configuration());
+            context.agreement().configured(configured.configuration(), state.now);
+            election.accept(new ElectionEvent.Configured(configured.configuration()));
+        }
+    }
+
+    private void append(long ticket, List<LogEntry> entries) {
+        for (LogEntry entry : entries) {
+            if (entry.kind() == EntryKind.CONFIGURATION) {
+                context.host().configuring(Configuration.decode(entry.payload()));
+            }
+        }
+        log.append(ticket, entries);
+        fsyncs.staged(ticket, state.now);
+        context.lanes().writer().wake();
+    }
+}
