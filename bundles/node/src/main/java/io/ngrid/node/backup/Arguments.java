@@ -10,39 +10,39 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Arguments of a command: options first or last, each with a value, and words.
+ * Parsed command-line arguments. Options may precede or follow the positional arguments.
  *
- * @param options values by their options
- * @param words the others
+ * @param options values by option name
+ * @param positionals the positional arguments
  */
-record Arguments(Map<String, String> options, List<String> words) {
+record Arguments(Map<String, String> options, List<String> positionals) {
     /**
-     * Takes them apart.
+     * Parses a command line.
      *
-     * @param known the options that have a value
-     * @param flags those that have none
-     * @throws IllegalArgumentException if another one is there, or a value is missing
+     * @param known the options that take a value
+     * @param flags the options that take none
+     * @throws IllegalArgumentException for an unknown option or a missing value
      */
     static Arguments of(String[] arguments, Set<String> known, Set<String> flags) {
         Map<String, String> options = new HashMap<>();
-        List<String> words = new ArrayList<>();
-        Deque<String> left = new ArrayDeque<>(List.of(arguments));
-        while (!left.isEmpty()) {
-            String next = left.remove();
+        List<String> positionals = new ArrayList<>();
+        Deque<String> remaining = new ArrayDeque<>(List.of(arguments));
+        while (!remaining.isEmpty()) {
+            String next = remaining.remove();
             if (flags.contains(next)) {
                 options.put(next, "");
             } else if (known.contains(next)) {
-                if (left.isEmpty()) {
+                if (remaining.isEmpty()) {
                     throw new IllegalArgumentException(next + " needs a value");
                 }
-                options.put(next, left.remove());
+                options.put(next, remaining.remove());
             } else if (next.startsWith("-")) {
-                throw new IllegalArgumentException("there is no option " + next);
+                throw new IllegalArgumentException("unknown option " + next);
             } else {
-                words.add(next);
+                positionals.add(next);
             }
         }
-        return new Arguments(options, words);
+        return new Arguments(options, positionals);
     }
 
     @Nullable
@@ -50,10 +50,10 @@ record Arguments(Map<String, String> options, List<String> words) {
         return options.get(name);
     }
 
-    /** A word by its place, from 0. */
+    /** The positional argument at a zero-based position, or the default. */
     @Nullable
-    String word(int place, @Nullable String otherwise) {
-        return place < words.size() ? words.get(place) : otherwise;
+    String word(int position, @Nullable String defaultValue) {
+        return position < positionals.size() ? positionals.get(position) : defaultValue;
     }
 
     boolean has(String flag) {

@@ -36,22 +36,28 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a running node does with backups and exported files. The calling thread waits, and hears how far it is. */
+/**
+ * Backup, restore and import on a running node. Each method blocks the calling thread and reports progress to a
+ * listener.
+ */
 public final class Backups {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
 
-    /** Whoever copies looks as often whether it is still wanted. */
+    /** Maximum pause between checks for cancellation. */
     private static final long PAUSE_NANOS = 50_000_000L;
 
-    /** Where a backup goes to the disk of the node's data, so much has to be left: with less, offers would be refused soon [D3]. */
+    /**
+     * Space that must remain free when a backup shares the disk with the node's data. With less, offers would soon be
+     * rejected [D3].
+     */
     private static final long SPARE_BYTES = 512L << 20;
 
-    /** Whether the caller has given up, and how much is copied. */
-    private static final class Copying {
+    /** State shared between the caller and the lane that copies. */
+    private static final class CopyState {
         volatile boolean cancelled;
         volatile long bytes;
-        volatile long all;
+        volatile long total;
     }
 
     private final NGridConfig config;
@@ -59,14 +65,6 @@ public final class Backups {
     private final GridClient client;
     private final StorageFactory storage;
 
-    /**
-     * Makes it.
-     *
-     * @param config the node's settings
-     * @param engine the node
-     * @param client its door to the cluster
-     * @param storage reads backups
-     */
     public Backups(NGridConfig config, NodeEngine engine, GridClient client, StorageFactory storage) {
         this.config = config;
         this.engine = engine;
@@ -75,20 +73,20 @@ public final class Backups {
     }
 
     /**
-     * Writes a backup: one instant of all queues and maps, with everything that was acknowledged to anybody before the call.
+     * Writes a point-in-time backup of all queues and maps, which includes every write acknowledged before the call.
      *
-     * @param directory where to; must not exist
-     * @param listener told how far it is
-     * @return what was written, as a sentence
+     * @param directory the destination, which must not exist
+     * @param listener receives progress messages
+     * @return a summary for the operator
      */
     public String write(Path directory, Consumer<String> listener) {
         Path target = directory.toAbsolutePath().normalize();
         long spare = spareBytes(target);
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         ProgressReporter progress = new ProgressReporter(listener);
         awaitCheckpoint(acknowledgedIndex(), progress);
         long logTime = get(engine.operations().logTime());
-        Copying copying = new Copying();
+        CopyState copy = new CopyState();
         CompletableFuture<Backup> written = engine.operations()
                 .copy((group, step) -> group.backUp(new BackupRequest(
                         target,
@@ -97,16 +95,16 @@ public final class Backups {
                         Instant.now().truncatedTo(ChronoUnit.SECONDS),
                         logTime,
                         Backups::describe,
-                        pace(copying, step))));
+                        throttle(copy, step))));
         Backup backup;
         try {
-            backup = await(written, copying, progress);
+            backup = await(written, copy, progress);
         } finally {
             // If the progress consumer has thrown, the copy is still running. Cancelling it deletes its files.
-            copying.cancelled = true;
+            copy.cancelled = true;
             written.handle((done, error) -> true).join();
         }
-        long seconds = (System.nanoTime() - began) / 1_000_000_000L;
+        long seconds = (System.nanoTime() - startNanos) / 1_000_000_000L;
         LOG.info(
                 "event=backup directory={} entry={} bytes={}", Printable.of(target), backup.position(), backup.bytes());
         return target + " holds everything up to entry " + backup.position().epoch() + ":"
@@ -117,15 +115,16 @@ public final class Backups {
     private long spareBytes(Path target) {
         Path parent = target.getParent();
         if (parent == null || Files.exists(target)) {
-            throw new IllegalArgumentException(target + " exists already: name a directory that does not");
+            throw new IllegalArgumentException(target + " already exists: specify a new directory");
         }
         if (!Files.isDirectory(parent)) {
-            throw new IllegalArgumentException("there is no directory " + parent + ": make it, or mount its disk");
+            throw new IllegalArgumentException("directory " + parent + " does not exist: create it, or mount its disk");
         }
         Path data = config.dataDirectory().toAbsolutePath().normalize();
         if (target.startsWith(data)) {
             throw new IllegalArgumentException(
-                    target + " is in the data directory of the node: name a directory elsewhere, best on another disk");
+                    target
+                            + " is in the data directory of the node: specify another directory, preferably on a different disk");
         }
         try {
             return Files.getFileStore(parent).equals(Files.getFileStore(data)) ? SPARE_BYTES : 0;
@@ -134,13 +133,14 @@ public final class Backups {
         }
     }
 
-    /** An index that everything is at or below which any node has acknowledged by now: that of a read [L1]. */
+    /** The index of a linearizable read, which covers every write that any node has acknowledged so far [L1]. */
     private long acknowledgedIndex() {
         long timeout = config.operationTimeout().toNanos();
         long index = get(client.read(new Query.QueueSize("any"), timeout)).index();
         if (index == 0) {
-            throw new IllegalStateException("the leader runs an older version of NGrid, which does not say what is"
-                    + " acknowledged: upgrade it, or hand the leadership to an upgraded node, then try again");
+            throw new IllegalStateException(
+                    "the leader runs an older version of NGrid, which does not report its commit index:"
+                            + " upgrade it, or transfer the leadership to an upgraded node, then try again");
         }
         return index;
     }
@@ -149,10 +149,10 @@ public final class Backups {
         while (true) {
             CompletableFuture<Void> reached = engine.operations().checkpoint(index);
             try {
-                reached.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                reached.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
-                reached.cancel(false); // asked for again, as a snapshot may have taken the place of the state
+                reached.cancel(false); // request it again, because a snapshot may have replaced the state
                 NodeStatus status = engine.status();
                 if (status != null && status.state() == NodeState.DEGRADED) {
                     throw new IllegalStateException("this node is DEGRADED: " + status.reason(), e);
@@ -168,43 +168,43 @@ public final class Backups {
         }
     }
 
-    /** On the lane that copies: the disk has time for the log in between [C2]. */
-    private BackupRequest.ProgressListener pace(Copying copying, Consumer<String> step) {
+    /** Throttles the copy on its lane, to leave disk bandwidth for the log [C2]. */
+    private BackupRequest.ProgressListener throttle(CopyState copy, Consumer<String> step) {
         RateLimiter limiter = new RateLimiter(config.snapshotRate(), System.nanoTime());
-        return (bytes, all) -> {
+        return (bytes, total) -> {
             long now = System.nanoTime();
-            limiter.record(bytes - copying.bytes, now);
-            copying.bytes = bytes;
-            copying.all = all;
+            limiter.record(bytes - copy.bytes, now);
+            copy.bytes = bytes;
+            copy.total = total;
             while (true) {
                 step.accept("the rest of a backup");
-                if (copying.cancelled) {
-                    throw new IllegalStateException("interrupted; nothing was left of the backup");
+                if (copy.cancelled) {
+                    throw new IllegalStateException("interrupted; the partial backup was deleted");
                 }
                 if (limiter.allows(now)) {
                     return;
                 }
-                LockSupport.parkNanos(copying, Math.min(PAUSE_NANOS, limiter.nextAllowedNanos() - now));
+                LockSupport.parkNanos(copy, Math.min(PAUSE_NANOS, limiter.nextAllowedNanos() - now));
                 now = System.nanoTime();
             }
         };
     }
 
-    /** An interrupt ends the copying, and then the call: when it has returned, nothing is left behind. */
-    private static Backup await(CompletableFuture<Backup> written, Copying copying, ProgressReporter progress) {
+    /** An interrupt cancels the copy. The method still waits for it to end, so that no files are left over. */
+    private static Backup await(CompletableFuture<Backup> written, CopyState copy, ProgressReporter progress) {
         while (true) {
             try {
-                Backup backup = written.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-                if (copying.cancelled) {
+                Backup backup = written.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                if (copy.cancelled) {
                     Thread.currentThread().interrupt();
                 }
                 return backup;
             } catch (TimeoutException e) {
-                progress.now(() -> "copied " + (copying.bytes >> 20) + " of " + (copying.all >> 20) + " MiB");
+                progress.now(() -> "copied " + (copy.bytes >> 20) + " of " + (copy.total >> 20) + " MiB");
             } catch (InterruptedException e) {
-                copying.cancelled = true;
+                copy.cancelled = true;
             } catch (ExecutionException e) {
-                if (copying.cancelled) {
+                if (copy.cancelled) {
                     Thread.currentThread().interrupt();
                 }
                 throw cause(e);
@@ -236,13 +236,12 @@ public final class Backups {
     }
 
     /**
-     * Puts queues and maps of a backup into the cluster.
+     * Loads queues and maps from a backup into the cluster.
      *
-     * @param backup the backup, or the data directory of a node that is not running
-     * @param selection which of them
-     * @param append whether those here may have elements and entries already
-     * @param listener told how far it is
-     * @return what was done, as a sentence
+     * @param backup a backup, or the data directory of a stopped node
+     * @param append whether the targets may already have content
+     * @param listener receives progress messages
+     * @return a summary for the operator
      */
     public String restore(Path backup, Selection selection, boolean append, Consumer<String> listener) {
         ProgressReporter progress = new ProgressReporter(listener);
@@ -259,12 +258,12 @@ public final class Backups {
     }
 
     /**
-     * Puts the queues and maps of an exported file into the cluster.
+     * Loads the queues and maps of an exported file into the cluster.
      *
-     * @param file the file, as {@link io.ngrid.node.backup.json.JsonLinesWriter} writes it
-     * @param append whether those here may have elements and entries already
-     * @param listener told how far it is
-     * @return what was done, as a sentence
+     * @param file in the format of {@link JsonLinesWriter}
+     * @param append whether the targets may already have content
+     * @param listener receives progress messages
+     * @return a summary for the operator
      */
     public String importLines(Path file, boolean append, Consumer<String> listener) {
         Path absolute = file.toAbsolutePath().normalize();
@@ -285,7 +284,7 @@ public final class Backups {
                             + ". Remove that data before you repeat the command",
                     e);
         }
-        return "put here: " + load.counts()
+        return "loaded: " + load.counts()
                 + load.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
     }
 

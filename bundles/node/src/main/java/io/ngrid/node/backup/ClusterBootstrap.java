@@ -21,19 +21,16 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Makes the data directory of a node that is a new cluster, with the queues and maps of an old one. */
+/** Creates the data directory of a new single-node cluster from the queues and maps of an old one. */
 public final class ClusterBootstrap {
     private ClusterBootstrap() {}
 
     /**
-     * Makes it.
+     * Creates the directory, and returns the new cluster's ID.
      *
-     * @param storage writes it
-     * @param grid what the cluster begins with
-     * @param node ID of its node
-     * @param directory its data directory, missing or empty
-     * @param random makes IDs
-     * @return the cluster's ID
+     * @param grid the initial content
+     * @param directory must be missing or empty
+     * @param random generates the cluster and storage IDs
      */
     public static ClusterId create(
             StorageFactory storage, SavedGrid grid, NodeId node, Path directory, RandomGenerator random) {
@@ -41,10 +38,10 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * The same beyond an epoch, and at a feature level.
+     * As above, with a lower bound for the epoch and an explicit feature level.
      *
-     * @param epoch one that the old cluster may have reached
-     * @param level the feature level, not below that of the old cluster
+     * @param epoch an epoch that the old cluster may have reached
+     * @param level at least the feature level of the old cluster
      */
     static ClusterId create(
             StorageFactory storage,
@@ -56,12 +53,12 @@ public final class ClusterBootstrap {
             int level) {
         GridState old = grid.state();
         ClusterId cluster = new ClusterId(new UUID(random.nextLong(), random.nextLong()));
-        StorageId own = new StorageId(new UUID(random.nextLong(), random.nextLong()));
-        Configuration alone = new Configuration(cluster, List.of(new Member(node, own)), 0, level);
-        // One entry farther, in an epoch of its own: the old cluster never had this state.
+        StorageId storageId = new StorageId(new UUID(random.nextLong(), random.nextLong()));
+        Configuration configuration = new Configuration(cluster, List.of(new Member(node, storageId)), 0, level);
+        // Use the next index in a new epoch, because the old cluster never had this state.
         LogPosition position =
                 new LogPosition(Math.max(epoch, old.appliedEpoch()) + 1, Math.max(2, old.appliedIndex() + 1));
-        GridState state = old.inNewCluster(position, alone);
+        GridState state = old.inNewCluster(position, configuration);
         Map<Long, Consumer<SavedState.BodySink>> bodies = new TreeMap<>();
         for (QueueState queue : state.queues().values()) {
             if (queue.present() > 0) {
@@ -70,7 +67,7 @@ public final class ClusterBootstrap {
         }
         storage.create(
                 directory,
-                new Identity(node, own, cluster, 0, level),
+                new Identity(node, storageId, cluster, 0, level),
                 new Seed(position, state.time(), out -> StateCodec.write(state, out), bodies),
                 random);
         return cluster;

@@ -102,10 +102,11 @@ final class ClusterLoader implements ContentSink {
         savedTtl = saved.deliveries().elementTtl();
         QueueState existing = catalog.state().queues().get(name).getOrNull();
         if (onlyDeadLetters) {
-            QueueSettings own = existing == null ? QueueSettings.of(name, saved.codec()) : existing.settings();
+            QueueSettings current = existing == null ? QueueSettings.of(name, saved.codec()) : existing.settings();
             // Below feature level 4, dead letters of every codec were kept in a queue of codec bytes.
-            String codec = saved.codec().equals(Codecs.bytes().name()) ? own.codec() : saved.codec();
-            saved = new QueueSettings(name, codec, saved.classes(), own.capacity(), own.fullPolicy(), own.deliveries());
+            String codec = saved.codec().equals(Codecs.bytes().name()) ? current.codec() : saved.codec();
+            saved = new QueueSettings(
+                    name, codec, saved.classes(), current.capacity(), current.fullPolicy(), current.deliveries());
         }
         define(settings.define(saved, next.level(), existing));
     }
@@ -145,7 +146,8 @@ final class ClusterLoader implements ContentSink {
                 && !element.retry()
                 && element.ttlNanos() != RestoreAction.NO_TTL
                 && element.delayNanos() >= ttl.toNanos()
-                && !(ttl.equals(savedTtl) && element.ttlNanos() > 0)) { // that one would have expired at the source too
+                // such an element would have expired at the source too
+                && !(ttl.equals(savedTtl) && element.ttlNanos() > 0)) {
             throw new IllegalArgumentException(
                     section + " has element.ttl = " + ttl + ", so an element that is delayed by "
                             + Duration.ofNanos(element.delayNanos()) + " would expire first: raise the TTL");
@@ -217,10 +219,10 @@ final class ClusterLoader implements ContentSink {
                 "ngrid:queue-purge " + queue);
     }
 
-    private void requireEmpty(String what, long size, String command) {
+    private void requireEmpty(String subject, long size, String command) {
         if (size > 0 && !append) {
-            throw new IllegalArgumentException(what + " is not empty, it has " + size + ": empty it with " + command
-                    + ", choose another name, or add to what there is with --append");
+            throw new IllegalArgumentException(subject + " is not empty, it has " + size + ": empty it with " + command
+                    + ", choose another name, or use --append");
         }
     }
 
@@ -275,11 +277,11 @@ final class ClusterLoader implements ContentSink {
         return new RestoreAction.AddElements(name, List.copyOf(elements));
     }
 
-    private void count(String what, long more) {
+    private void count(String subject, long more) {
         if (more > 0) {
-            long total = loaded.merge(what, more, Long::sum);
-            progress.now(
-                    () -> what + ": " + total + (what.equals(section) && expected != UNKNOWN ? " of " + expected : ""));
+            long total = loaded.merge(subject, more, Long::sum);
+            progress.now(() ->
+                    subject + ": " + total + (subject.equals(section) && expected != UNKNOWN ? " of " + expected : ""));
         }
     }
 
@@ -295,10 +297,11 @@ final class ClusterLoader implements ContentSink {
             throw new IllegalArgumentException(section + ": " + failed.message());
         }
         if (result instanceof Result.Flag fits && !fits.value()) {
-            QueueSettings own = currentQueue().settings();
+            QueueSettings current = currentQueue().settings();
             throw new IllegalArgumentException(section + " is too small for its elements (capacity = "
-                    + (own.capacity() == Long.MAX_VALUE ? "none" : own.capacity())
-                    + ", capacity.bytes = " + Objects.toString(own.deliveries().capacityBytes(), "none") + "): "
+                    + (current.capacity() == Long.MAX_VALUE ? "none" : current.capacity())
+                    + ", capacity.bytes = "
+                    + Objects.toString(current.deliveries().capacityBytes(), "none") + "): "
                     + (before.queues().containsKey(name)
                             ? "enlarge it with ngrid:queue-set"
                             : "create it with larger limits first, with ngrid:queue-create"));

@@ -23,8 +23,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code bin/ngrid-export} runs. The lines go to the standard output, everything else to the standard error; its last line
- * begins with {@code export: OK}, {@code export: DAMAGED} or {@code export: FAILED}. The exit code is 0 only with the first.
+ * The main class of {@code bin/ngrid-export}. Data goes to standard output and messages to standard error, whose last
+ * line begins with {@code export: OK}, {@code export: DAMAGED} or {@code export: FAILED}. The exit code is 0 only for
+ * {@code OK}.
  */
 public final class ExportCommand {
     private static final String USAGE =
@@ -33,11 +34,6 @@ public final class ExportCommand {
 
     private ExportCommand() {}
 
-    /**
-     * Exports a directory.
-     *
-     * @param arguments see the usage
-     */
     public static void main(String[] arguments) {
         OutputStream out = new FileOutputStream(FileDescriptor.out); // System.out hides errors
         System.exit(run(arguments, out, System.err) ? 0 : 1);
@@ -45,22 +41,22 @@ public final class ExportCommand {
 
     static boolean run(String[] arguments, OutputStream out, PrintStream err) {
         try {
-            Arguments given =
+            Arguments parsed =
                     Arguments.of(arguments, Set.of("--queue", "--map", "--classpath"), Set.of("--checkpoint"));
-            String directory = given.word(0, System.getProperty("ngrid.data"));
-            if (directory == null || given.words().size() > 1) {
+            String directory = parsed.word(0, System.getProperty("ngrid.data"));
+            if (directory == null || parsed.positionals().size() > 1) {
                 throw new IllegalArgumentException(USAGE);
             }
             err.println("Reading " + Printable.of(directory));
-            Selection selection = new Selection(given.option("--queue"), given.option("--map"), null);
+            Selection selection = new Selection(parsed.option("--queue"), parsed.option("--map"), null);
             Exporter export = new Exporter(
                     storage(),
-                    !given.has("--checkpoint"),
-                    classes(given.option("--classpath")),
+                    !parsed.has("--checkpoint"),
+                    classes(parsed.option("--classpath")),
                     note -> err.println(Printable.of(note)));
-            boolean whole = export.run(Path.of(directory), selection, out);
-            err.println(whole ? "export: OK" : "export: DAMAGED, not everything could be read: see above");
-            return whole;
+            boolean complete = export.run(Path.of(directory), selection, out);
+            err.println(complete ? "export: OK" : "export: DAMAGED, not everything could be read: see above");
+            return complete;
         } catch (IllegalArgumentException | ConfigurationException | StorageException | UncheckedIOException e) {
             err.println("export: FAILED " + Printable.message(e.getMessage()));
             return false;
@@ -85,7 +81,7 @@ public final class ExportCommand {
             try {
                 urls.add(Path.of(entry).toUri().toURL());
             } catch (MalformedURLException e) {
-                throw new IllegalArgumentException("--classpath: " + entry + " is no path", e);
+                throw new IllegalArgumentException("--classpath: " + entry + " is not a valid path", e);
             }
         }
         return new URLClassLoader(urls.toArray(URL[]::new), ExportCommand.class.getClassLoader());

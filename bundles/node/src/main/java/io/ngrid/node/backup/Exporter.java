@@ -13,34 +13,33 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes queues and maps as JSON Lines. What is damaged is left out with a note, since this may be all that is left of them.
+ * Exports queues and maps as JSON Lines. Corrupt data is skipped and reported, because this may be the only remaining
+ * copy.
  *
- * @param storage reads the files
- * @param withLog whether a node's log behind the checkpoint counts
- * @param classes where the classes of codec {@code kryo} are, or null
- * @param notes told what may never have been acknowledged, and what cannot be read or shown
+ * @param withLog whether to replay a node's log after its checkpoint
+ * @param classes loads the classes of codec {@code kryo}; may be null
+ * @param notes receives warnings about data that is possibly unacknowledged, unreadable or not renderable
  */
 public record Exporter(
         StorageFactory storage, boolean withLog, @Nullable ClassLoader classes, Consumer<String> notes) {
     /**
-     * Writes them.
+     * Runs the export.
      *
-     * @param directory a backup, or the data directory of a node that is not running
-     * @param selection which of them
-     * @param out where to; flushed, not closed
-     * @return whether everything could be read
+     * @param directory a backup, or the data directory of a stopped node
+     * @param out flushed, but not closed
+     * @return whether all data could be read
      */
     public boolean run(Path directory, Selection selection, OutputStream out) {
         Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8), 1 << 16);
-        boolean[] whole = {true};
+        boolean[] complete = {true};
         try (SavedGrid grid = SavedGrid.open(storage, directory, withLog, file -> {})) {
             notes.accept(grid.origin());
             grid.uncertain().forEach(notes);
             grid.send(selection, new JsonLinesWriter(writer, classes, notes), damage -> {
-                whole[0] = false;
-                notes.accept(damage.getMessage() + "; what lies behind that place is left out");
+                complete[0] = false;
+                notes.accept(damage.getMessage() + "; the data after that position is skipped");
             });
         }
-        return whole[0];
+        return complete[0];
     }
 }

@@ -3,27 +3,27 @@ package io.ngrid.node.backup;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Tells how far something is: now and then, so that it can be read. One thread. */
+/** Reports progress, rate-limited so that an operator can read it. Not thread-safe. */
 final class ProgressReporter {
-    private static final long PAUSE_NANOS = 3_000_000_000L;
+    private static final long INTERVAL_NANOS = 3_000_000_000L;
 
     private final Consumer<String> listener;
-    private long toldNanos = System.nanoTime();
+    private long lastReportNanos = System.nanoTime();
 
     ProgressReporter(Consumer<String> listener) {
         this.listener = listener;
     }
 
-    /** Tells something at once. */
-    void tell(String what) {
-        toldNanos = System.nanoTime();
-        listener.accept(what);
+    /** Reports a message immediately. */
+    void tell(String message) {
+        lastReportNanos = System.nanoTime();
+        listener.accept(message);
     }
 
-    /** Tells something if nothing was told for a while. */
-    void now(Supplier<String> what) {
-        if (System.nanoTime() - toldNanos >= PAUSE_NANOS) {
-            tell(what.get());
+    /** Reports a message unless another was reported recently. */
+    void now(Supplier<String> message) {
+        if (System.nanoTime() - lastReportNanos >= INTERVAL_NANOS) {
+            tell(message.get());
         }
     }
 }

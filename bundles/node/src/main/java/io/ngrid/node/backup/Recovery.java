@@ -25,49 +25,52 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a node a new cluster of one, when its old cluster can never have a quorum again [M7]. The running node notes that this is
- * wanted. Its next start does it, before it opens anything:
+ * Turns a node into a new single-node cluster when its old cluster has permanently lost its quorum [M7]. The running
+ * node only records the request. Its next start performs these steps before it opens the storage:
  *
  * <ol>
- *   <li>It writes the new cluster into the directory {@code recovering}, from all entries of the log. The old files count still.
- *   <li>It notes that this is whole. From here on the new files count.
- *   <li>It moves the old files to {@code given-up/<cluster ID>}, and the new ones in their place. After a crash the next start
- *       goes on with that.
- *   <li>It adds a line to {@code recovered}, which stays.
+ *   <li>Write the new cluster, with all log entries applied, into the directory {@code recovering}. The old files are
+ *       still authoritative.
+ *   <li>Record that the new files are complete. This is the commit point.
+ *   <li>Move the old files to {@code given-up/<cluster ID>}, and the new files into their place. After a crash, the
+ *       next start resumes here.
+ *   <li>Append a permanent record to {@code recovered}.
  * </ol>
  */
 public final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
-    /** What is wanted, and whether the new files are whole. */
-    static final String WANTED = "recovery";
+    /** Holds the request, and later the commit record. */
+    static final String REQUEST_FILE = "recovery";
 
-    /** The new files, before they take their place. */
-    static final String MAKING = "recovering";
+    /** Holds the new files until they are moved into place. */
+    static final String STAGING_DIRECTORY = "recovering";
 
-    /** The old files, in a directory for each cluster. */
+    /** Holds the old files, in one directory per cluster. */
     static final String GIVEN_UP = "given-up";
 
-    /** A line for each recovery. */
+    /** Has one line per recovery. */
     static final String RECORD = "recovered";
 
-    private static final String LOCK = "lock"; // that of every node
+    private static final String LOCK = "lock"; // the lock file of every node
 
-    /** What a node has there; the identity last, so that no older version takes the directory for a new one. */
+    /**
+     * The node's files. The identity moves last, so that an older release never mistakes the directory for a new one.
+     */
     private static final List<String> FILES = List.of("group-0", "identity");
 
-    /** An older wish may no longer be one. */
-    private static final Duration VALID = Duration.ofHours(1);
+    /** Older requests are ignored, because the operator may no longer intend them. */
+    private static final Duration REQUEST_TTL = Duration.ofHours(1);
 
     private Recovery() {}
 
     /**
-     * Notes durably that the next start has to do it.
+     * Durably requests a recovery at the next start.
      *
-     * @param storage of the node
-     * @param directory its data directory
-     * @param last the end of its log: if it has more when it starts, there has been a leader, and nothing is done
-     * @param epoch its epoch, which the new cluster begins above
+     * @param directory the node's data directory
+     * @param last the end of its log; if the log is longer at the next start, a leader has existed and the request is
+     *     ignored
+     * @param epoch its current epoch; the new cluster starts above it
      */
     public static void want(StorageFactory storage, Path directory, LogPosition last, long epoch) {
         want(storage, directory, last, epoch, Instant.now());
@@ -77,7 +80,7 @@ public final class Recovery {
         try (Disk disk = storage.disk(directory)) {
             write(
                     disk,
-                    WANTED,
+                    REQUEST_FILE,
                     "at=" + now + "\nepoch=" + epoch + "\nlastEpoch=" + last.epoch() + "\nlastIndex=" + last.index()
                             + "\n");
         } catch (IOException e) {
@@ -86,21 +89,18 @@ public final class Recovery {
     }
 
     /**
-     * Opens the disk of a node that starts, and does first what is wanted.
+     * Opens the disk of a starting node, after completing any pending recovery.
      *
-     * @param storage of the node
-     * @param directory its data directory
-     * @param random makes IDs
-     * @return the disk
-     * @throws IOException if it cannot be used
+     * @param random generates the IDs of the new cluster
+     * @throws IOException if the disk cannot be used
      */
     public static Disk disk(StorageFactory storage, Path directory, RandomGenerator random) throws IOException {
         try (Disk disk = storage.disk(directory)) {
-            Properties wanted = read(disk);
-            if (wanted != null && !isMade(wanted)) {
-                wanted = make(storage, directory, disk, wanted, random);
+            Properties request = read(disk);
+            if (request != null && !isCommitted(request)) {
+                request = stage(storage, directory, disk, request, random);
             }
-            if (wanted != null) {
+            if (request != null) {
                 finish(disk);
             }
             if (disk.exists(RECORD)) {
@@ -111,94 +111,96 @@ public final class Recovery {
         return storage.disk(directory);
     }
 
-    private static boolean isMade(Properties wanted) {
-        return wanted.containsKey("record");
+    private static boolean isCommitted(Properties request) {
+        return request.containsKey("record");
     }
 
-    /** Writes the new cluster beside the old one. Null if that cannot be: then the node starts as it is. */
-    private static @Nullable Properties make(
-            StorageFactory storage, Path directory, Disk disk, Properties wanted, RandomGenerator random)
+    /** Writes the new cluster next to the old one. Returns null on failure, and the node then starts unchanged. */
+    private static @Nullable Properties stage(
+            StorageFactory storage, Path directory, Disk disk, Properties request, RandomGenerator random)
             throws IOException {
         try (SavedGrid grid = SavedGrid.open(storage, directory, true, file -> {})) { // locks the directory
             grid.refuseDamage();
             Identity old = grid.identity();
             String givenUp = GIVEN_UP + "/" + old.cluster();
-            refuse(disk, wanted, grid.last(), givenUp);
-            delete(disk, MAKING);
+            validate(disk, request, grid.last(), givenUp);
+            delete(disk, STAGING_DIRECTORY);
             ClusterId cluster = ClusterBootstrap.create(
                     storage,
                     grid,
                     old.node(),
-                    directory.resolve(MAKING),
+                    directory.resolve(STAGING_DIRECTORY),
                     random,
-                    Long.parseLong(wanted.getProperty("epoch")),
+                    Long.parseLong(request.getProperty("epoch")),
                     FeatureLevel.LATEST);
             String record = Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + old.node()
                     + " was made the new cluster " + cluster
                     + " by ngrid:force-recover, with all entries up to " + grid.last() + " of cluster " + old.cluster()
                     + ", whose files are in " + givenUp;
-            write(disk, WANTED, "givenUp=" + givenUp + "\nrecord=" + record + "\n");
+            write(disk, REQUEST_FILE, "givenUp=" + givenUp + "\nrecord=" + record + "\n");
             return read(disk);
         } catch (StorageException e) {
             LOG.error(
                     "state=recovery_failed directory={} reason=\"{}\": nothing was changed", directory, e.getMessage());
-            delete(disk, MAKING);
-            disk.delete(WANTED);
+            delete(disk, STAGING_DIRECTORY);
+            disk.delete(REQUEST_FILE);
             disk.forceDirectory("");
             return null;
         }
     }
 
-    private static void refuse(Disk disk, Properties wanted, LogPosition last, String givenUp) throws IOException {
-        LogPosition told = new LogPosition(
-                Long.parseLong(wanted.getProperty("lastEpoch")), Long.parseLong(wanted.getProperty("lastIndex")));
-        Instant at = Instant.parse(wanted.getProperty("at"));
-        if (last.compareTo(told) > 0) {
-            throw new StorageException("the log went on from " + told + " to " + last + ": there was a leader", null);
-        }
-        if (at.plus(VALID).isBefore(Instant.now())) {
+    private static void validate(Disk disk, Properties request, LogPosition last, String givenUp) throws IOException {
+        LogPosition requested = new LogPosition(
+                Long.parseLong(request.getProperty("lastEpoch")), Long.parseLong(request.getProperty("lastIndex")));
+        Instant at = Instant.parse(request.getProperty("at"));
+        if (last.compareTo(requested) > 0) {
             throw new StorageException(
-                    "it was wanted at " + at + ", too long ago: run ngrid:force-recover again", null);
+                    "the log advanced from " + requested + " to " + last
+                            + ", so the cluster has had a leader since the request",
+                    null);
+        }
+        if (at.plus(REQUEST_TTL).isBefore(Instant.now())) {
+            throw new StorageException("the request from " + at + " has expired: run ngrid:force-recover again", null);
         }
         if (disk.exists(givenUp)) {
-            throw new StorageException("there is a directory " + givenUp + " already: move it away", null);
+            throw new StorageException("directory " + givenUp + " already exists: move it elsewhere", null);
         }
     }
 
-    /** Puts the new files in the place of the old ones, or the rest of them after a crash. */
+    /** Replaces the old files with the new ones. Idempotent, so it can resume after a crash. */
     private static void finish(Disk disk) throws IOException {
         if (!disk.lock(LOCK)) {
             throw new ConfigurationException("data directory " + disk.root() + " is in use by another process or node");
         }
-        Properties made = read(disk);
-        if (made == null) {
-            return; // another process was faster
+        Properties committed = read(disk);
+        if (committed == null) {
+            return; // another process has completed the recovery
         }
-        String givenUp = made.getProperty("givenUp");
+        String givenUp = committed.getProperty("givenUp");
         disk.createDirectory(givenUp);
         disk.forceDirectory("");
         disk.forceDirectory(GIVEN_UP);
         for (String name : FILES) {
-            if (disk.exists(MAKING + "/" + name)) {
+            if (disk.exists(STAGING_DIRECTORY + "/" + name)) {
                 if (disk.exists(name)) {
                     move(disk, "", givenUp, name);
                 }
-                move(disk, MAKING, "", name);
+                move(disk, STAGING_DIRECTORY, "", name);
             }
         }
         String before = disk.exists(RECORD) ? text(disk, RECORD) : "";
-        String record = made.getProperty("record") + "\n";
+        String record = committed.getProperty("record") + "\n";
         if (!before.endsWith(record)) {
             write(disk, RECORD, before + record);
         }
-        delete(disk, MAKING);
-        disk.delete(WANTED);
+        delete(disk, STAGING_DIRECTORY);
+        disk.delete(REQUEST_FILE);
         disk.forceDirectory("");
     }
 
     private static void move(Disk disk, String from, String to, String name) throws IOException {
         disk.rename(path(from, name), path(to, name));
-        disk.forceDirectory(to); // first: a power cut may leave two names, but not none
+        disk.forceDirectory(to); // destination first, so that a power failure leaves two names rather than none
         disk.forceDirectory(from);
     }
 
@@ -217,12 +219,12 @@ public final class Recovery {
     }
 
     private static @Nullable Properties read(Disk disk) throws IOException {
-        if (!disk.exists(WANTED)) {
+        if (!disk.exists(REQUEST_FILE)) {
             return null;
         }
-        Properties wanted = new Properties();
-        wanted.load(new StringReader(text(disk, WANTED)));
-        return wanted;
+        Properties request = new Properties();
+        request.load(new StringReader(text(disk, REQUEST_FILE)));
+        return request;
     }
 
     private static String text(Disk disk, String name) throws IOException {
@@ -233,7 +235,7 @@ public final class Recovery {
         }
     }
 
-    /** As a whole: a crash leaves the old file or the new one. */
+    /** Writes atomically: a crash leaves either the old file or the new one. */
     private static void write(Disk disk, String name, String text) throws IOException {
         String temporary = name + ".tmp";
         disk.delete(temporary);

@@ -12,8 +12,8 @@ import java.security.SecureRandom;
 import java.util.Set;
 
 /**
- * What {@code bin/ngrid-restore} runs. Its last line begins with {@code restore: OK} or {@code restore: FAILED}; the exit code is 0
- * only with the first.
+ * The main class of {@code bin/ngrid-restore}. The last line of output begins with {@code restore: OK} or
+ * {@code restore: FAILED}. The exit code is 0 only for {@code OK}.
  */
 public final class RestoreCommand {
     private static final String USAGE = "usage: ngrid-restore [--node ID] BACKUP [DATA_DIRECTORY]";
@@ -21,9 +21,8 @@ public final class RestoreCommand {
     private RestoreCommand() {}
 
     /**
-     * Makes the data directory of a new cluster.
-     *
-     * @param arguments see the usage; the script adds what is missing
+     * Creates the data directory of a new cluster. The script supplies defaults for omitted arguments as system
+     * properties.
      */
     public static void main(String[] arguments) {
         System.exit(run(arguments, System.out) ? 0 : 1);
@@ -31,15 +30,16 @@ public final class RestoreCommand {
 
     static boolean run(String[] arguments, PrintStream out) {
         try {
-            Arguments given = Arguments.of(arguments, Set.of("--node"), Set.of());
-            String id = given.option("--node") == null ? System.getProperty("ngrid.node", "") : given.option("--node");
-            String from = given.word(0, null);
-            String to = given.word(1, System.getProperty("ngrid.data"));
-            if (from == null || to == null || given.words().size() > 2) {
+            Arguments parsed = Arguments.of(arguments, Set.of("--node"), Set.of());
+            String id =
+                    parsed.option("--node") == null ? System.getProperty("ngrid.node", "") : parsed.option("--node");
+            String from = parsed.word(0, null);
+            String to = parsed.word(1, System.getProperty("ngrid.data"));
+            if (from == null || to == null || parsed.positionals().size() > 2) {
                 throw new IllegalArgumentException(USAGE);
             }
             if (id == null || id.isEmpty()) {
-                throw new IllegalArgumentException("which node is it for? Name its node.id with --node");
+                throw new IllegalArgumentException("the node ID is unknown: specify its node.id with --node");
             }
             NodeId node = new NodeId(id);
             Path backup = Path.of(from);

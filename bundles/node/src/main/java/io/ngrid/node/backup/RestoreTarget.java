@@ -15,7 +15,9 @@ import java.util.concurrent.TimeoutException;
 
 /** The destination of a {@link ClusterLoader}. */
 interface RestoreTarget {
-    /** Executes an action and returns its result. Throws if it was refused before execution or its outcome is unknown. */
+    /**
+     * Executes an action and returns its result. Throws if it was rejected before execution or its outcome is unknown.
+     */
     Result execute(Action action);
 
     /** A target that applies the leader's limits to a copy of the state. */
@@ -33,8 +35,8 @@ interface RestoreTarget {
                     && !copy.state().hasRoom(offer.queue(), offer.bodies().size(), offer.bytes())) {
                 return new Result.Flag(false); // drop-oldest would accept it
             }
-            String refusal = limits.refusal(copy.state(), action);
-            return refusal == null ? copy.execute(action) : new Result.Failed(Result.Reason.STORAGE_FULL, refusal);
+            String rejection = limits.refusal(copy.state(), action);
+            return rejection == null ? copy.execute(action) : new Result.Failed(Result.Reason.STORAGE_FULL, rejection);
         };
     }
 

@@ -35,8 +35,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queues and maps of a backup, or of a node that is not running. Of a node, they are as after the last entry of its log; how
- * much of the log behind the checkpoint was committed only the cluster knows, unless the node is all of it.
+ * The queues and maps in a backup or in the data directory of a stopped node. For a node, this is the state after the
+ * last entry of its log. Unless it was the only voter, it cannot tell how many of the entries after its checkpoint were
+ * committed.
  */
 public final class SavedGrid implements AutoCloseable {
     private final SavedState files;
@@ -44,7 +45,7 @@ public final class SavedGrid implements AutoCloseable {
     private final Map<Long, TreeMap<Long, byte[]>> replayed = new HashMap<>();
     private final Map<GridState, Map<Long, List<QueueState>>> byCreation = new IdentityHashMap<>();
     private GridState state;
-    private @Nullable CorruptionException damagedLog;
+    private @Nullable CorruptionException logCorruption;
 
     private SavedGrid(SavedState files, GridState checkpoint) {
         this.files = files;
@@ -53,14 +54,11 @@ public final class SavedGrid implements AutoCloseable {
     }
 
     /**
-     * Opens one.
+     * Opens a backup or a data directory.
      *
-     * @param storage reads the files
-     * @param directory the backup or the data directory
-     * @param withLog whether a node's log behind the checkpoint counts
-     * @param reading told each file of a backup before it is read
-     * @return the queues and maps
-     * @throws RuntimeException as {@link StorageFactory#saved}
+     * @param withLog whether to replay a node's log after its checkpoint
+     * @param reading notified before each file of a backup is read
+     * @throws RuntimeException as {@link StorageFactory#saved} does
      */
     public static SavedGrid open(StorageFactory storage, Path directory, boolean withLog, Consumer<String> reading) {
         SavedState files = storage.saved(directory.toAbsolutePath().normalize(), reading);
@@ -98,7 +96,7 @@ public final class SavedGrid implements AutoCloseable {
         try {
             files.log(this::apply);
         } catch (CorruptionException e) {
-            damagedLog = e;
+            logCorruption = e;
         }
     }
 
@@ -120,25 +118,27 @@ public final class SavedGrid implements AutoCloseable {
         return files.identity();
     }
 
-    /** The last entry that is in it. */
+    /** The position of the last applied entry. */
     LogPosition last() {
         return new LogPosition(state.appliedEpoch(), state.appliedIndex());
     }
 
-    /** Whose it is and how far it goes: of several nodes, the one with the highest entry has the most. */
+    /**
+     * Describes the source node and its last entry. Of several nodes, the one with the highest entry has the most data.
+     */
     String origin() {
         return "data of node " + files.identity().node() + " of cluster "
                 + files.identity().cluster() + ", up to entry " + state.appliedEpoch() + ":" + state.appliedIndex();
     }
 
     /**
-     * Refuses a damaged log: the state would be an older one.
+     * Fails if the log is corrupt, in which case the state would be stale.
      *
-     * @throws CorruptionException if it is damaged
+     * @throws CorruptionException if the log is corrupt
      */
     public void refuseDamage() {
-        if (damagedLog != null) {
-            throw damagedLog;
+        if (logCorruption != null) {
+            throw logCorruption;
         }
     }
 
@@ -146,15 +146,11 @@ public final class SavedGrid implements AutoCloseable {
         return state;
     }
 
-    /**
-     * What of it may never have been acknowledged.
-     *
-     * @return a sentence for each queue and map that has some
-     */
+    /** Returns a warning for each queue and map with changes that may never have been acknowledged. */
     public List<String> uncertain() {
-        boolean isAlone =
+        boolean isOnlyVoter =
                 state.configuration() != null && state.configuration().voters().size() == 1;
-        if (isAlone || state.appliedIndex() == checkpoint.appliedIndex()) {
+        if (isOnlyVoter || state.appliedIndex() == checkpoint.appliedIndex()) {
             return List.of();
         }
         String where = " in the entries from " + (checkpoint.appliedIndex() + 1)
@@ -162,19 +158,19 @@ public final class SavedGrid implements AutoCloseable {
         List<String> notes = new ArrayList<>();
         for (QueueState queue : state.queues().values()) {
             if (queue.origin() != null) {
-                continue; // counted with the queue whose dead letters it has
+                continue; // counted with its source queue
             }
-            long behind = before(queue).tail();
-            long offered = count(rows(state, queue.created()), behind, Long.MAX_VALUE);
-            long taken = count(rows(checkpoint, queue.created()), 0, behind)
-                    - count(rows(state, queue.created()), 0, behind);
+            long checkpointTail = before(queue).tail();
+            long offered = count(ranges(state, queue.created()), checkpointTail, Long.MAX_VALUE);
+            long taken = count(ranges(checkpoint, queue.created()), 0, checkpointTail)
+                    - count(ranges(state, queue.created()), 0, checkpointTail);
             if (offered > 0) {
                 notes.add("queue " + queue.settings().name() + ": its last " + offered + " elements were offered"
                         + where);
             }
             if (taken > 0) {
                 notes.add("queue " + queue.settings().name() + ": " + taken
-                        + " elements are left out, because they were taken" + where);
+                        + " elements are omitted, because they were consumed" + where);
             }
         }
         for (MapState map : state.maps().values()) {
@@ -188,7 +184,7 @@ public final class SavedGrid implements AutoCloseable {
         return notes;
     }
 
-    /** The queue as the checkpoint has it; if that is older than the queue, as it was created. */
+    /** The queue as of the checkpoint, or an empty queue if it was created later. */
     private QueueState before(QueueState queue) {
         QueueState before = checkpoint.queues().get(queue.settings().name()).getOrNull();
         return before != null && before.created() == queue.created()
@@ -196,66 +192,66 @@ public final class SavedGrid implements AutoCloseable {
                 : new QueueState(queue.created(), queue.settings(), 1, 1, 0, 0);
     }
 
-    /** Gives all bodies of a queue, in their order. */
+    /** Streams the bodies of a queue in order. */
     void bodies(QueueState queue, SavedState.BodySink sink) {
-        TreeMap<Long, Long> rows = new TreeMap<>();
-        queue.forEachRow(rows::put);
-        bodies(queue.created(), rows, sink);
+        TreeMap<Long, Long> ranges = new TreeMap<>();
+        queue.forEachRow(ranges::put);
+        bodies(queue.created(), ranges, sink);
     }
 
-    /** Gives all bodies of a queue and of its dead letters, which have one store, in their order. */
+    /** Streams the bodies of a queue and its dead-letter queue, which share one store, in order. */
     void bodies(long created, SavedState.BodySink sink) {
-        bodies(created, rows(state, created), sink);
+        bodies(created, ranges(state, created), sink);
     }
 
-    private void bodies(long created, TreeMap<Long, Long> rows, SavedState.BodySink sink) {
-        long behind = 1;
-        for (QueueState queue : sharing(state, created)) {
+    private void bodies(long created, TreeMap<Long, Long> ranges, SavedState.BodySink sink) {
+        long checkpointTail = 1;
+        for (QueueState queue : queuesOfStore(state, created)) {
             if (queue.origin() == null) {
-                behind = before(queue).tail();
+                checkpointTail = before(queue).tail();
             }
         }
         TreeMap<Long, byte[]> later = replayed.getOrDefault(created, new TreeMap<>());
-        for (Map.Entry<Long, Long> row : rows.entrySet()) {
-            long first = row.getKey();
-            long end = row.getValue() + 1;
-            long split = Math.min(Math.max(first, behind), end);
+        for (Map.Entry<Long, Long> range : ranges.entrySet()) {
+            long first = range.getKey();
+            long end = range.getValue() + 1;
+            long split = Math.min(Math.max(first, checkpointTail), end);
             files.bodies(created, first, split, sink);
             later.subMap(split, end).forEach(sink::body);
         }
     }
 
-    /** Which elements a queue and its dead letters have: the last sequence of each row by its first. */
-    private TreeMap<Long, Long> rows(GridState in, long created) {
-        TreeMap<Long, Long> rows = new TreeMap<>();
-        sharing(in, created).forEach(queue -> queue.forEachRow(rows::put));
-        return rows;
+    /** The sequences in a queue and its dead-letter queue, as inclusive ranges keyed by their start. */
+    private TreeMap<Long, Long> ranges(GridState in, long created) {
+        TreeMap<Long, Long> ranges = new TreeMap<>();
+        queuesOfStore(in, created).forEach(queue -> queue.forEachRow(ranges::put));
+        return ranges;
     }
 
-    /** A queue and its dead letters. Indexed, because a search for each of many queues takes minutes. */
-    private List<QueueState> sharing(GridState in, long created) {
+    /** A queue and its dead-letter queue. Indexed, because a linear search for each of many queues takes minutes. */
+    private List<QueueState> queuesOfStore(GridState in, long created) {
         return byCreation
                 .computeIfAbsent(in, key -> key.queues().values().collect(Collectors.groupingBy(QueueState::created)))
                 .getOrDefault(created, List.of());
     }
 
-    private static long count(TreeMap<Long, Long> rows, long from, long to) {
+    private static long count(TreeMap<Long, Long> ranges, long from, long to) {
         long count = 0;
-        for (Map.Entry<Long, Long> row : rows.entrySet()) {
-            count += Math.max(0, Math.min(row.getValue() + 1, to) - Math.max(row.getKey(), from));
+        for (Map.Entry<Long, Long> range : ranges.entrySet()) {
+            count += Math.max(0, Math.min(range.getValue() + 1, to) - Math.max(range.getKey(), from));
         }
         return count;
     }
 
     /**
-     * Gives what was selected.
+     * Streams the selected data to a sink.
      *
-     * @param damaged told what cannot be read: it may throw, or the next queue follows
-     * @throws IllegalArgumentException if there is no queue or map of the selected name
+     * @param onCorruption notified of corrupt data; unless it throws, streaming continues with the next queue
+     * @throws IllegalArgumentException if the selected queue or map does not exist
      */
-    void send(Selection selection, ContentSink to, Consumer<CorruptionException> damaged) {
-        if (damagedLog != null) {
-            damaged.accept(damagedLog);
+    void send(Selection selection, ContentSink to, Consumer<CorruptionException> onCorruption) {
+        if (logCorruption != null) {
+            onCorruption.accept(logCorruption);
         }
         check(selection);
         List<QueueState> queues = state.queues()
@@ -276,7 +272,7 @@ public final class SavedGrid implements AutoCloseable {
             try {
                 send(queue, selection.nameFor(queue.settings().name()), to);
             } catch (CorruptionException e) {
-                damaged.accept(e);
+                onCorruption.accept(e);
                 producers = List.of();
             }
         }
@@ -340,11 +336,11 @@ public final class SavedGrid implements AutoCloseable {
         String queue = selection.queue();
         String map = selection.map();
         if (queue != null && !state.queues().containsKey(queue)) {
-            throw new IllegalArgumentException("there is no queue " + queue + " in it; there are: "
+            throw new IllegalArgumentException("there is no queue " + queue + " in the saved data; available: "
                     + String.join(", ", state.queues().keySet()));
         }
         if (map != null && !state.maps().containsKey(map)) {
-            throw new IllegalArgumentException("there is no map " + map + " in it; there are: "
+            throw new IllegalArgumentException("there is no map " + map + " in the saved data; available: "
                     + String.join(", ", state.maps().keySet()));
         }
     }

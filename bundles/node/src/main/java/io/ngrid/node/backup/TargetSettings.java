@@ -18,8 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the settings of a queue or map that is being restored. A new one gets the saved settings. An existing one keeps those that it
- * has, and each difference is reported. It adopts the others only while it is empty, because a TTL would also apply to its content.
+ * Determines the settings of a queue or map that is being restored. A new one gets the saved settings. An existing one
+ * keeps its own, and each difference is reported. It adopts settings that it lacks only while it is empty, because a
+ * TTL would also apply to its content.
  */
 final class TargetSettings {
     private final int clusterLevel;
@@ -39,17 +40,18 @@ final class TargetSettings {
                     ? new CatalogAction.CreateQueue(saved)
                     : new CatalogAction.DefineQueue(saved, false);
         }
-        QueueSettings own = target.settings();
-        refuseOther(what, "codec", own.codec(), saved.codec());
-        refuseOther(what, own.classes(), saved.classes());
+        QueueSettings current = target.settings();
+        requireCompatible(what, "codec", current.codec(), saved.codec());
+        requireCompatible(what, current.classes(), saved.classes());
         DeliverySettings wanted = saved.deliveries();
-        DeliverySettings result =
-                target.present() > 0 ? own.deliveries() : own.deliveries().orElse(wanted.withDeadLetters(null));
-        compare(what, "capacity", bound(own), bound(saved));
+        DeliverySettings result = target.present() > 0
+                ? current.deliveries()
+                : current.deliveries().orElse(wanted.withDeadLetters(null));
+        compare(what, "capacity", bound(current), bound(saved));
         compare(
                 what,
                 "full.policy",
-                JsonLinesWriter.policy(own.fullPolicy()),
+                JsonLinesWriter.policy(current.fullPolicy()),
                 JsonLinesWriter.policy(saved.fullPolicy()));
         compare(what, "max.deliveries", maxDeliveries(result), maxDeliveries(wanted));
         compare(what, "element.ttl", result.elementTtl(), wanted.elementTtl());
@@ -58,8 +60,8 @@ final class TargetSettings {
         if (wanted.deadLetters() != null) {
             compare(what, "dead-letter queue", target.deadLetters(), wanted.deadLetters());
         }
-        return new CatalogAction.CreateQueue(
-                new QueueSettings(own.name(), own.codec(), saved.classes(), own.capacity(), own.fullPolicy(), result));
+        return new CatalogAction.CreateQueue(new QueueSettings(
+                current.name(), current.codec(), saved.classes(), current.capacity(), current.fullPolicy(), result));
     }
 
     private static @Nullable Long bound(QueueSettings settings) {
@@ -77,47 +79,47 @@ final class TargetSettings {
         checkLevel(what, saved.valueCodec(), map.level());
         checkLevel(what, saved.keyCodec(), map.level());
         int keyLevel = target == null ? FeatureLevel.ofKeys(clusterLevel) : target.keyLevel();
-        if (!hasOneFormat(saved.keyCodec(), keyLevel, map.keyLevel())) {
+        if (!hasSameFormat(saved.keyCodec(), keyLevel, map.keyLevel())) {
             throw new IllegalArgumentException(
                     what + " would not find its entries: its keys are encoded for feature level "
-                            + map.keyLevel() + ", and those of the map here are for " + keyLevel
-                            + ". Make a new cluster of the backup with bin/ngrid-restore, or copy the entries in a program");
+                            + map.keyLevel() + ", but the target map uses level " + keyLevel
+                            + ". Create a new cluster from the backup with bin/ngrid-restore, or copy the entries in a program");
         }
         if (target == null) {
             return clusterLevel == FeatureLevel.FIRST
                     ? new CatalogAction.CreateMap(saved)
                     : new CatalogAction.DefineMap(saved, false);
         }
-        MapSettings own = target.settings();
-        refuseOther(what, "codec of its keys", own.keyCodec(), saved.keyCodec());
-        refuseOther(what, "codec of its values", own.valueCodec(), saved.valueCodec());
-        refuseOther(what, own.keyClasses(), saved.keyClasses());
-        refuseOther(what, own.valueClasses(), saved.valueClasses());
-        Duration ttl = target.size() > 0 || own.ttl() != null ? own.ttl() : saved.ttl();
+        MapSettings current = target.settings();
+        requireCompatible(what, "codec of its keys", current.keyCodec(), saved.keyCodec());
+        requireCompatible(what, "codec of its values", current.valueCodec(), saved.valueCodec());
+        requireCompatible(what, current.keyClasses(), saved.keyClasses());
+        requireCompatible(what, current.valueClasses(), saved.valueClasses());
+        Duration ttl = target.size() > 0 || current.ttl() != null ? current.ttl() : saved.ttl();
         compare(what, "ttl", ttl, saved.ttl());
         return new CatalogAction.CreateMap(saved.withTtl(ttl));
     }
 
-    private void compare(String what, String setting, @Nullable Object own, @Nullable Object saved) {
-        if (!Objects.equals(own, saved)) {
-            notes.accept(what + " keeps its " + setting + " = " + Objects.toString(own, "none") + " (source: "
+    private void compare(String what, String setting, @Nullable Object current, @Nullable Object saved) {
+        if (!Objects.equals(current, saved)) {
+            notes.accept(what + " keeps its " + setting + " = " + Objects.toString(current, "none") + " (source: "
                     + Objects.toString(saved, "none") + ")");
         }
     }
 
-    private static void refuseOther(String what, String setting, String there, String asked) {
-        if (!there.equals(asked)) {
-            throw new IllegalArgumentException(what + " has another " + setting + " here, " + there + " instead of "
-                    + asked + ": choose another name, or delete it first");
+    private static void requireCompatible(String what, String setting, String existing, String saved) {
+        if (!existing.equals(saved)) {
+            throw new IllegalArgumentException(what + " has a different " + setting + " in this cluster, " + existing
+                    + " instead of " + saved + ": choose another name, or delete it first");
         }
     }
 
-    /** Stored bytes name a class by its position: one list has to be the beginning of the other. */
-    private static void refuseOther(String what, List<String> there, List<String> asked) {
-        int both = Math.min(there.size(), asked.size());
-        if (!there.subList(0, both).equals(asked.subList(0, both))) {
-            throw new IllegalArgumentException(what + " has other classes here, " + there + " instead of " + asked
-                    + ": choose another name, or delete it first");
+    /** Encoded objects refer to a class by its position, so one list must be a prefix of the other. */
+    private static void requireCompatible(String what, List<String> existing, List<String> saved) {
+        int both = Math.min(existing.size(), saved.size());
+        if (!existing.subList(0, both).equals(saved.subList(0, both))) {
+            throw new IllegalArgumentException(what + " has different classes in this cluster, " + existing
+                    + " instead of " + saved + ": choose another name, or delete it first");
         }
     }
 
@@ -129,7 +131,7 @@ final class TargetSettings {
     }
 
     /** Whether a codec is known to write the same bytes for two levels. Kryo's format has changed once, at level 1. */
-    private static boolean hasOneFormat(String codec, int level, int other) {
+    private static boolean hasSameFormat(String codec, int level, int other) {
         return level == other
                 || isPlain(codec)
                 || (codec.equals("kryo") && Math.min(level, other) > FeatureLevel.FIRST);

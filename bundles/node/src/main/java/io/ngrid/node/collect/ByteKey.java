@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** A map's key: bytes, ordered as unsigned ones. */
+/** A byte array as a map key, in unsigned lexicographic order. */
 public final class ByteKey implements Comparable<ByteKey> {
     private final byte[] bytes;
 
-    /** The bytes belong to the key; nobody changes them. */
+    /** Takes ownership of the array, which must not be modified afterwards. */
     public ByteKey(byte[] bytes) {
         this.bytes = bytes;
     }

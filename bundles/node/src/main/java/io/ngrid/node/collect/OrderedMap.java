@@ -9,9 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable sorted map (AVL tree with shared branches). vavr's TreeMap cannot begin an iteration at a key, so that a page
- * would cost a walk from the first entry; here get, put, remove and the begin of an iteration cost O(log n), each further
- * entry O(1). Equal when the entries are.
+ * A persistent sorted map, implemented as an AVL tree. Vavr's TreeMap cannot start an iteration at a key, so each page
+ * would scan from the first entry. Here get, put, remove and seek cost O(log n), and each further entry O(1). Equality
+ * is by entries.
  */
 public final class OrderedMap<K extends Comparable<K>, V> implements Iterable<Map.Entry<K, V>> {
     private static final OrderedMap<?, ?> EMPTY = new OrderedMap<>(null, 0);
@@ -25,7 +25,7 @@ public final class OrderedMap<K extends Comparable<K>, V> implements Iterable<Ma
     }
 
     @SuppressWarnings("unchecked")
-    public // an empty map holds no key and no value
+    public // an empty map has no keys or values
     static <K extends Comparable<K>, V> OrderedMap<K, V> empty() {
         return (OrderedMap<K, V>) EMPTY;
     }
@@ -60,16 +60,16 @@ public final class OrderedMap<K extends Comparable<K>, V> implements Iterable<Ma
         return after(null);
     }
 
-    /** The entries whose keys are greater than a key; all for null. */
+    /** Iterates over the entries with greater keys, or over all entries if the key is null. */
     public Iterator<Map.Entry<K, V>> after(@Nullable K key) {
         Deque<Node<K, V>> path = new ArrayDeque<>();
         Node<K, V> node = root;
         while (node != null) {
-            boolean wanted = key == null || node.key.compareTo(key) > 0;
-            if (wanted) {
+            boolean included = key == null || node.key.compareTo(key) > 0;
+            if (included) {
                 path.push(node);
             }
-            node = wanted ? node.left : node.right;
+            node = included ? node.left : node.right;
         }
         return new InOrder<>(path);
     }
@@ -108,25 +108,27 @@ public final class OrderedMap<K extends Comparable<K>, V> implements Iterable<Ma
         return balance(next, node.left, remove(node.right, next.key));
     }
 
-    /** A node with the entry of {@code at} over two trees whose heights differ by two at most. */
+    /** Joins the entry of {@code at} with two subtrees whose heights differ by at most two, and rebalances. */
     private static <K extends Comparable<K>, V> Node<K, V> balance(
             Node<K, V> at, @Nullable Node<K, V> left, @Nullable Node<K, V> right) {
-        int lean = height(left) - height(right);
-        if (lean > 1 && left != null) {
+        int skew = height(left) - height(right);
+        if (skew > 1 && left != null) {
             Node<K, V> inner = left.right;
             if (inner != null && height(left.left) < inner.height) {
-                return inner.over(left.over(left.left, inner.left), at.over(inner.right, right));
+                return inner.withChildren(
+                        left.withChildren(left.left, inner.left), at.withChildren(inner.right, right));
             }
-            return left.over(left.left, at.over(left.right, right));
+            return left.withChildren(left.left, at.withChildren(left.right, right));
         }
-        if (lean < -1 && right != null) {
+        if (skew < -1 && right != null) {
             Node<K, V> inner = right.left;
             if (inner != null && height(right.right) < inner.height) {
-                return inner.over(at.over(left, inner.left), right.over(inner.right, right.right));
+                return inner.withChildren(
+                        at.withChildren(left, inner.left), right.withChildren(inner.right, right.right));
             }
-            return right.over(at.over(left, right.left), right.right);
+            return right.withChildren(at.withChildren(left, right.left), right.right);
         }
-        return at.over(left, right);
+        return at.withChildren(left, right);
     }
 
     private static int height(@Nullable Node<?, ?> node) {
@@ -188,7 +190,7 @@ public final class OrderedMap<K extends Comparable<K>, V> implements Iterable<Ma
             this.height = 1 + Math.max(height(left), height(right));
         }
 
-        Node<K, V> over(@Nullable Node<K, V> newLeft, @Nullable Node<K, V> newRight) {
+        Node<K, V> withChildren(@Nullable Node<K, V> newLeft, @Nullable Node<K, V> newRight) {
             return newLeft == left && newRight == right ? this : new Node<>(key, value, newLeft, newRight);
         }
 

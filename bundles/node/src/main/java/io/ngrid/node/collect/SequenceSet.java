@@ -5,9 +5,10 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable set of sequences as runs: a million in a row cost as much as one. Runs never touch, so equal sets have equal runs.
+ * An immutable set of sequences, stored as runs so that a contiguous range takes constant space. Adjacent runs are
+ * merged, so equal sets have equal runs.
  *
- * @param lengths the length of each run by its first sequence
+ * @param lengths the length of each run, by its first sequence
  */
 public record SequenceSet(SequenceTree<Long> lengths) {
     public static final SequenceSet NONE = new SequenceSet(SequenceTree.empty(new SequenceTree.Measure<>() {
@@ -27,7 +28,7 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         }
     }));
 
-    /** How many sequences are in it. */
+    /** The number of sequences. */
     public long count() {
         return lengths.measured();
     }
@@ -36,18 +37,18 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         return lengths.isEmpty();
     }
 
-    /** The lowest sequence; there has to be one. */
+    /** The lowest sequence. The set must not be empty. */
     long first() {
         return found(lengths.ceiling(Long.MIN_VALUE)).key;
     }
 
-    /** The highest sequence and 1; 0 if there is none. */
+    /** The highest sequence plus 1; 0 if the set is empty. */
     public long end() {
         Node<Long> last = lengths.floor(Long.MAX_VALUE);
         return last == null ? 0 : last.key + last.value;
     }
 
-    /** The first sequence of the last run; there has to be one. */
+    /** The first sequence of the last run. The set must not be empty. */
     public long lastRun() {
         return found(lengths.floor(Long.MAX_VALUE)).key;
     }
@@ -57,7 +58,7 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         return run != null && sequence < run.key + run.value;
     }
 
-    /** The lowest sequence that is not below a given one; {@link Long#MAX_VALUE} if there is none. */
+    /** The lowest sequence at or above the given one; {@link Long#MAX_VALUE} if there is none. */
     public long ceiling(long sequence) {
         if (contains(sequence)) {
             return sequence;
@@ -66,7 +67,7 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         return next == null ? Long.MAX_VALUE : next.key;
     }
 
-    /** The sequence that has so many lower ones; {@link Long#MAX_VALUE} if there are not so many. */
+    /** The sequence at a zero-based position; {@link Long#MAX_VALUE} if there are too few. */
     public long at(long position) {
         long left = position;
         Node<Long> node = lengths.root();
@@ -84,7 +85,7 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         return Long.MAX_VALUE;
     }
 
-    /** With sequences in a row, none of which is in it. */
+    /** Adds a range, which must be disjoint from the set. */
     public SequenceSet with(long first, long count) {
         if (count == 0) {
             return this;
@@ -104,7 +105,7 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         return new SequenceSet(changed.with(from, end - from));
     }
 
-    /** Without sequences in a row, all of which are in it. */
+    /** Removes a range, which must be contained in the set. */
     public SequenceSet without(long first, long count) {
         if (count == 0) {
             return this;
@@ -119,14 +120,14 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         return new SequenceSet(changed);
     }
 
-    /** The runs that begin not below a sequence, in their order. */
+    /** Iterates over the runs that begin at or above a sequence. */
     public Iterator<Node<Long>> from(long sequence) {
         return lengths.from(sequence);
     }
 
     private static Node<Long> found(@Nullable Node<Long> run) {
         if (run == null) {
-            throw new IllegalStateException("no such sequence is in it");
+            throw new IllegalStateException("the set does not contain the sequence");
         }
         return run;
     }

@@ -7,19 +7,19 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable sorted map from sequences to values (AVL tree with shared branches), in which each branch knows the measure of all its
- * values together, such as their earliest end. Equal when the entries are, whatever the shape.
+ * A persistent sorted map from sequences to values, implemented as an AVL tree. Each subtree caches an aggregate of its
+ * values, such as their earliest deadline. Equality is by entries, regardless of shape.
  */
 public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
-    /** What a branch knows of its values. */
+    /** An associative aggregate over values. */
     public interface Measure<V> {
-        /** Of one value. */
+        /** The aggregate of one value. */
         long of(V value);
 
-        /** Of two parts together. */
+        /** Combines two aggregates. */
         long join(long a, long b);
 
-        /** Of nothing. */
+        /** The identity element. */
         long none();
     }
 
@@ -45,18 +45,18 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         return root == null;
     }
 
-    /** For searches by the measure. */
+    /** The root, for searches guided by the aggregate. */
     public @Nullable Node<V> root() {
         return root;
     }
 
-    /** The measure of all values together. */
+    /** The aggregate of all values. */
     public long measured() {
         return measured(root);
     }
 
-    public long measured(@Nullable Node<V> branch) {
-        return branch == null ? measure.none() : branch.measured;
+    public long measured(@Nullable Node<V> subtree) {
+        return subtree == null ? measure.none() : subtree.measured;
     }
 
     public @Nullable V get(long key) {
@@ -64,7 +64,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         return node != null && node.key == key ? node.value : null;
     }
 
-    /** The entry with the greatest key that is not above a given one. */
+    /** The entry with the greatest key at or below the given one. */
     public @Nullable Node<V> floor(long key) {
         Node<V> best = null;
         Node<V> node = root;
@@ -76,7 +76,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         return best;
     }
 
-    /** The entry with the smallest key that is not below a given one. */
+    /** The entry with the least key at or above the given one. */
     public @Nullable Node<V> ceiling(long key) {
         Node<V> best = null;
         Node<V> node = root;
@@ -129,27 +129,29 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         return balance(next, node.left, remove(node.right, next.key));
     }
 
-    /** A node with the entry of {@code at} over two trees whose heights differ by two at most. */
+    /** Joins the entry of {@code at} with two subtrees whose heights differ by at most two, and rebalances. */
     private Node<V> balance(Node<V> at, @Nullable Node<V> left, @Nullable Node<V> right) {
-        int lean = height(left) - height(right);
-        if (lean > 1 && left != null) {
+        int skew = height(left) - height(right);
+        if (skew > 1 && left != null) {
             Node<V> inner = left.right;
             if (inner != null && height(left.left) < inner.height) {
-                return over(inner, over(left, left.left, inner.left), over(at, inner.right, right));
+                return withChildren(
+                        inner, withChildren(left, left.left, inner.left), withChildren(at, inner.right, right));
             }
-            return over(left, left.left, over(at, left.right, right));
+            return withChildren(left, left.left, withChildren(at, left.right, right));
         }
-        if (lean < -1 && right != null) {
+        if (skew < -1 && right != null) {
             Node<V> inner = right.left;
             if (inner != null && height(right.right) < inner.height) {
-                return over(inner, over(at, left, inner.left), over(right, inner.right, right.right));
+                return withChildren(
+                        inner, withChildren(at, left, inner.left), withChildren(right, inner.right, right.right));
             }
-            return over(right, over(at, left, right.left), right.right);
+            return withChildren(right, withChildren(at, left, right.left), right.right);
         }
-        return over(at, left, right);
+        return withChildren(at, left, right);
     }
 
-    private Node<V> over(Node<V> entry, @Nullable Node<V> left, @Nullable Node<V> right) {
+    private Node<V> withChildren(Node<V> entry, @Nullable Node<V> left, @Nullable Node<V> right) {
         return node(entry.key, entry.value, left, right);
     }
 
@@ -167,7 +169,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         return from(Long.MIN_VALUE);
     }
 
-    /** The entries whose keys are not below a given one, in their order. */
+    /** Iterates over the entries with keys at or above the given one. */
     public Iterator<Node<V>> from(long key) {
         Deque<Node<V>> path = new ArrayDeque<>();
         Node<V> node = root;
@@ -216,7 +218,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         return text.append('}').toString();
     }
 
-    /** An entry, and the branch under it. */
+    /** An entry and the root of a subtree. */
     public static final class Node<V> {
         public final long key;
         public final V value;

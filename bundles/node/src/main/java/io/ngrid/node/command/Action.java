@@ -75,7 +75,7 @@ public sealed interface Action
 
     static long total(List<byte[]> parts) {
         long bytes = 0;
-        for (int i = 0, count = parts.size(); i < count; i++) { // every write comes here, so without an iterator
+        for (int i = 0, count = parts.size(); i < count; i++) { // on the hot path, so avoid an iterator
             bytes += parts.get(i).length;
         }
         return bytes;

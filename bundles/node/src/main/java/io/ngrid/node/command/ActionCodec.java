@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Opcodes and decoding of an {@link Action}. The codes are stored and sent; never reuse one. */
+/** Opcodes and decoding of an {@link Action}. Opcodes are stored and sent, so never reuse one. */
 public final class ActionCodec {
     private static final boolean BATCHABLE = true;
     private static final boolean ALONE = false;
@@ -149,7 +149,7 @@ public final class ActionCodec {
             case 2 -> MapAction.Condition.ABSENT;
             case 3 -> MapAction.Condition.PRESENT;
             case 4 -> MapAction.Condition.VERSION;
-            default -> throw new IllegalArgumentException("no condition has code " + code);
+            default -> throw new IllegalArgumentException("unknown condition code " + code);
         };
     }
 
@@ -188,7 +188,7 @@ public final class ActionCodec {
         int count = in.integer();
         if (count < 0 || count > DeliveryAction.MAX_STEPS) {
             throw new IllegalArgumentException(
-                    count + " conditions or steps in one action, at most " + DeliveryAction.MAX_STEPS);
+                    count + " conditions or steps in one action; the limit is " + DeliveryAction.MAX_STEPS);
         }
         return count;
     }

@@ -4,94 +4,58 @@ import io.ngrid.api.QueueSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a read answers. */
+/** The response to a {@link Query}. */
 public sealed interface Answer {
-    /**
-     * A number.
-     *
-     * @param value the number
-     */
     record Count(long value) implements Answer {}
 
     /**
-     * Elements by reference; whoever answers reads the bodies.
+     * References to elements. The responder reads their bodies from the body store.
      *
      * @param queue creation index of the queue
-     * @param sequences their sequences in order
+     * @param sequences the elements' sequences, in order
      */
     record Elements(long queue, List<Long> sequences) implements Answer {}
 
-    /**
-     * A queue.
-     *
-     * @param settings its settings
-     * @param size number of elements
-     */
     record Queue(QueueSettings settings, long size) implements Answer {}
 
     /**
-     * Where the elements of a queue are [Q20]. Times are by the log, as of its last entry.
+     * Delivery statistics of a queue [Q20]. Times are relative to the log time of the last entry.
      *
-     * @param deadLetters name of its dead-letter queue, empty if it is one
-     * @param counts the numbers
-     * @param oldestNanos age of the oldest element, 0 if there is none; exact to a thousandth of the ages in the queue
-     * @param held the deliveries in flight that end first, {@value #MOST_HELD} at most
+     * @param deadLetters name of its dead-letter queue; empty if it is one itself
+     * @param oldestNanos age of the oldest element, or 0; accurate to a thousandth of the ages in the queue
+     * @param held the {@value #MAX_LEASES} leases at most that expire first
      */
     record Deliveries(String deadLetters, QueueCounts counts, long oldestNanos, List<Lease> held) implements Answer {
-        /** Most deliveries in one answer. */
-        public static final int MOST_HELD = 100;
+        public static final int MAX_LEASES = 100;
     }
 
     /**
-     * A delivery in flight.
+     * An in-flight delivery.
      *
-     * @param sequence the element's sequence
-     * @param node the node whose caller has it
-     * @param attempts how often it has been handed out
-     * @param leftNanos when its lease ends
+     * @param node the consumer's node
+     * @param attempts number of deliveries so far
+     * @param leftNanos remaining time of the lease
      */
     record Lease(long sequence, String node, int attempts, long leftNanos) {}
 
-    /**
-     * Dead letters.
-     *
-     * @param letters in the order of their sequences
-     */
     record DeadLetters(List<DeadLetter> letters) implements Answer {}
 
     /**
-     * A dead letter.
+     * The metadata of a dead letter.
      *
-     * @param sequence its sequence, the same as in the queue that it comes from
-     * @param attempts how often it was handed out there
-     * @param reason why it is one
-     * @param node the node that had it last, empty if none had
-     * @param ageNanos for how long it has been one
+     * @param sequence its sequence, the same as in its source queue
+     * @param attempts number of deliveries from the source queue
+     * @param node the node that received it last; empty if none did
+     * @param ageNanos time since it was dead-lettered
      */
     record DeadLetter(long sequence, int attempts, String reason, String node, long ageNanos) {}
 
-    /**
-     * A value.
-     *
-     * @param value the value, or null
-     * @param version its version, 0 if absent
-     */
+    /** The value of a key. If the key is absent, the value is null and the version is 0. */
     record Value(byte @Nullable [] value, long version) implements Answer {}
 
-    /**
-     * Entries of a map.
-     *
-     * @param keys the keys
-     * @param values their values
-     * @param versions their versions
-     */
+    /** Map entries, as parallel lists. */
     record Page(List<byte[]> keys, List<byte[]> values, List<Long> versions) implements Answer {}
 
-    /**
-     * Refused.
-     *
-     * @param reason why
-     * @param message one sentence for people
-     */
+    /** The query was rejected. The message is for display only. */
     record Failed(Result.Reason reason, String message) implements Answer {}
 }

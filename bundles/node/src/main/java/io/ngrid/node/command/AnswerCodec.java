@@ -3,7 +3,7 @@ package io.ngrid.node.command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Bytes of an {@link Answer}. The codes are sent; never reuse one. */
+/** Binary encoding of an {@link Answer}. The codes are part of the wire format, so never reuse one. */
 public final class AnswerCodec {
     private static final int COUNT = 1;
     private static final int ELEMENTS = 2;
@@ -17,7 +17,6 @@ public final class AnswerCodec {
 
     private AnswerCodec() {}
 
-    /** Writes an answer. */
     public static void write(ByteWriter out, Answer answer) {
         if (answer instanceof Answer.Count count) {
             out.u8(COUNT);
@@ -50,7 +49,7 @@ public final class AnswerCodec {
             out.u8(failed.reason().code());
             out.string(failed.message());
         } else {
-            throw new IllegalStateException("no layout for " + answer.getClass());
+            throw new IllegalStateException("no encoding for " + answer.getClass());
         }
     }
 
@@ -114,7 +113,7 @@ public final class AnswerCodec {
             case VALUE -> new Answer.Value(in.optionalBytes(), in.varint());
             case PAGE -> page(in.arrays(), in.arrays(), in.longs());
             case FAILED -> new Answer.Failed(ResultCodec.reason(in), in.string());
-            default -> throw new IllegalArgumentException("no answer has code " + code);
+            default -> throw new IllegalArgumentException("unknown answer code " + code);
         };
     }
 

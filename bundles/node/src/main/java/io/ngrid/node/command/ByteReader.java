@@ -9,38 +9,32 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link ByteWriter} wrote. Trusts nothing: whatever the bytes, it throws nothing but IllegalArgumentException,
- * and every length is checked against what is there before anything is allocated.
+ * Reads the encodings of {@link ByteWriter} from untrusted input. Malformed input causes only IllegalArgumentException,
+ * and every length is checked against the remaining bytes before memory is allocated.
  */
 public final class ByteReader {
-    /** Highest sequence of an operation; leaves room to count on without overflow. */
+    /** Maximum sequence of an operation. Leaves headroom, so that arithmetic on sequences cannot overflow. */
     public static final long MAX_SEQUENCE = 1L << 62;
 
     private final byte[] buffer;
     private int position;
 
-    /**
-     * Reads from the beginning.
-     *
-     * @param buffer the bytes
-     */
     public ByteReader(byte[] buffer) {
         this.buffer = buffer;
     }
 
-    /** Bytes not read yet. */
     public int remaining() {
         return buffer.length - position;
     }
 
-    /** Checks that everything has been read. */
+    /** Checks that no bytes remain. */
     public void end() {
         if (remaining() != 0) {
-            throw new IllegalArgumentException(remaining() + " bytes too many at byte " + position);
+            throw new IllegalArgumentException(remaining() + " trailing bytes at byte " + position);
         }
     }
 
-    /** Reads the version that a layout begins with. */
+    /** Reads the leading version byte of a format and checks it. */
     public void version(String what, int expected) {
         int version = u8();
         if (version != expected) {
@@ -51,21 +45,19 @@ public final class ByteReader {
     /** Reads an unsigned byte. */
     public int u8() {
         if (position >= buffer.length) {
-            throw cutShort(1);
+            throw truncated(1);
         }
         return buffer[position++] & 0xFF;
     }
 
-    /** Reads a truth value. */
     public boolean bool() {
         int value = u8();
         if (value > 1) {
-            throw new IllegalArgumentException(value + " is no truth value, at byte " + (position - 1));
+            throw new IllegalArgumentException(value + " is not a boolean, at byte " + (position - 1));
         }
         return value == 1;
     }
 
-    /** Reads a number. */
     public long varint() {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
@@ -81,7 +73,7 @@ public final class ByteReader {
         throw new IllegalArgumentException("a number is longer than 64 bits, at byte " + (position - 1));
     }
 
-    /** Reads a number that was an int. */
+    /** Reads a varint that must fit in an int. */
     public int integer() {
         long value = varint();
         if (value != (int) value) {
@@ -90,12 +82,12 @@ public final class ByteReader {
         return (int) value;
     }
 
-    /** Reads the sequence of an operation, 1 to {@link #MAX_SEQUENCE}. */
+    /** Reads an operation sequence, from 1 to {@link #MAX_SEQUENCE}. */
     public long sequence() {
         return checkSequence(varint());
     }
 
-    /** Reads sequences of operations. */
+    /** Reads a list of operation sequences. */
     public List<Long> sequences() {
         List<Long> values = longs();
         for (long value : values) {
@@ -106,17 +98,16 @@ public final class ByteReader {
 
     private long checkSequence(long value) {
         if (value < 1 || value > MAX_SEQUENCE) {
-            throw new IllegalArgumentException(value + " is no sequence of an operation, before byte " + position);
+            throw new IllegalArgumentException(value + " is not a valid operation sequence, before byte " + position);
         }
         return value;
     }
 
-    /** Reads a UUID. */
     public UUID uuid() {
         return new UUID(fixed(), fixed());
     }
 
-    /** Reads a number of 8 bytes. */
+    /** Reads a big-endian 8-byte number. */
     public long fixed() {
         long value = 0;
         for (int i = 0; i < 8; i++) {
@@ -125,12 +116,10 @@ public final class ByteReader {
         return value;
     }
 
-    /** Reads bytes. */
     public byte[] bytes() {
         return take(length(Integer.MAX_VALUE));
     }
 
-    /** Reads bytes, or null. */
     public byte @Nullable [] optionalBytes() {
         return bool() ? bytes() : null;
     }
@@ -139,7 +128,6 @@ public final class ByteReader {
         return bool() ? string() : null;
     }
 
-    /** Reads a string. */
     public String string() {
         int length = length(ByteWriter.MAX_STRING);
         ByteBuffer utf8 = ByteBuffer.wrap(buffer, position, length);
@@ -151,7 +139,6 @@ public final class ByteReader {
         }
     }
 
-    /** Reads numbers. */
     public List<Long> longs() {
         int count = length(Integer.MAX_VALUE);
         List<Long> values = new ArrayList<>(count);
@@ -163,7 +150,6 @@ public final class ByteReader {
         return values;
     }
 
-    /** Reads strings. */
     public List<String> strings() {
         int count = length(ByteWriter.MAX_COUNT);
         List<String> values = new ArrayList<>(count);
@@ -173,7 +159,6 @@ public final class ByteReader {
         return values;
     }
 
-    /** Reads byte arrays. */
     public List<byte[]> arrays() {
         int count = length(ByteWriter.MAX_COUNT);
         List<byte[]> values = new ArrayList<>(count);
@@ -183,18 +168,18 @@ public final class ByteReader {
         return values;
     }
 
-    /** Reads bodies, at least one; they stay where they are. */
+    /** Reads one or more bodies without copying them. */
     PackedBodies elements() {
         int count = length(ByteWriter.MAX_COUNT);
         if (count == 0) {
-            throw new IllegalArgumentException("no element, before byte " + position);
+            throw new IllegalArgumentException("empty list of elements, before byte " + position);
         }
         int[] bounds = new int[count + 1];
         long end = 0;
         for (int i = 1; i <= count; i++) {
             end += length(Integer.MAX_VALUE);
             if (end > remaining()) {
-                throw cutShort(end);
+                throw truncated(end);
             }
             bounds[i] = (int) end;
         }
@@ -205,14 +190,14 @@ public final class ByteReader {
         return new PackedBodies(buffer, bounds);
     }
 
-    /** A length in bytes, or in elements of at least a byte each. */
+    /** Reads a length in bytes, or a count of items that take at least one byte each. */
     private int length(int max) {
         long length = varint();
         if (length < 0 || length > max) {
             throw new IllegalArgumentException("a length of " + length + " is not allowed, before byte " + position);
         }
         if (length > remaining()) {
-            throw cutShort(length);
+            throw truncated(length);
         }
         return (int) length;
     }
@@ -224,8 +209,8 @@ public final class ByteReader {
         return value;
     }
 
-    private IllegalArgumentException cutShort(long needed) {
+    private IllegalArgumentException truncated(long needed) {
         return new IllegalArgumentException(
-                "cut short at byte " + position + ": " + needed + " needed, " + remaining() + " there");
+                "cut short at byte " + position + ": " + needed + " needed, " + remaining() + " available");
     }
 }

@@ -7,17 +7,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the binary layouts of this bundle; {@link ByteReader} reads them. Content is written twice, first only to count
- * its bytes, so that the array is allocated once and bodies are copied once.
+ * Writes this bundle's binary formats, which {@link ByteReader} reads. Content is written twice: the first pass only
+ * counts bytes, so that the array is allocated once and bodies are copied once.
  */
 public final class ByteWriter {
-    /** Greatest number of elements of a list of byte arrays or strings. */
+    /** Maximum size of a list of byte arrays or strings. */
     public static final int MAX_COUNT = 1 << 20;
 
-    /** Greatest number of bytes of a string. */
+    /** Maximum length of a string in UTF-8 bytes. */
     public static final int MAX_STRING = 1 << 16;
 
-    private final byte @Nullable [] buffer; // null: only count
+    private final byte @Nullable [] buffer; // null during the counting pass
     private int position;
 
     private ByteWriter(byte @Nullable [] buffer) {
@@ -25,10 +25,9 @@ public final class ByteWriter {
     }
 
     /**
-     * Writes something.
+     * Encodes content into a new array.
      *
-     * @param content writes it; called twice, and must write the same both times
-     * @return its bytes
+     * @param content called twice; must write the same bytes both times
      */
     public static byte[] encode(Consumer<ByteWriter> content) {
         ByteWriter counter = new ByteWriter(null);
@@ -50,12 +49,12 @@ public final class ByteWriter {
         position++;
     }
 
-    /** Writes a truth value in one byte. */
+    /** Writes a boolean as one byte. */
     public void bool(boolean value) {
         u8(value ? 1 : 0);
     }
 
-    /** Writes a number in 1 to 10 bytes, 7 bits each, lowest first; small positive ones are short. */
+    /** Writes a number as 1 to 10 groups of 7 bits, least significant first. */
     public void varint(long value) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
@@ -71,14 +70,14 @@ public final class ByteWriter {
         fixed(value.getLeastSignificantBits());
     }
 
-    /** Writes a number in 8 bytes. */
+    /** Writes a big-endian 8-byte number. */
     public void fixed(long value) {
         for (int shift = 56; shift >= 0; shift -= 8) {
             u8((int) (value >>> shift));
         }
     }
 
-    /** Writes a length and bytes. */
+    /** Writes a length-prefixed array. */
     public void bytes(byte[] value) {
         varint(value.length);
         if (buffer != null) {
@@ -87,7 +86,7 @@ public final class ByteWriter {
         position = Math.addExact(position, value.length);
     }
 
-    /** Writes whether there are bytes, and the bytes. */
+    /** Writes a presence flag, then the array if there is one. */
     public void optionalBytes(byte @Nullable [] value) {
         bool(value != null);
         if (value != null) {
@@ -113,7 +112,7 @@ public final class ByteWriter {
         }
     }
 
-    /** Writes numbers as differences, so that a rising run costs about a byte a number. */
+    /** Writes delta-encoded numbers, so that an ascending run takes about one byte per number. */
     public void longs(List<Long> values) {
         varint(values.size());
         long previous = 0;
@@ -139,7 +138,7 @@ public final class ByteWriter {
         }
     }
 
-    /** Writes bodies: how many, their lengths, then all of them back to back. */
+    /** Writes the number of bodies, their lengths, and then their concatenated bytes. */
     void elements(PackedBodies elements) {
         count(elements.count());
         int[] bounds = elements.bounds();

@@ -7,10 +7,8 @@ import io.ngrid.node.command.ActionCodec.Opcode;
 /** Actions that create, change and delete queues and maps. */
 public sealed interface CatalogAction extends Action {
     /**
-     * Creates a queue, or extends the classes of one that exists. {@link Result.Done}, or {@link Result.Failed} if it
-     * exists with other settings.
-     *
-     * @param settings its settings
+     * Creates a queue, or extends the class list of an existing one. Returns {@link Result.Done}, or
+     * {@link Result.Failed} if it exists with conflicting settings.
      */
     record CreateQueue(QueueSettings settings) implements CatalogAction {
         @Override
@@ -40,10 +38,8 @@ public sealed interface CatalogAction extends Action {
     }
 
     /**
-     * Creates a map, or extends the classes of one that exists. {@link Result.Done}, or {@link Result.Failed} if it
-     * exists with other settings.
-     *
-     * @param settings its settings
+     * Creates a map, or extends the class lists of an existing one. Returns {@link Result.MapCreated}, or
+     * {@link Result.Failed} if it exists with conflicting settings.
      */
     record CreateMap(MapSettings settings) implements CatalogAction {
         @Override
@@ -73,11 +69,10 @@ public sealed interface CatalogAction extends Action {
     }
 
     /**
-     * Creates a queue, even if that name was deleted; or changes the settings of one. {@link Result.Done}, or {@link
-     * Result.Failed}: codec and classes change only while it is empty.
+     * Creates a queue even if its name has a tombstone, or changes its settings. Returns {@link Result.Done} or
+     * {@link Result.Failed}. The codec and classes can change only while the queue is empty.
      *
-     * @param settings its settings
-     * @param exists whether it is there and its settings change; otherwise it is created
+     * @param exists true to change an existing queue, false to create one
      */
     record DefineQueue(QueueSettings settings, boolean exists) implements CatalogAction {
         @Override
@@ -108,11 +103,9 @@ public sealed interface CatalogAction extends Action {
     }
 
     /**
-     * Creates a map, even if that name was deleted; or changes the settings of one. {@link Result.Done}, or {@link
-     * Result.Failed}: codecs and classes change only while it is empty.
+     * Creates or changes a map, as {@link DefineQueue} does for a queue.
      *
-     * @param settings its settings
-     * @param exists whether it is there and its settings change; otherwise it is created
+     * @param exists true to change an existing map, false to create one
      */
     record DefineMap(MapSettings settings, boolean exists) implements CatalogAction {
         @Override
@@ -143,12 +136,11 @@ public sealed interface CatalogAction extends Action {
     }
 
     /**
-     * Deletes a queue. Opening it does not create it again: {@link CreateQueue} fails from then on, {@link
-     * DefineQueue} does not. {@link Result.Done}, or {@link Result.Failed} if there is none, or it has elements.
+     * Deletes a queue and leaves a tombstone: from then on {@link CreateQueue} fails, and only {@link DefineQueue}
+     * recreates it. Returns {@link Result.Done}, or {@link Result.Failed} if the queue does not exist or is not empty.
      *
-     * @param queue name of the queue
-     * @param deadLetters name of a queue that goes with it, if it is there
-     * @param force whether elements are no obstacle
+     * @param deadLetters name of a second queue to delete with it, if that exists
+     * @param force whether to delete the queues even if they are not empty
      */
     record DeleteQueue(String queue, String deadLetters, boolean force) implements CatalogAction {
         @Override
@@ -180,10 +172,9 @@ public sealed interface CatalogAction extends Action {
     }
 
     /**
-     * Deletes a map, as {@link DeleteQueue} does a queue.
+     * Deletes a map, as {@link DeleteQueue} does for a queue.
      *
-     * @param map name of the map
-     * @param force whether entries are no obstacle
+     * @param force whether to delete the map even if it is not empty
      */
     record DeleteMap(String map, boolean force) implements CatalogAction {
         @Override

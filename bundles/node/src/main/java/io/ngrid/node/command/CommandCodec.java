@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes of a {@link Command}, the payload of a command entry: u8 version 1, u8 code, fields. The codes are stored; never
- * reuse one. Bytes left over are refused, because every node must understand a command in the same way [R6].
+ * Binary encoding of a {@link Command}: u8 version 1, u8 code, fields. The codes are stored, so never reuse one.
+ * Trailing bytes are rejected, because every node must interpret a command identically [R6].
  */
 public final class CommandCodec {
     private static final int VERSION = 1;
@@ -18,16 +18,14 @@ public final class CommandCodec {
     private static final int BATCH = 4;
 
     private static final int OFFERS = 1;
-    private static final int ONE = 2;
+    private static final int SINGLE = 2;
 
     private CommandCodec() {}
 
     /**
-     * Writes a command.
+     * Encodes a command.
      *
-     * @param command the command
-     * @return its bytes
-     * @throws IllegalArgumentException if a list or string in it is too long, see {@link ByteWriter}
+     * @throws IllegalArgumentException if a list or string exceeds the limits of {@link ByteWriter}
      */
     public static byte[] encode(Command command) {
         return ByteWriter.encode(out -> write(out, command));
@@ -61,7 +59,7 @@ public final class CommandCodec {
             out.u8(CLOSE_SESSION);
             out.uuid(close.session());
         } else {
-            throw new IllegalStateException("no layout for " + command.getClass());
+            throw new IllegalStateException("no encoding for " + command.getClass());
         }
     }
 
@@ -71,18 +69,16 @@ public final class CommandCodec {
             out.string(offers.queue());
             out.elements(offers.elements());
         } else {
-            out.u8(ONE);
+            out.u8(SINGLE);
             ((Command.Single) step).action().encode(out);
         }
     }
 
     /**
-     * Reads a command.
+     * Decodes a command for a state at the given feature level.
      *
-     * @param payload its bytes
-     * @param level the feature level of the state that it is applied to
-     * @return the command
-     * @throws IllegalArgumentException if it is malformed, or of a higher level, which older versions cannot read
+     * @throws IllegalArgumentException if it is malformed, or requires a higher level and is therefore unreadable for
+     *     older releases
      */
     public static Command decode(byte[] payload, int level) {
         Command command = decode(payload);
@@ -109,10 +105,8 @@ public final class CommandCodec {
     }
 
     /**
-     * Reads a command of any level.
+     * Decodes a command of any feature level.
      *
-     * @param payload its bytes
-     * @return the command
      * @throws IllegalArgumentException if it is malformed
      */
     public static Command decode(byte[] payload) {
@@ -124,10 +118,8 @@ public final class CommandCodec {
     }
 
     /**
-     * Whether a command takes little time whatever the state holds. To empty a queue or to end a session may take long.
-     *
-     * @param payload its bytes
-     * @return true if it does
+     * Whether a command is cheap to apply regardless of the size of the state. Clearing a queue or ending a session,
+     * for example, is not.
      */
     public static boolean isBrief(byte[] payload) {
         ByteReader in = new ByteReader(payload);
@@ -144,24 +136,14 @@ public final class CommandCodec {
             }
             return code == BATCH;
         } catch (IllegalArgumentException e) {
-            return true; // it comes to nothing
+            return true; // a malformed command has no effect
         }
     }
 
-    /**
-     * The session and the first sequence of operations that are executed exactly once.
-     *
-     * @param session the session
-     * @param first the sequence
-     */
+    /** Identifies the operations in a command by their session and first sequence. */
     public record Operations(UUID session, long first) {}
 
-    /**
-     * Reads whose operations a command has.
-     *
-     * @param payload its bytes
-     * @return the operations, or null if there are none
-     */
+    /** Reads only the session and first sequence of a command. Returns null if it contains no operations. */
     public static @Nullable Operations operations(byte[] payload) {
         ByteReader in = new ByteReader(payload);
         try {
@@ -183,7 +165,7 @@ public final class CommandCodec {
                         in.uuid(), in.sequence(), in.sequence(), in.sequences(), in.sequences(), ActionCodec.read(in));
             case BATCH ->
                 new Command.Batch(in.uuid(), in.sequence(), in.sequence(), in.sequences(), in.sequences(), steps(in));
-            default -> throw new IllegalArgumentException("no command has code " + code);
+            default -> throw new IllegalArgumentException("unknown command code " + code);
         };
     }
 
@@ -203,14 +185,14 @@ public final class CommandCodec {
         int code = in.u8();
         return switch (code) {
             case OFFERS -> new Command.Offers(in.string(), in.elements());
-            case ONE -> one(ActionCodec.read(in));
-            default -> throw new IllegalArgumentException("no step of a batch has code " + code);
+            case SINGLE -> one(ActionCodec.read(in));
+            default -> throw new IllegalArgumentException("unknown batch step code " + code);
         };
     }
 
     private static Command.Step one(Action action) {
         if (!action.mayShareAnEntry()) {
-            throw new IllegalArgumentException(action.getClass().getSimpleName() + " has to be alone in its entry");
+            throw new IllegalArgumentException(action.getClass().getSimpleName() + " cannot be batched");
         }
         return new Command.Single(action);
     }

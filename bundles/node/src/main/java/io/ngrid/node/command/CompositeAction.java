@@ -6,12 +6,11 @@ import java.util.List;
 /** Actions that contain other actions. Their level and footprint include those of their parts. */
 public sealed interface CompositeAction extends Action {
     /**
-     * Executes an action once for a producer and its sequence, whichever session brings it and how often [Q18]. Answers what the
-     * action does, also when it is repeated; or {@link Result.Failed}.
+     * Executes an action once per producer and sequence, regardless of session and retries [Q18]. Returns the action's
+     * result, also for a duplicate, or {@link Result.Failed}.
      *
-     * @param producer the producer's name
-     * @param sequence rises with each action of this producer; from 1
-     * @param action an {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed} or {@link Atomically}
+     * @param sequence increases with each action of the producer, from 1
+     * @param action a {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed} or {@link Atomically}
      */
     record Idempotent(String producer, long sequence, Action action) implements CompositeAction {
         @Override
@@ -52,11 +51,11 @@ public sealed interface CompositeAction extends Action {
     }
 
     /**
-     * Does several things in one step, or none of them [Q19]. {@link Result.Step}.
+     * Executes all steps or none [Q19]. Returns {@link Result.Step}.
      *
-     * @param conditions what has to hold before it
-     * @param steps in this order: {@link DeliveryAction.Ack}, {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed}, {@link MapAction.Put} and {@link
-     *     MapAction.Remove} without a condition
+     * @param conditions preconditions that must all hold
+     * @param steps any of {@link DeliveryAction.Ack}, {@link QueueAction.Offer}, {@link QueueAction.OfferDelayed}, and
+     *     unconditional {@link MapAction.Put} and {@link MapAction.Remove}
      */
     record Atomically(List<Condition> conditions, List<Action> steps) implements CompositeAction {
         @Override
@@ -104,13 +103,7 @@ public sealed interface CompositeAction extends Action {
         }
     }
 
-    /**
-     * A key has a value of a version.
-     *
-     * @param map name of the map
-     * @param key the key
-     * @param version the version; 0: there is no value
-     */
+    /** Requires a key to have the given version. Version 0 requires it to be absent. */
     record Condition(String map, byte[] key, long version) {}
 
     /** Implemented by the state machine. */

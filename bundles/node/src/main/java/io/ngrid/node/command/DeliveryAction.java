@@ -6,25 +6,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Actions on leases and dead letters. */
 public sealed interface DeliveryAction extends Action {
-    /** A lease lasts so long at most [Q4]. */
+    /** Maximum duration of a lease [Q4]. */
     long MAX_LEASE_NANOS = 3_600_000_000_000L;
 
-    /** An element can be delayed for so long at most: 366 days. */
+    /** Maximum delay of an element: 366 days. */
     long MAX_DELAY_NANOS = 366L * 24 * MAX_LEASE_NANOS;
 
-    /** Most characters of a reason; the rest is cut off [Q13]. */
+    /** Maximum length of a reason; longer ones are truncated [Q13]. */
     int MAX_REASON = 200;
 
-    /** Most conditions and steps of an {@link CompositeAction.Atomically} together [Q19]. */
+    /** Maximum total number of conditions and steps in a {@link CompositeAction.Atomically} [Q19]. */
     int MAX_STEPS = 1_000;
 
-    /** What is done with one delivery. {@link Result.Flag}: false, and nothing happens, if the delivery is not valid [Q4]. */
+    /**
+     * An action on one delivery. Returns {@link Result.Flag}: false, with no effect, if the lease is no longer valid
+     * [Q4].
+     */
     sealed interface Settling extends DeliveryAction {
-        /**
-         * The delivery.
-         *
-         * @return its ID
-         */
         DeliveryRef delivery();
 
         @Override
@@ -34,14 +32,14 @@ public sealed interface DeliveryAction extends Action {
     }
 
     /**
-     * Hands out elements, lowest first, for a time [Q3]. {@link Result.Received}, without elements if none is ready.
+     * Leases ready elements, lowest sequence first [Q3]. Returns {@link Result.Received}, which is empty if none is
+     * ready.
      *
-     * @param queue name of the queue
-     * @param max how many at most, from 1
-     * @param leaseNanos how long nobody else gets them; from 1 to {@link #MAX_LEASE_NANOS}
+     * @param max maximum number of elements, at least 1
+     * @param leaseNanos from 1 to {@link #MAX_LEASE_NANOS}
      */
     record Receive(String queue, int max, long leaseNanos) implements DeliveryAction {
-        /** Whether its numbers are in their limits. */
+        /** Whether the arguments are in range. */
         public boolean isAllowed() {
             return max > 0 && leaseNanos > 0 && leaseNanos <= MAX_LEASE_NANOS;
         }
@@ -80,11 +78,7 @@ public sealed interface DeliveryAction extends Action {
         }
     }
 
-    /**
-     * Removes an element that was handled.
-     *
-     * @param delivery the delivery
-     */
+    /** Removes an element that was processed. */
     record Ack(DeliveryRef delivery) implements Settling {
         @Override
         public Opcode opcode() {
@@ -108,12 +102,11 @@ public sealed interface DeliveryAction extends Action {
     }
 
     /**
-     * Gives an element back to its own place. It becomes a dead letter if it was handed out too often [Q10].
+     * Returns an element to its original position, or dead-letters it if it has reached the delivery limit [Q10].
      *
-     * @param delivery the delivery
-     * @param delayNanos nobody gets it for so long; from 0 to {@link #MAX_DELAY_NANOS}
-     * @param counted whether this attempt counts; false if nobody has begun to handle it
-     * @param reason why, for people; kept with a dead letter
+     * @param delayNanos delay before the next delivery, from 0 to {@link #MAX_DELAY_NANOS}
+     * @param counted whether the attempt counts; false if processing never began
+     * @param reason free text, kept if the element is dead-lettered
      */
     record Nack(DeliveryRef delivery, long delayNanos, boolean counted, String reason) implements Settling {
         @Override
@@ -141,9 +134,8 @@ public sealed interface DeliveryAction extends Action {
     }
 
     /**
-     * Moves the end of a lease to so long from now, never to an earlier time.
+     * Extends a lease to the given time from now. Never shortens it.
      *
-     * @param delivery the delivery
      * @param leaseNanos from 1 to {@link #MAX_LEASE_NANOS}
      */
     record Extend(DeliveryRef delivery, long leaseNanos) implements Settling {
@@ -169,12 +161,7 @@ public sealed interface DeliveryAction extends Action {
         }
     }
 
-    /**
-     * Makes an element a dead letter. One that is a dead letter is given back.
-     *
-     * @param delivery the delivery
-     * @param reason why, for people
-     */
+    /** Dead-letters an element. An element of a dead-letter queue is returned to that queue instead. */
     record Reject(DeliveryRef delivery, String reason) implements Settling {
         @Override
         public Opcode opcode() {
@@ -199,11 +186,10 @@ public sealed interface DeliveryAction extends Action {
     }
 
     /**
-     * Appends elements as dead letters: what was polled and cannot be decoded. {@link Result.Flag}: always true.
+     * Adds elements that were polled but cannot be decoded as dead letters. Returns {@link Result.Flag}, always true.
      *
-     * @param queue name of the queue whose dead letters they become
-     * @param bodies the elements, at least one
-     * @param reason why, for people
+     * @param queue name of the source queue
+     * @param bodies at least one element
      */
     record AddDeadLetters(String queue, List<byte[]> bodies, String reason) implements DeliveryAction {
         @Override
@@ -235,11 +221,11 @@ public sealed interface DeliveryAction extends Action {
     }
 
     /**
-     * Puts dead letters back into their own places in the queue that they come from, lowest first, as far as there is room [Q14].
-     * {@link Result.Count}: how many.
+     * Moves dead letters back to their original positions in the source queue, lowest first, while there is room [Q14].
+     * Returns the number moved as a {@link Result.Count}.
      *
-     * @param queue name of the queue that gets them
-     * @param max how many at most, from 1
+     * @param queue name of the source queue
+     * @param max maximum number to move, at least 1
      */
     record Redrive(String queue, int max) implements DeliveryAction {
         @Override
@@ -270,11 +256,11 @@ public sealed interface DeliveryAction extends Action {
     }
 
     /**
-     * One page of a redrive that moves each dead letter at most once, and none that is newer than its first page [Q14]. {@link
-     * Result.Redriven}.
+     * One page of a redrive that moves each dead letter at most once, and none that is newer than its first page [Q14].
+     * Returns {@link Result.Redriven}.
      *
-     * @param queue name of the queue that gets them
-     * @param max the maximum number to move, from 1
+     * @param queue name of the source queue
+     * @param max maximum number to move, at least 1
      * @param from the lowest sequence to consider
      * @param cutoff log time after which dead letters are skipped; {@link Long#MAX_VALUE} for the first page
      */
@@ -308,7 +294,7 @@ public sealed interface DeliveryAction extends Action {
         }
     }
 
-    /** A reason as it is stored. */
+    /** Truncates a reason to its stored length. */
     static String shortened(@Nullable String reason) {
         String text = reason == null ? "" : reason;
         if (text.length() <= MAX_REASON) {

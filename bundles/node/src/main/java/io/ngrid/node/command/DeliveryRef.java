@@ -1,13 +1,12 @@
 package io.ngrid.node.command;
 
 /**
- * One handing out of one element [Q2]. The creation number tells a queue from one that had its name before, the receipt tells this
- * handing out from all others of the same element.
+ * Identifies one delivery of one element [Q2].
  *
- * @param queue name of the queue that handed it out
- * @param created the queue's creation index
+ * @param queue name of the queue that delivered it
+ * @param created the queue's creation index, which distinguishes it from a deleted queue of the same name
  * @param sequence the element's sequence
- * @param receipt the receipt of the receive that took it
+ * @param receipt the receive's receipt, which distinguishes this delivery from others of the same element
  */
 public record DeliveryRef(String queue, long created, long sequence, long receipt) {
     void encode(ByteWriter out) {

@@ -8,16 +8,16 @@ import java.util.List;
 /**
  * The bounded resources that an action uses.
  *
- * @param disk whether it stores new data, and is therefore refused while the disk is full [D3]
+ * @param disk whether it stores new data, and is therefore rejected while the disk is full [D3]
  * @param entries growth in bytes of each map entry that it writes
- * @param held change in the number of elements that are in flight, delayed or dead letters [Q16]
+ * @param held change in the number of in-flight, delayed and dead-lettered elements [Q16]
  * @param heldReserve whether it adds held elements that may use the reserve above that limit
  */
 public record Footprint(boolean disk, Map<Entry, Long> entries, long held, boolean heldReserve) {
     static final Footprint NONE = new Footprint(false, HashMap.empty(), 0, false);
     static final Footprint DISK = new Footprint(true, HashMap.empty(), 0, false);
 
-    /** These elements have already left their queue, so a refusal would lose them. */
+    /** These elements have already left their queue, so a rejection would lose them. */
     static final Footprint POLLED_DEAD_LETTERS = new Footprint(true, HashMap.empty(), 0, true);
 
     record Entry(String map, ByteKey key) {}

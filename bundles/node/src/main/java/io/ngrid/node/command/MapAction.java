@@ -7,13 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** Actions that change the entries of a map. */
 public sealed interface MapAction extends Action {
     /**
-     * Puts a value. {@link Result.Previous}.
+     * Puts a value if the condition holds. Returns {@link Result.Previous}.
      *
-     * @param map name of the map
-     * @param key the key
-     * @param value the value
-     * @param condition when
-     * @param version for {@link Condition#VERSION}: the version that the current value must have
+     * @param version the expected current version, for {@link Condition#VERSION}
      */
     record Put(String map, byte[] key, byte[] value, Condition condition, long version) implements MapAction {
         @Override
@@ -50,10 +46,9 @@ public sealed interface MapAction extends Action {
     }
 
     /**
-     * Puts a value that goes by itself after a time. Its {@link MapAction.Put} says the rest. {@link Result.Previous}.
+     * Puts a value that expires. Returns {@link Result.Previous}.
      *
-     * @param put the put
-     * @param ttlNanos how long the value lives; from 1 to {@link DeliveryAction#MAX_DELAY_NANOS}
+     * @param ttlNanos from 1 to {@link DeliveryAction#MAX_DELAY_NANOS}
      */
     record PutWithTtl(MapAction.Put put, long ttlNanos) implements MapAction {
         @Override
@@ -83,13 +78,7 @@ public sealed interface MapAction extends Action {
         }
     }
 
-    /**
-     * Puts several values unconditionally. {@link Result.Done}.
-     *
-     * @param map name of the map
-     * @param keys the keys
-     * @param values the values, one a key
-     */
+    /** Puts several values unconditionally. Keys and values are parallel lists. Returns {@link Result.Done}. */
     record PutAll(String map, List<byte[]> keys, List<byte[]> values) implements MapAction {
         @Override
         public long bytes() {
@@ -120,11 +109,9 @@ public sealed interface MapAction extends Action {
     }
 
     /**
-     * Removes a value. {@link Result.Previous}.
+     * Removes a key. Returns {@link Result.Previous}.
      *
-     * @param map name of the map
-     * @param key the key
-     * @param version version that the current value must have, or null for any
+     * @param version the expected current version, or null for any
      */
     record Remove(String map, byte[] key, @Nullable Long version) implements MapAction {
         @Override
@@ -158,11 +145,7 @@ public sealed interface MapAction extends Action {
         }
     }
 
-    /**
-     * Removes all values. {@link Result.Done}.
-     *
-     * @param map name of the map
-     */
+    /** Removes all entries. Returns {@link Result.Done}. */
     record ClearMap(String map) implements MapAction {
         @Override
         public long bytes() {
@@ -190,9 +173,8 @@ public sealed interface MapAction extends Action {
         }
     }
 
-    /** When a put takes effect. */
+    /** The condition under which a put takes effect. */
     enum Condition {
-        /** Always. */
         ALWAYS,
         /** If the key is absent. */
         ABSENT,

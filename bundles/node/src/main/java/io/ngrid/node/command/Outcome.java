@@ -3,9 +3,12 @@ package io.ngrid.node.command;
 import java.util.List;
 import java.util.UUID;
 
-/** What applying a command entry came to [S1]. */
+/** The outcome of applying a command entry [S1]. */
 public sealed interface Outcome {
-    /** Whether a node that has applied it can answer its callers without the leader [R5]: no results refer to elements, or are vain. */
+    /**
+     * Whether a follower that has applied the entry can complete its calls without the leader [R5]: no result
+     * references elements or is a no-op.
+     */
     default boolean isWhole() {
         return this instanceof Executed executed
                         && executed.result().elements().isEmpty()
@@ -15,44 +18,32 @@ public sealed interface Outcome {
                                 .allMatch(part -> part.outcome().isWhole());
     }
 
-    /**
-     * The session is open.
-     *
-     * @param session the session
-     */
+    /** The session is open. */
     record Opened(UUID session) implements Outcome {}
 
-    /**
-     * Executed, now or by an earlier entry.
-     *
-     * @param result the result
-     */
+    /** The operation was executed, by this entry or an earlier one. */
     record Executed(Result result) implements Outcome {}
 
-    /** Below the floor or closed: never executed by this entry, outcome unknown. */
+    /**
+     * The sequence is below the floor or closed. This entry did not execute it, and the original outcome is unknown.
+     */
     record Settled() implements Outcome {}
 
     /**
-     * Not executed: a lower sequence is neither executed nor closed.
+     * Not executed, because a lower sequence is neither executed nor closed.
      *
-     * @param from the first such sequence
+     * @param from the lowest such sequence
      */
     record Gap(long from) implements Outcome {}
 
     /**
-     * What the operations of a batch came to, in their order. Equal outcomes in a row are one part.
+     * The outcomes of a batch, in order and run-length encoded.
      *
-     * @param first the sequence of the first operation
-     * @param parts the parts
+     * @param first sequence of the first operation
      */
     record Batch(long first, List<Part> parts) implements Outcome {}
 
-    /**
-     * Operations in a row that came to the same.
-     *
-     * @param count how many
-     * @param outcome what each came to
-     */
+    /** Consecutive operations with the same outcome. */
     record Part(int count, Outcome outcome) {
         private boolean isContinuedBy(Outcome next) {
             return outcome.equals(next)
@@ -60,7 +51,7 @@ public sealed interface Outcome {
                             && !executed.result().isShort());
         }
 
-        /** Adds one more outcome to others. */
+        /** Appends an outcome, merging it into the last part if possible. */
         public static void add(List<Part> parts, int count, Outcome outcome) {
             int last = parts.size() - 1;
             if (last >= 0 && parts.get(last).isContinuedBy(outcome)) {
@@ -71,6 +62,6 @@ public sealed interface Outcome {
         }
     }
 
-    /** The session does not exist: expired, outcome unknown [S2]. */
+    /** The session does not exist or has expired. The outcome is unknown [S2]. */
     record SessionUnknown() implements Outcome {}
 }

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Bodies that lie back to back in one array, so that many of them cost no object each.
+ * Element bodies stored back to back in one array, which avoids an object per body.
  *
- * @param data the array; more may be in it
- * @param bounds where each body begins, and at the end where the last one ends
+ * @param data the array, which may contain other bytes too
+ * @param bounds the start offset of each body, followed by the end offset of the last
  */
 public record PackedBodies(byte[] data, int[] bounds) {
     /** Copies bodies into one array. */
@@ -23,12 +23,11 @@ public record PackedBodies(byte[] data, int[] bounds) {
         return new PackedBodies(data, bounds);
     }
 
-    /** How many there are. */
     public int count() {
         return bounds.length - 1;
     }
 
-    /** A copy of one body. */
+    /** Returns a copy of one body. */
     public byte[] get(int position) {
         return Arrays.copyOfRange(data, bounds[position], bounds[position + 1]);
     }

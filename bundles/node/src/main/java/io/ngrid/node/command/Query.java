@@ -2,80 +2,42 @@ package io.ngrid.node.command;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a read asks; answered by {@link Answer}. */
+/** A read of the replicated state. The response is an {@link Answer}. */
 public sealed interface Query {
-    /**
-     * Size of the key that it brings.
-     *
-     * @return the size in bytes; 0 if it brings none
-     */
+    /** The size of the key that it carries, or 0. */
     default long bytes() {
         return 0;
     }
 
-    /**
-     * Whether the answer has ages, or times that are left.
-     *
-     * @return whether it depends on the time at which it is given
-     */
+    /** Whether the answer contains ages or remaining times, and so depends on when it is evaluated. */
     default boolean asksForTimes() {
         return this instanceof Deliveries || this instanceof DeadLetters;
     }
 
-    /**
-     * Number of elements: {@link Answer.Count}.
-     *
-     * @param queue name of the queue
-     */
+    /** The number of ready elements, as an {@link Answer.Count}. */
     record QueueSize(String queue) implements Query {}
 
-    /**
-     * Elements from a position counted from the head, without taking them: {@link Answer.Elements}.
-     *
-     * @param queue name of the queue
-     * @param offset how many to pass over
-     * @param max how many at most
-     */
+    /** Up to {@code max} elements at an offset from the head, without removing them, as {@link Answer.Elements}. */
     record Browse(String queue, long offset, int max) implements Query {}
 
-    /**
-     * Elements from a sequence on: {@link Answer.Elements}; for iterators.
-     *
-     * @param queue name of the queue
-     * @param sequence first sequence of interest
-     * @param max how many at most
-     */
+    /** Up to {@code max} elements starting at a sequence, as {@link Answer.Elements}. Used by iterators. */
     record BrowseFrom(String queue, long sequence, int max) implements Query {}
 
-    /**
-     * Settings of a queue: {@link Answer.Queue}.
-     *
-     * @param queue name of the queue
-     */
+    /** The settings and size of a queue, as an {@link Answer.Queue}. */
     record QueueInfo(String queue) implements Query {}
 
-    /**
-     * Where the elements of a queue are: {@link Answer.Deliveries}. From feature level 4 on.
-     *
-     * @param queue name of the queue
-     */
+    /** The delivery statistics of a queue, as {@link Answer.Deliveries}. Requires feature level 4. */
     record Deliveries(String queue) implements Query {}
 
     /**
-     * Why elements are dead letters, from a sequence on: {@link Answer.DeadLetters}. From feature level 4 on.
+     * The metadata of up to {@code max} dead letters starting at a sequence, as {@link Answer.DeadLetters}. Requires
+     * feature level 4.
      *
      * @param queue name of the dead-letter queue
-     * @param sequence first sequence of interest
-     * @param max how many at most
      */
     record DeadLetters(String queue, long sequence, int max) implements Query {}
 
-    /**
-     * A value: {@link Answer.Value}.
-     *
-     * @param map name of the map
-     * @param key the key
-     */
+    /** The value of a key, as an {@link Answer.Value}. */
     record Get(String map, byte[] key) implements Query {
         @Override
         public long bytes() {
@@ -83,19 +45,13 @@ public sealed interface Query {
         }
     }
 
-    /**
-     * Number of entries: {@link Answer.Count}.
-     *
-     * @param map name of the map
-     */
+    /** The number of entries, as an {@link Answer.Count}. */
     record MapSize(String map) implements Query {}
 
     /**
-     * Entries in the order of their keys' bytes: {@link Answer.Page}.
+     * Up to {@code max} entries ordered by key bytes, as an {@link Answer.Page}.
      *
-     * @param map name of the map
-     * @param after last key of the page before, or null for the first page
-     * @param max how many at most
+     * @param after last key of the previous page, or null for the first page
      */
     record MapPage(String map, byte @Nullable [] after, int max) implements Query {
         @Override

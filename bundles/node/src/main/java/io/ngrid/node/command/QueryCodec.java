@@ -1,6 +1,6 @@
 package io.ngrid.node.command;
 
-/** Bytes of a {@link Query}. The codes are sent; never reuse one. */
+/** Binary encoding of a {@link Query}. The codes are part of the wire format, so never reuse one. */
 public final class QueryCodec {
     private static final int QUEUE_SIZE = 1;
     private static final int BROWSE = 2;
@@ -14,7 +14,6 @@ public final class QueryCodec {
 
     private QueryCodec() {}
 
-    /** Writes a query. */
     public static void write(ByteWriter out, Query query) {
         if (query instanceof Query.QueueSize size) {
             out.u8(QUEUE_SIZE);
@@ -53,7 +52,7 @@ public final class QueryCodec {
             out.varint(letters.sequence());
             out.varint(letters.max());
         } else {
-            throw new IllegalStateException("no layout for " + query.getClass());
+            throw new IllegalStateException("no encoding for " + query.getClass());
         }
     }
 
@@ -74,7 +73,7 @@ public final class QueryCodec {
             case MAP_PAGE -> new Query.MapPage(in.string(), in.optionalBytes(), in.integer());
             case DELIVERIES -> new Query.Deliveries(in.string());
             case LETTERS -> new Query.DeadLetters(in.string(), in.varint(), in.integer());
-            default -> throw new IllegalArgumentException("no query has code " + code);
+            default -> throw new IllegalArgumentException("unknown query code " + code);
         };
     }
 }

@@ -6,12 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Actions that add elements to a queue, or remove them without a lease. */
 public sealed interface QueueAction extends Action {
-    /**
-     * Appends elements, all or none. {@link Result.Flag}: false if they do not fit.
-     *
-     * @param queue name of the queue
-     * @param bodies the elements, at least one
-     */
+    /** Appends one or more elements, all or none. Returns {@link Result.Flag}: false if they do not fit. */
     record Offer(String queue, List<byte[]> bodies) implements QueueAction {
         @Override
         public long bytes() {
@@ -41,10 +36,8 @@ public sealed interface QueueAction extends Action {
     }
 
     /**
-     * Appends elements that become ready after a delay, all or none [Q12]. {@link Result.Flag}: false if they do not fit.
+     * Like {@link Offer}, but the elements become ready only after a delay [Q12].
      *
-     * @param queue name of the queue
-     * @param bodies the elements, at least one
      * @param delayNanos from 1 to {@link DeliveryAction#MAX_DELAY_NANOS}
      */
     record OfferDelayed(String queue, List<byte[]> bodies, long delayNanos) implements QueueAction {
@@ -77,10 +70,8 @@ public sealed interface QueueAction extends Action {
     }
 
     /**
-     * Takes elements. {@link Result.Polled}, without elements if the queue is empty.
-     *
-     * @param queue name of the queue
-     * @param max how many at most, from 1
+     * Removes up to {@code max} elements, where {@code max} is at least 1. Returns {@link Result.Polled}, which is
+     * empty if none is ready.
      */
     record Poll(String queue, int max) implements QueueAction {
         @Override
@@ -116,13 +107,11 @@ public sealed interface QueueAction extends Action {
     }
 
     /**
-     * Moves the first elements of a queue to the end of another. {@link Result.Flag}: false, and nothing happens, if the first
-     * element is another one by now, or they do not fit.
+     * Moves the first elements of a queue to the end of another. Returns {@link Result.Flag}: false, with no effect, if
+     * the head has changed or they do not fit.
      *
-     * @param from name of the queue that has them
-     * @param first sequence of its first element
-     * @param to name of the queue that gets them
-     * @param bodies the elements, at least one; brought along, because the state has no bodies
+     * @param first the expected sequence of the source's first element
+     * @param bodies at least one element; carried in the action because the state does not hold bodies
      */
     record Move(String from, long first, String to, List<byte[]> bodies) implements QueueAction {
         @Override
@@ -154,11 +143,7 @@ public sealed interface QueueAction extends Action {
         }
     }
 
-    /**
-     * Takes all elements and drops them. {@link Result.Done}.
-     *
-     * @param queue name of the queue
-     */
+    /** Discards all elements. Returns {@link Result.Done}. */
     record Clear(String queue) implements QueueAction {
         @Override
         public long bytes() {

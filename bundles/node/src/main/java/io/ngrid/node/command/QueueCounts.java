@@ -1,19 +1,19 @@
 package io.ngrid.node.command;
 
 /**
- * Where the elements of a queue are, and what became of the others [Q20]. {@code offered = ready + inFlight + waiting + dead + acked +
- * polled + expired + dropped}.
+ * The element counts of a queue [Q20]. Invariant: {@code offered = ready + inFlight + waiting + dead + acked + polled +
+ * expired + dropped}.
  *
- * @param offered offered so far
- * @param ready can be handed out
- * @param inFlight handed out, and neither acknowledged nor given back
- * @param waiting handed out to nobody before a time is over
- * @param dead its dead letters that are still there
- * @param acked acknowledged so far
- * @param polled polled so far, as dead letters too
- * @param expired expired so far
- * @param dropped cleared, or dropped for newer ones, so far
- * @param redelivered how often an element was handed out that had been handed out before
+ * @param offered total offered
+ * @param ready currently available for delivery
+ * @param inFlight currently leased
+ * @param waiting currently delayed
+ * @param dead currently in the dead-letter queue
+ * @param acked total acknowledged
+ * @param polled total polled, including from the dead-letter queue
+ * @param expired total expired
+ * @param dropped total cleared, or dropped to make room
+ * @param redelivered total deliveries other than an element's first
  */
 public record QueueCounts(
         long offered,

@@ -8,19 +8,19 @@ public sealed interface RestoreAction extends Action {
     /** Maximum number of elements, entries or producers in one action. */
     int MAX_ITEMS = 1_000;
 
-    /** In place of a time to live: the setting of the queue or map applies. */
+    /** TTL marker: use the setting of the queue or map. */
     long DEFAULT_TTL = 0;
 
-    /** In place of a time to live: it never expires, regardless of that setting. */
+    /** TTL marker: never expire, regardless of that setting. */
     long NO_TTL = -1;
 
     /** Maximum relative time, 100 years, so that log time cannot overflow. */
     long MAX_NANOS = 100 * DeliveryAction.MAX_DELAY_NANOS;
 
     /**
-     * Appends elements and dead letters, all or none. It never drops an element. {@link Result.Flag}: false if they do not fit.
+     * Appends elements and dead letters, all or none. Never drops an element. Returns {@link Result.Flag}: false if
+     * they do not fit.
      *
-     * @param queue name of the queue
      * @param elements in their original order
      */
     record AddElements(String queue, List<SavedElement> elements) implements RestoreAction {
@@ -53,14 +53,9 @@ public sealed interface RestoreAction extends Action {
         }
     }
 
-    /**
-     * Puts entries, each with its own time to live. {@link Result.Done}.
-     *
-     * @param map name of the map
-     * @param entries the entries
-     */
+    /** Puts entries, each with its own TTL. Returns {@link Result.Done}. */
     record PutEntries(String map, List<SavedEntry> entries) implements RestoreAction {
-        /** The same entries with the time to live of the map. */
+        /** The same entries with the map's default TTL. */
         public Action withoutTtl() {
             return new MapAction.PutAll(
                     map,
@@ -97,9 +92,8 @@ public sealed interface RestoreAction extends Action {
     }
 
     /**
-     * Advances producers to their saved sequences, all or none. A sequence never decreases. {@link Result.Done}.
-     *
-     * @param producers the producers
+     * Advances producers to their saved sequences, all or none. A sequence never decreases. Returns
+     * {@link Result.Done}.
      */
     record MergeProducers(List<SavedProducer> producers) implements RestoreAction {
         @Override

@@ -4,9 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an executed operation answered; kept in the session until its floor passes [S1]. */
+/** The result of an executed operation. The session stores it until its floor passes the operation [S1]. */
 public sealed interface Result {
-    /** Whether it refers to nothing and costs next to nothing, so that many in a row are kept and sent as one. */
+    /**
+     * Whether the result is small and references no elements, so that consecutive equal results can be stored and sent
+     * as one.
+     */
     default boolean isShort() {
         return this instanceof Flag
                 || this instanceof Done
@@ -14,7 +17,7 @@ public sealed interface Result {
                         && elements().isEmpty();
     }
 
-    /** Whether a call that may wait got nothing: no element, or no room. */
+    /** Whether a call that may block found no element or no room. */
     default boolean isVain() {
         return this instanceof Flag flag
                 ? !flag.value()
@@ -22,11 +25,7 @@ public sealed interface Result {
                         && elements().isEmpty();
     }
 
-    /**
-     * The elements that it refers to.
-     *
-     * @return their sequences; whoever gets the result gets as many bodies
-     */
+    /** The sequences of the elements that the result references. It is sent with one body for each. */
     default List<Long> elements() {
         if (this instanceof Polled polled) {
             return polled.sequences();
@@ -34,11 +33,7 @@ public sealed interface Result {
         return this instanceof Received received ? received.sequences() : List.of();
     }
 
-    /**
-     * The queue that its elements are of.
-     *
-     * @return the queue's creation index, 0 if it refers to no elements
-     */
+    /** The creation index of the queue that those elements belong to; 0 if the result references none. */
     default long queueOfElements() {
         if (this instanceof Polled polled) {
             return polled.queue();
@@ -46,56 +41,46 @@ public sealed interface Result {
         return this instanceof Received received ? received.queue() : 0;
     }
 
-    /** Done. */
     record Done() implements Result {}
 
     /**
-     * There is such a map. Answered from feature level 1 on; below it is {@link Done}, and the level of the keys the first.
+     * The map exists. At feature level 0 the result is {@link Done} instead, and the key level is 0.
      *
      * @param keyLevel the feature level for which its keys are encoded
      */
     record MapCreated(int keyLevel) implements Result {}
 
-    /**
-     * Done or not.
-     *
-     * @param value whether it was done
-     */
+    /** Whether the operation took effect. */
     record Flag(boolean value) implements Result {}
 
     /**
-     * Elements taken, by reference [S3]; their bodies stay until the session's floor passes.
+     * References to polled elements [S3]. Their bodies are retained until the session's floor passes the operation.
      *
      * @param queue creation index of the queue
-     * @param sequences the elements' sequences in their order; empty if the queue was empty
+     * @param sequences in order; empty if the queue was empty
      */
     record Polled(long queue, List<Long> sequences) implements Result {}
 
     /**
-     * Elements handed out, by reference; their bodies are read as those of {@link Polled}. A repeated receive gets the same without
-     * those that are no longer valid [Q9], so the list may be empty.
+     * References to leased elements. Their bodies are read as for {@link Polled}. A retried receive returns only the
+     * deliveries that are still valid [Q9], possibly none.
      *
      * @param queue creation index of the queue
-     * @param receipt the receipt that all of them have, 0 if there are none
-     * @param sequences the elements' sequences in their order
-     * @param attempts how often each has been handed out, this time included
+     * @param receipt the receipt that they share; 0 if there are none
+     * @param sequences in order
+     * @param attempts each element's number of deliveries, including this one
      */
     record Received(long queue, long receipt, List<Long> sequences, List<Long> attempts) implements Result {
-        /** Nothing was ready. */
         public static final Received NOTHING = new Received(0, 0, List.of(), List.of());
     }
 
-    /**
-     * How many.
-     *
-     * @param value the number
-     */
+    /** The number of elements affected. */
     record Count(long value) implements Result {}
 
     /**
      * A page of a redrive.
      *
-     * @param count how many dead letters it has moved
+     * @param count number of dead letters moved
      * @param next the sequence at which the next page begins, or {@link #END}
      * @param cutoff the cutoff for the next page
      */
@@ -105,23 +90,22 @@ public sealed interface Result {
     }
 
     /**
-     * What a step of several parts came to [Q19].
+     * The result of an atomic step [Q19].
      *
-     * @param verdict whether it happened, or why nothing did
-     * @param position for {@link Verdict#CHANGED}: the condition, counted from 0; for {@link Verdict#FULL} and {@link Verdict#STALE}:
-     *     the step; otherwise 0
+     * @param position zero-based position of the failed condition for {@link Verdict#CHANGED}, or of the failed action
+     *     for {@link Verdict#FULL} and {@link Verdict#STALE}; otherwise 0
      */
     record Step(Verdict verdict, int position) implements Result {}
 
-    /** What became of a step of several parts. The code is stored and sent; never reuse one. */
+    /** Whether an atomic step was applied, or why not. The codes are stored and sent, so never reuse one. */
     enum Verdict {
-        /** All of it happened. */
+        /** All actions were applied. */
         DONE(1),
-        /** A key has another version. */
+        /** A key has a different version. */
         CHANGED(2),
         /** A queue has no room. */
         FULL(3),
-        /** A delivery is not valid. */
+        /** A lease is no longer valid. */
         STALE(4);
 
         private final int code;
@@ -130,22 +114,17 @@ public sealed interface Result {
             this.code = code;
         }
 
-        /**
-         * The stored code.
-         *
-         * @return the code
-         */
         public int code() {
             return code;
         }
     }
 
     /**
-     * The value before a put or removal. Equal when the bytes are.
+     * The value before a put or removal. Equality compares the bytes.
      *
-     * @param done whether the condition held; for a removal, whether there was a value to remove
-     * @param value the value before, or null
-     * @param version its version, 0 if absent
+     * @param done whether the condition held; for a removal, also whether the key was present
+     * @param value the previous value, or null
+     * @param version its version; 0 if the key was absent
      */
     record Previous(boolean done, byte @Nullable [] value, long version) implements Result {
         @Override
@@ -162,31 +141,29 @@ public sealed interface Result {
         }
     }
 
-    /**
-     * Refused by the state, without effect.
-     *
-     * @param reason why
-     * @param message one sentence for people
-     */
+    /** The state machine rejected the operation, which had no effect. The message is for display only. */
     record Failed(Reason reason, String message) implements Result {}
 
-    /** Why an operation was refused. The code is stored and sent; never reuse one. */
+    /** Why an operation was rejected. The codes are stored and sent, so never reuse one. */
     enum Reason {
         /** No such queue or map. */
         UNKNOWN_NAME(1),
-        /** It exists with other settings. */
+        /** The queue or map exists with conflicting settings. */
         OTHER_SETTINGS(2),
-        /** A configured bound. */
+        /** A configured limit was reached. */
         STORAGE_FULL(3),
-        /** The command cannot be understood. */
+        /** The command is malformed or has invalid arguments. */
         BAD_COMMAND(4),
-        /** It was deleted; only an explicit creation brings it back. */
+        /** The queue or map was deleted, and must be recreated explicitly. */
         DELETED(5),
-        /** It still holds something. */
+        /** The queue or map is not empty. */
         NOT_EMPTY(6),
-        /** The queue does not take this: a dead-letter queue takes no offers, a delay is not below the time to live. */
+        /**
+         * The queue does not allow the operation, such as an offer to a dead-letter queue or a delay that reaches the
+         * TTL.
+         */
         NOT_ALLOWED(7),
-        /** A producer has gone on to a higher sequence, so nobody knows what became of this one [Q18]. */
+        /** The producer has moved on to a higher sequence, so the outcome of this one is unknown [Q18]. */
         SUPERSEDED(8),
         /** There are too many producers [Q18]. */
         TOO_MANY(9);
@@ -197,11 +174,6 @@ public sealed interface Result {
             this.code = code;
         }
 
-        /**
-         * The stored code.
-         *
-         * @return the code
-         */
         public int code() {
             return code;
         }

@@ -1,6 +1,6 @@
 package io.ngrid.node.command;
 
-/** Bytes of a {@link Result}. The codes are stored and sent; never reuse one. */
+/** Binary encoding of a {@link Result}. The codes are stored and sent, so never reuse one. */
 public final class ResultCodec {
     private static final int DONE = 1;
     private static final int FLAG = 2;
@@ -15,7 +15,6 @@ public final class ResultCodec {
 
     private ResultCodec() {}
 
-    /** Writes a result. */
     public static void write(ByteWriter out, Result result) {
         if (result instanceof Result.Flag flag) {
             out.u8(FLAG);
@@ -57,7 +56,7 @@ public final class ResultCodec {
         } else if (result instanceof Result.Done) {
             out.u8(DONE);
         } else {
-            throw new IllegalStateException("no layout for " + result.getClass());
+            throw new IllegalStateException("no encoding for " + result.getClass());
         }
     }
 
@@ -79,7 +78,7 @@ public final class ResultCodec {
             case COUNT -> new Result.Count(in.varint());
             case STEP -> new Result.Step(verdict(in.u8()), in.integer());
             case FAILED -> new Result.Failed(reason(in), in.string());
-            default -> throw new IllegalArgumentException("no result has code " + code);
+            default -> throw new IllegalArgumentException("unknown result code " + code);
         };
     }
 
@@ -87,7 +86,7 @@ public final class ResultCodec {
         Result.Received read = new Result.Received(in.varint(), in.varint(), in.longs(), in.longs());
         if (read.sequences().size() != read.attempts().size()) {
             throw new IllegalArgumentException(read.sequences().size() + " elements were received with "
-                    + read.attempts().size() + " numbers of attempts");
+                    + read.attempts().size() + " attempt counts");
         }
         return read;
     }
@@ -98,7 +97,7 @@ public final class ResultCodec {
                 return verdict;
             }
         }
-        throw new IllegalArgumentException("no verdict has code " + code);
+        throw new IllegalArgumentException("unknown verdict code " + code);
     }
 
     static Result.Reason reason(ByteReader in) {
@@ -108,6 +107,6 @@ public final class ResultCodec {
                 return reason;
             }
         }
-        throw new IllegalArgumentException("no reason has code " + code);
+        throw new IllegalArgumentException("unknown reason code " + code);
     }
 }

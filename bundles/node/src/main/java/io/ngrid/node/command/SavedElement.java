@@ -49,7 +49,7 @@ public record SavedElement(
         RestoreAction.checkRange("length of the node ID", node == null ? 0 : node.length(), 0, Names.MAX_NAME);
     }
 
-    /** An element as an offer adds it. */
+    /** An element as a plain offer would add it. */
     public static SavedElement plain(byte[] body) {
         return new SavedElement(body, 0, 0, false, RestoreAction.DEFAULT_TTL, null, null);
     }
@@ -59,7 +59,7 @@ public record SavedElement(
         return !isHeld() && attempts == 0 && ttlNanos == RestoreAction.DEFAULT_TTL;
     }
 
-    /** Whether it counts for the limit of held elements [Q16]. */
+    /** Whether it counts towards the limit on held elements [Q16]. */
     boolean isHeld() {
         return delayNanos > 0 || deadLetter != null;
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes of settings and members. */
+/** Binary encoding of settings and members. */
 public final class SettingsCodec {
     private SettingsCodec() {}
 
@@ -63,7 +63,7 @@ public final class SettingsCodec {
         }
     }
 
-    /** With what the first format lacks [U1]. */
+    /** Writes the extended format, which adds the delivery settings [U1]. */
     public static void writeAll(ByteWriter out, QueueSettings settings) {
         write(out, settings);
         DeliverySettings deliveries = settings.deliveries();
@@ -76,14 +76,14 @@ public final class SettingsCodec {
 
     public static QueueSettings readAllOfQueue(ByteReader in) {
         QueueSettings settings = readQueue(in);
-        Long most = optional(in);
+        Long maxDeliveries = optional(in);
         Long ttl = optional(in);
         Long bytes = optional(in);
         Long strict = optional(in);
         String letters = in.optionalString();
         try {
             return settings.with(new DeliverySettings(
-                    most == null ? null : (Integer) Math.toIntExact(most),
+                    maxDeliveries == null ? null : (Integer) Math.toIntExact(maxDeliveries),
                     ttl == null ? null : Duration.ofNanos(ttl),
                     bytes,
                     strict == null ? null : (Boolean) (strict != 0),
@@ -133,7 +133,7 @@ public final class SettingsCodec {
         }
     }
 
-    /** With what the first format lacks [U1]. */
+    /** Writes the extended format, which adds the TTL [U1]. */
     public static void writeAll(ByteWriter out, MapSettings settings) {
         write(out, settings);
         optional(out, nanos(settings.ttl()));
@@ -175,7 +175,7 @@ public final class SettingsCodec {
         return switch (code) {
             case 1 -> FullPolicy.REJECT;
             case 2 -> FullPolicy.DROP_OLDEST;
-            default -> throw new IllegalArgumentException("no full policy has code " + code);
+            default -> throw new IllegalArgumentException("unknown full policy code " + code);
         };
     }
 }

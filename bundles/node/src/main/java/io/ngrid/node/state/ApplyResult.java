@@ -6,12 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applying an entry came to.
+ * The result of applying an entry.
  *
- * @param state the state after it
- * @param outcome what a command came to; null for entries of another kind
- * @param bodies changes of bodies, to be made in this order
- * @param changes what happened to maps, in this order
+ * @param state the state after the entry
+ * @param outcome the outcome of a command; null for other kinds of entry
+ * @param bodies changes to apply to the body store, in order
+ * @param changes changes to maps, in order
  */
 public record ApplyResult(
         GridState state, @Nullable Outcome outcome, List<BodyChange> bodies, List<MapChange> changes) {}

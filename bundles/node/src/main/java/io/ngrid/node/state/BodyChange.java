@@ -3,42 +3,20 @@ package io.ngrid.node.state;
 import io.ngrid.node.command.PackedBodies;
 import io.ngrid.spi.storage.Bodies;
 
-/** What applying an entry means to the bodies of queue elements. Queues are known by their creation index. */
+/** A change to the store of element bodies that an entry causes. Queues are identified by their creation index. */
 public sealed interface BodyChange {
-    /**
-     * Makes the change.
-     *
-     * @param bodies the store
-     */
     void applyTo(Bodies bodies);
 
-    /** Hears of new bodies. */
+    /** Receives new bodies. */
     @FunctionalInterface
     interface Sink {
-        /**
-         * There is a new body.
-         *
-         * @param queue the queue's creation index
-         * @param sequence the element's sequence
-         * @param body the body
-         */
         void put(long queue, long sequence, byte[] body);
     }
 
-    /**
-     * Tells the new bodies, if it brings any.
-     *
-     * @param sink hears of them
-     */
+    /** Passes each body that this change adds to the sink. */
     default void forEachNew(Sink sink) {}
 
-    /**
-     * A new body.
-     *
-     * @param queue the queue's creation index
-     * @param sequence the element's sequence
-     * @param body the body; belongs to the store
-     */
+    /** Adds a body. The store takes ownership of the array. */
     record Put(long queue, long sequence, byte[] body) implements BodyChange {
         @Override
         public void applyTo(Bodies bodies) {
@@ -52,11 +30,8 @@ public sealed interface BodyChange {
     }
 
     /**
-     * New bodies of elements in a row.
-     *
-     * @param queue the queue's creation index
-     * @param first the first element's sequence
-     * @param elements the bodies; belong to the store
+     * Adds the bodies of consecutive elements, starting at sequence {@code first}. The store takes ownership of the
+     * array.
      */
     record PutAll(long queue, long first, PackedBodies elements) implements BodyChange {
         @Override
@@ -72,13 +47,7 @@ public sealed interface BodyChange {
         }
     }
 
-    /**
-     * Bodies that nothing in the state refers to any more.
-     *
-     * @param queue the queue's creation index
-     * @param first the first element's sequence
-     * @param last the last element's sequence
-     */
+    /** Releases the bodies from {@code first} to {@code last} inclusive, which the state no longer references. */
     record Release(long queue, long first, long last) implements BodyChange {
         @Override
         public void applyTo(Bodies bodies) {

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an entry does with queues and maps as a whole: creates, changes and deletes them. */
+/** Executes the actions that create, change and delete queues and maps. */
 final class CatalogExecution implements CatalogAction.Handler {
     private final Execution execution;
     private final long index;
@@ -27,156 +27,157 @@ final class CatalogExecution implements CatalogAction.Handler {
         this.level = level;
     }
 
-    /** Opening a queue or map creates it, unless it was deleted. */
+    /** Opening a queue or map creates it, unless its name has a tombstone. */
     @Override
     public Result execute(CatalogAction.CreateQueue action) {
-        QueueSettings asked = action.settings();
-        return execution.deleted().queues().containsKey(asked.name())
-                ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("queue", asked.name()))
-                : create(asked);
+        QueueSettings requested = action.settings();
+        return execution.deleted().queues().containsKey(requested.name())
+                ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("queue", requested.name()))
+                : create(requested);
     }
 
     @Override
     public Result execute(CatalogAction.CreateMap action) {
-        MapSettings asked = action.settings();
-        return execution.deleted().maps().containsKey(asked.name())
-                ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("map", asked.name()))
-                : create(asked);
+        MapSettings requested = action.settings();
+        return execution.deleted().maps().containsKey(requested.name())
+                ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("map", requested.name()))
+                : create(requested);
     }
 
     @Override
     public Result execute(CatalogAction.DefineQueue action) {
-        QueueSettings asked = action.settings();
+        QueueSettings requested = action.settings();
         if (action.exists()) {
-            return change(asked);
+            return change(requested);
         }
-        if (execution.queue(asked.name()) == null) {
-            execution.store(execution.deleted().withoutQueue(asked.name(), index));
+        if (execution.queue(requested.name()) == null) {
+            execution.store(execution.deleted().withoutQueue(requested.name(), index));
         }
-        return create(asked);
+        return create(requested);
     }
 
     @Override
     public Result execute(CatalogAction.DefineMap action) {
-        MapSettings asked = action.settings();
+        MapSettings requested = action.settings();
         if (action.exists()) {
-            return change(asked);
+            return change(requested);
         }
-        if (execution.map(asked.name()) == null) {
-            execution.store(execution.deleted().withoutMap(asked.name(), index));
+        if (execution.map(requested.name()) == null) {
+            execution.store(execution.deleted().withoutMap(requested.name(), index));
         }
-        return create(asked);
+        return create(requested);
     }
 
-    private Result create(QueueSettings asked) {
-        QueueState there = execution.queue(asked.name());
-        String obstacle = deadLettersObstacle(there, asked);
-        if (obstacle != null) {
-            return Execution.refused(Reason.OTHER_SETTINGS, obstacle);
+    private Result create(QueueSettings requested) {
+        QueueState existing = execution.queue(requested.name());
+        String conflict = deadLetterConflict(existing, requested);
+        if (conflict != null) {
+            return Execution.refused(Reason.OTHER_SETTINGS, conflict);
         }
-        if (there == null) {
-            QueueState created = QueueState.create(index, asked);
+        if (existing == null) {
+            QueueState created = QueueState.create(index, requested);
             execution.store(null, created);
             if (level >= FeatureLevel.DELIVERIES) {
                 addDeadLetters(created);
             }
             return new Result.Done();
         }
-        String difference = SettingsCompatibility.difference(there.settings(), asked);
+        String difference = SettingsCompatibility.difference(existing.settings(), requested);
         if (difference != null) {
             return Execution.refused(Reason.OTHER_SETTINGS, difference);
         }
-        if (there.origin() == null) {
-            store(there, SettingsCompatibility.merge(there.settings(), asked));
+        if (existing.origin() == null) {
+            store(existing, SettingsCompatibility.merge(existing.settings(), requested));
         }
         return new Result.Done();
     }
 
-    /** Why a queue cannot have the dead-letter queue that is asked for; empty if it can [Q13]. */
-    private @Nullable String deadLettersObstacle(@Nullable QueueState there, QueueSettings asked) {
-        String letters = asked.deliveries().deadLetters();
-        if (there == null && level >= FeatureLevel.DELIVERIES && DeadLetterNames.isReserved(asked.name())) {
-            return "names that end in .dlq are kept for dead letters: there is no queue whose dead letters "
-                    + asked.name() + " would have";
+    /** Returns the reason why a queue cannot have the requested dead-letter queue, or null if it can [Q13]. */
+    private @Nullable String deadLetterConflict(@Nullable QueueState existing, QueueSettings requested) {
+        String letters = requested.deliveries().deadLetters();
+        if (existing == null && level >= FeatureLevel.DELIVERIES && DeadLetterNames.isReserved(requested.name())) {
+            return "names that end in .dlq are reserved for dead-letter queues, and " + requested.name()
+                    + " is not the dead-letter queue of any queue";
         }
         if (letters == null) {
             return null;
         }
-        if (there != null) {
-            return letters.equals(there.deadLetters())
+        if (existing != null) {
+            return letters.equals(existing.deadLetters())
                     ? null
-                    : "queue " + asked.name() + " has its dead letters in " + there.deadLetters() + ", asked for was "
-                            + letters;
+                    : "queue " + requested.name() + " uses the dead-letter queue " + existing.deadLetters()
+                            + ", but the request has " + letters;
         }
-        return letters.equals(asked.name()) || execution.queue(letters) != null
-                ? "queue " + asked.name() + " cannot have its dead letters in " + letters
-                        + ": there is a queue of that name"
+        return letters.equals(requested.name()) || execution.queue(letters) != null
+                ? "queue " + requested.name() + " cannot use the dead-letter queue " + letters
+                        + ": a queue with that name already exists"
                 : null;
     }
 
-    /** A queue gets the queue for its dead letters, which share its sequences and bodies [Q13]. */
+    /** Creates a queue's dead-letter queue, which shares its sequences and body store [Q13]. */
     void addDeadLetters(QueueState queue) {
         QueueSettings settings = queue.settings();
-        String wanted = settings.deliveries().deadLetters();
-        String name = wanted != null
-                ? wanted
+        String configured = settings.deliveries().deadLetters();
+        String name = configured != null
+                ? configured
                 : DeadLetterNames.nameFor(settings.name(), taken -> execution.queue(taken) != null);
         execution.store(queue, queue.withDeadLetters(name));
-        execution.store(null, QueueState.deadLetters(queue, lettersOf(settings, name)));
+        execution.store(null, QueueState.deadLetters(queue, deadLetterSettings(settings, name)));
     }
 
-    private static QueueSettings lettersOf(QueueSettings settings, String name) {
+    private static QueueSettings deadLetterSettings(QueueSettings settings, String name) {
         return new QueueSettings(
                 name, settings.codec(), settings.classes(), Long.MAX_VALUE, FullPolicy.REJECT, DeliverySettings.UNSET);
     }
 
-    /** Dead letters are read as the elements of their queue are. */
-    private void store(QueueState there, QueueSettings settings) {
-        execution.store(there, there.with(settings).restamped(execution.now()));
-        if (there.deadLetters() != null) {
-            QueueState letters = execution.deadLetters(there);
-            execution.store(letters, letters.with(lettersOf(settings, there.deadLetters())));
+    /** Also updates the dead-letter queue, whose elements use the same codec and classes. */
+    private void store(QueueState existing, QueueSettings settings) {
+        execution.store(existing, existing.with(settings).restamped(execution.now()));
+        if (existing.deadLetters() != null) {
+            QueueState letters = execution.deadLetters(existing);
+            execution.store(letters, letters.with(deadLetterSettings(settings, existing.deadLetters())));
         }
     }
 
-    private Result change(QueueSettings asked) {
-        QueueState there = execution.queue(asked.name());
-        if (there == null) {
-            return Execution.unknownQueue(asked.name());
+    private Result change(QueueSettings requested) {
+        QueueState existing = execution.queue(requested.name());
+        if (existing == null) {
+            return Execution.unknownQueue(requested.name());
         }
-        if (there.origin() != null) {
+        if (existing.origin() != null) {
             return Execution.refused(
                     Reason.NOT_ALLOWED,
-                    "queue " + asked.name() + " has the settings of queue " + there.origin() + ": change those");
+                    "queue " + requested.name() + " inherits the settings of queue " + existing.origin()
+                            + ": change that queue instead");
         }
-        String obstacle = deadLettersObstacle(there, asked);
-        if (obstacle == null) {
-            obstacle = SettingsCompatibility.obstacle(there.settings(), asked, there.present());
+        String conflict = deadLetterConflict(existing, requested);
+        if (conflict == null) {
+            conflict = SettingsCompatibility.obstacle(existing.settings(), requested, existing.present());
         }
-        if (obstacle == null && there.deadLetters() != null) {
-            QueueState letters = execution.deadLetters(there);
-            obstacle = SettingsCompatibility.obstacle(
-                    letters.settings(), lettersOf(asked, there.deadLetters()), letters.present());
+        if (conflict == null && existing.deadLetters() != null) {
+            QueueState letters = execution.deadLetters(existing);
+            conflict = SettingsCompatibility.obstacle(
+                    letters.settings(), deadLetterSettings(requested, existing.deadLetters()), letters.present());
         }
-        if (obstacle != null) {
-            return Execution.refused(Reason.OTHER_SETTINGS, obstacle);
+        if (conflict != null) {
+            return Execution.refused(Reason.OTHER_SETTINGS, conflict);
         }
         execution.store(execution.deleted().changed(index));
-        store(there, asked);
+        store(existing, requested);
         return new Result.Done();
     }
 
-    private Result change(MapSettings asked) {
-        MapState there = execution.map(asked.name());
-        if (there == null) {
-            return Execution.unknownMap(asked.name());
+    private Result change(MapSettings requested) {
+        MapState existing = execution.map(requested.name());
+        if (existing == null) {
+            return Execution.unknownMap(requested.name());
         }
-        String obstacle = SettingsCompatibility.obstacle(there.settings(), asked, there.size());
-        if (obstacle != null) {
-            return Execution.refused(Reason.OTHER_SETTINGS, obstacle);
+        String conflict = SettingsCompatibility.obstacle(existing.settings(), requested, existing.size());
+        if (conflict != null) {
+            return Execution.refused(Reason.OTHER_SETTINGS, conflict);
         }
         execution.store(execution.deleted().changed(index));
-        execution.put(there.with(asked));
+        execution.put(existing.with(requested));
         return new Result.Done();
     }
 
@@ -189,16 +190,17 @@ final class CatalogExecution implements CatalogAction.Handler {
         if (queue.origin() != null) {
             return Execution.refused(
                     Reason.NOT_ALLOWED,
-                    "queue " + delete.queue() + " goes with queue " + queue.origin() + ", whose dead letters it has");
+                    "queue " + delete.queue() + " is the dead-letter queue of " + queue.origin()
+                            + " and is deleted only with it");
         }
         QueueState own = queue.deadLetters() == null ? null : execution.deadLetters(queue);
         QueueState named = execution.queue(delete.deadLetters());
-        boolean goes = named != null && named != queue && named != own && named.origin() == null;
+        boolean deleteNamed = named != null && named != queue && named != own && named.origin() == null;
         List<QueueState> all = new ArrayList<>(List.of(queue));
         if (own != null) {
             all.add(own);
         }
-        if (named != null && goes) {
+        if (named != null && deleteNamed) {
             all.add(named);
         }
         for (QueueState each : all) {
@@ -209,7 +211,8 @@ final class CatalogExecution implements CatalogAction.Handler {
             }
         }
         execution.store(execution.deleted().withQueue(delete.queue(), index));
-        all.forEach(execution::delete); // other names are not remembered: a queue brings its own dead letters
+        // no tombstones for the others: recreating a queue recreates its dead-letter queue
+        all.forEach(execution::delete);
         return new Result.Done();
     }
 
@@ -228,21 +231,21 @@ final class CatalogExecution implements CatalogAction.Handler {
         return new Result.Done();
     }
 
-    private Result create(MapSettings asked) {
-        MapState there = execution.map(asked.name());
-        if (there == null) {
-            execution.put(MapState.create(index, asked, FeatureLevel.ofKeys(level)));
+    private Result create(MapSettings requested) {
+        MapState existing = execution.map(requested.name());
+        if (existing == null) {
+            execution.put(MapState.create(index, requested, FeatureLevel.ofKeys(level)));
             return mapCreated(FeatureLevel.ofKeys(level));
         }
-        String difference = SettingsCompatibility.difference(there.settings(), asked);
+        String difference = SettingsCompatibility.difference(existing.settings(), requested);
         if (difference != null) {
             return Execution.refused(Reason.OTHER_SETTINGS, difference);
         }
-        execution.put(there.with(SettingsCompatibility.merge(there.settings(), asked)));
-        return mapCreated(there.keyLevel());
+        execution.put(existing.with(SettingsCompatibility.merge(existing.settings(), requested)));
+        return mapCreated(existing.keyLevel());
     }
 
-    /** At the first feature level the answer is the one that every version gives [U1]. */
+    /** At the first feature level, the result must match that of the oldest release [U1]. */
     private Result mapCreated(int keyLevel) {
         return level == FeatureLevel.FIRST ? new Result.Done() : new Result.MapCreated(keyLevel);
     }

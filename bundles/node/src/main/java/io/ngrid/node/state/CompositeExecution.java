@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Steps of several parts that happen together or not at all [Q19], and actions of producers that repeat them [Q18]. */
+/** Executes atomic steps [Q19] and the actions of idempotent producers [Q18]. */
 final class CompositeExecution implements CompositeAction.Handler {
     private final Execution execution;
     private final long index;
@@ -30,11 +30,14 @@ final class CompositeExecution implements CompositeAction.Handler {
         this.now = now;
     }
 
-    /** All conditions come first, then the acks, whose room the offers may use; then the rest in its order. */
+    /**
+     * Checks the conditions, then executes the acks, so that offers can use the room they free, and then the other
+     * actions in order.
+     */
     @Override
     public Result execute(CompositeAction.Atomically action) {
         if (action.steps().isEmpty()) {
-            return Execution.bad("a step without a part");
+            return Execution.bad("an atomic step without actions");
         }
         for (int i = 0; i < action.conditions().size(); i++) {
             CompositeAction.Condition condition = action.conditions().get(i);
@@ -42,8 +45,8 @@ final class CompositeExecution implements CompositeAction.Handler {
             if (map == null) {
                 return Execution.unknownMap(condition.map());
             }
-            StoredValue there = map.entries().get(new ByteKey(condition.key()));
-            if ((there == null ? 0 : there.version()) != condition.version()) {
+            StoredValue current = map.entries().get(new ByteKey(condition.key()));
+            if ((current == null ? 0 : current.version()) != condition.version()) {
                 return new Result.Step(Verdict.CHANGED, i);
             }
         }
@@ -70,7 +73,7 @@ final class CompositeExecution implements CompositeAction.Handler {
         boolean isConditional = step instanceof MapAction.Put put && put.condition() != MapAction.Condition.ALWAYS
                 || step instanceof MapAction.Remove remove && remove.version() != null;
         if (isConditional) {
-            return Execution.bad("a part with a condition of its own");
+            return Execution.bad("a conditional action inside an atomic step");
         }
         Result result = step.execute(execution);
         if (result instanceof Result.Flag flag && !flag.value()) {
@@ -79,37 +82,38 @@ final class CompositeExecution implements CompositeAction.Handler {
         return result instanceof Result.Failed ? result : null;
     }
 
-    /** A refusal has no effect, so it settles nothing; any other result does, also that there was no room. */
+    /** A rejection has no effect and does not consume the sequence. Any other result does, including a full queue. */
     @Override
-    public Result execute(CompositeAction.Idempotent once) {
-        if (once.sequence() < 1) {
-            return Execution.bad("an action of a producer under sequence " + once.sequence());
+    public Result execute(CompositeAction.Idempotent action) {
+        if (action.sequence() < 1) {
+            return Execution.bad("a producer action with sequence " + action.sequence());
         }
         Producers producers = execution.producers().forget(now);
-        Producers.Producer before = producers.get(once.producer());
-        String target = target(once.action());
-        if (before != null && once.sequence() == before.sequence()) {
+        Producers.Producer before = producers.get(action.producer());
+        String target = target(action.action());
+        if (before != null && action.sequence() == before.sequence()) {
             return before.target().equals(target)
-                    ? used(producers, once, before)
+                    ? recordUse(producers, action, before)
                     : Execution.refused(
                             Reason.NOT_ALLOWED,
-                            "producer " + RejectionMessages.shortened(once.producer()) + " has used sequence "
-                                    + once.sequence() + " for " + describe(before.target()) + ", not for "
+                            "producer " + RejectionMessages.shortened(action.producer()) + " has used sequence "
+                                    + action.sequence() + " for " + describe(before.target()) + ", not for "
                                     + describe(target));
         }
-        if (before != null && once.sequence() < before.sequence()) {
+        if (before != null && action.sequence() < before.sequence()) {
             return Execution.refused(
                     Reason.SUPERSEDED,
-                    "producer " + RejectionMessages.shortened(once.producer()) + " has gone on to sequence "
-                            + before.sequence() + ", and nobody knows any more what became of " + once.sequence());
+                    "producer " + RejectionMessages.shortened(action.producer()) + " has advanced to sequence "
+                            + before.sequence() + ", so the outcome is no longer known for sequence "
+                            + action.sequence());
         }
         if (before == null && producers.last().size() >= Producers.MOST) {
             return tooManyProducers();
         }
-        Result result = once.action().execute(execution);
+        Result result = action.action().execute(execution);
         return result instanceof Result.Failed
                 ? result
-                : used(producers, once, new Producers.Producer(once.sequence(), target, result, index, now));
+                : recordUse(producers, action, new Producers.Producer(action.sequence(), target, result, index, now));
     }
 
     @Override
@@ -136,12 +140,12 @@ final class CompositeExecution implements CompositeAction.Handler {
 
     private static Result tooManyProducers() {
         return Execution.refused(
-                Reason.TOO_MANY, "there are " + Producers.MOST + " producers, and none is forgotten yet");
+                Reason.TOO_MANY, "there are " + Producers.MOST + " producers, and none has expired yet");
     }
 
-    private Result used(Producers producers, CompositeAction.Idempotent once, Producers.Producer last) {
+    private Result recordUse(Producers producers, CompositeAction.Idempotent action, Producers.Producer last) {
         execution.store(producers.with(
-                once.producer(),
+                action.producer(),
                 new Producers.Producer(
                         last.sequence(), last.target(), last.result(), producers.nextIndex(index), now)));
         return last.result();
@@ -155,6 +159,6 @@ final class CompositeExecution implements CompositeAction.Handler {
     }
 
     private static String describe(String target) {
-        return target.isEmpty() ? "a step of several parts" : "queue " + RejectionMessages.shortened(target);
+        return target.isEmpty() ? "an atomic step" : "queue " + RejectionMessages.shortened(target);
     }
 }

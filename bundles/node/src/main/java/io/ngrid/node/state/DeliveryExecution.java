@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What an entry does with deliveries: hands elements out, takes them back, and moves what ends by itself [Q4] [Q7]. */
+/** Executes the actions on leases and dead letters, and expires leases, delays and element TTLs [Q4] [Q7]. */
 final class DeliveryExecution implements DeliveryAction.Handler {
-    /** Most elements that one receive hands out, whatever it asks for. */
+    /** Upper bound on the elements that one receive returns. */
     static final int MAX_RECEIVE = 1_000;
 
     private static final String LEASE_ENDED = "its lease ended, and nobody had acknowledged it";
@@ -27,15 +27,15 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private static final Result DONE = new Result.Flag(true);
     private static final Result STALE = new Result.Flag(false);
 
-    /** What becomes of an element by itself; part of the state hash, so the codes never change. */
-    private enum Move {
+    /** The effect of a deadline on an element. The codes are part of the state hash and must not change. */
+    private enum Transition {
         READY(1),
         EXPIRED(2),
         DEAD(3);
 
         private final int code;
 
-        Move(int code) {
+        Transition(int code) {
             this.code = code;
         }
     }
@@ -50,7 +50,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         this.now = now;
     }
 
-    // ---- handing out
+    // ---- receiving
 
     @Override
     public Result execute(DeliveryAction.Receive action) {
@@ -64,14 +64,14 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         }
         List<Long> sequences = new ArrayList<>();
         List<Long> attempts = new ArrayList<>();
-        int again = 0;
+        int redelivered = 0;
         QueueState after = queue;
         long receipt = queue.deliveries().totals().receipts() + 1;
         long end = Deadlines.roundUp(now + receive.leaseNanos());
         long next = queue.isBlocked() ? Long.MAX_VALUE : queue.readyFrom(0);
         while (next != Long.MAX_VALUE && sequences.size() < Math.min(receive.max(), MAX_RECEIVE)) {
             DeliveryRecord before = after.deliveries().records().get(next);
-            boolean alone = isAlone(queue, before);
+            boolean alone = isDeliveredAlone(queue, before);
             if (alone && !sequences.isEmpty()) {
                 break;
             }
@@ -79,30 +79,33 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             after = after.taken(next, record);
             sequences.add(next);
             attempts.add((long) record.attempts());
-            again += record.attempts() > 1 ? 1 : 0;
+            redelivered += record.attempts() > 1 ? 1 : 0;
             next = alone ? Long.MAX_VALUE : after.readyFrom(next);
         }
         if (sequences.isEmpty()) {
             return Result.Received.NOTHING;
         }
-        execution.store(queue, after.with(after.deliveries().received(again)));
+        execution.store(queue, after.with(after.deliveries().received(redelivered)));
         return new Result.Received(queue.created(), receipt, sequences, attempts);
     }
 
-    /** One that may kill its consumer shall not take others with it [Q10]. */
-    private static boolean isAlone(QueueState queue, @Nullable DeliveryRecord before) {
-        int most = queue.mostDeliveries();
-        return most > 0 && before != null && before.attempts() > 0 && 2L * before.attempts() >= most;
+    /**
+     * An element that may be crashing its consumer is delivered alone, so that it does not use up the attempts of
+     * others [Q10].
+     */
+    private static boolean isDeliveredAlone(QueueState queue, @Nullable DeliveryRecord before) {
+        int limit = queue.mostDeliveries();
+        return limit > 0 && before != null && before.attempts() > 0 && 2L * before.attempts() >= limit;
     }
 
-    /** What a repeated receive gets: what it got, as far as that is still valid [Q9]. */
+    /** The result for a retried receive: those of the original deliveries that are still valid [Q9]. */
     Result.Received stillValid(String name, Result.Received received) {
         QueueState queue = execution.queue(name);
         List<Long> sequences = new ArrayList<>();
         List<Long> attempts = new ArrayList<>();
         for (int i = 0; i < received.sequences().size(); i++) {
             long sequence = received.sequences().get(i);
-            if (queue != null && valid(queue, received.queue(), sequence, received.receipt()) != null) {
+            if (queue != null && validLease(queue, received.queue(), sequence, received.receipt()) != null) {
                 sequences.add(sequence);
                 attempts.add(received.attempts().get(i));
             }
@@ -115,7 +118,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                 : new Result.Received(received.queue(), received.receipt(), sequences, attempts);
     }
 
-    private @Nullable DeliveryRecord valid(QueueState queue, long created, long sequence, long receipt) {
+    private @Nullable DeliveryRecord validLease(QueueState queue, long created, long sequence, long receipt) {
         DeliveryRecord record =
                 queue.created() == created ? queue.deliveries().records().get(sequence) : null;
         boolean valid = record != null
@@ -125,7 +128,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return valid ? record : null;
     }
 
-    // ---- taking back
+    // ---- settling
 
     @Override
     public Result execute(DeliveryAction.Ack action) {
@@ -134,7 +137,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (queue == null) {
             return STALE;
         }
-        execution.store(queue, gone(queue, id.sequence(), 1, 0));
+        execution.store(queue, remove(queue, id.sequence(), 1, 0));
         return DONE;
     }
 
@@ -148,7 +151,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         if (queue == null) {
             return STALE;
         }
-        giveBack(queue, id.sequence(), lease(queue, id), action.counted(), action.delayNanos(), action.reason());
+        endAttempt(queue, id.sequence(), lease(queue, id), action.counted(), action.delayNanos(), action.reason());
         return DONE;
     }
 
@@ -175,9 +178,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             return STALE;
         }
         if (queue.deadLetters() == null) {
-            giveBack(queue, id.sequence(), lease(queue, id), true, 0, "");
+            endAttempt(queue, id.sequence(), lease(queue, id), true, 0, "");
         } else {
-            bury(queue, id.sequence(), lease(queue, id), action.reason());
+            deadLetter(queue, id.sequence(), lease(queue, id), action.reason());
         }
         return DONE;
     }
@@ -185,36 +188,36 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     /** Returns the delivery's queue, or null if the lease is no longer valid [Q4]. */
     private @Nullable QueueState leasedFrom(DeliveryRef id) {
         QueueState queue = execution.queue(id.queue());
-        return queue == null || valid(queue, id.created(), id.sequence(), id.receipt()) == null ? null : queue;
+        return queue == null || validLease(queue, id.created(), id.sequence(), id.receipt()) == null ? null : queue;
     }
 
     private static DeliveryRecord lease(QueueState queue, DeliveryRef id) {
         return Objects.requireNonNull(queue.deliveries().records().get(id.sequence()));
     }
 
-    private Move giveBack(
+    private Transition endAttempt(
             QueueState queue, long sequence, DeliveryRecord record, boolean counted, long delay, String reason) {
         int attempts = counted ? record.attempts() : record.attempts() - 1;
         if (counted && queue.deadLettersAfter(attempts) != null) {
-            bury(queue, sequence, record, reason);
-            return Move.DEAD;
+            deadLetter(queue, sequence, record, reason);
+            return Transition.DEAD;
         }
-        return comeBack(queue, sequence, record, attempts, delay, reason);
+        return requeue(queue, sequence, record, attempts, delay, reason);
     }
 
-    private Move comeBack(
+    private Transition requeue(
             QueueState queue, long sequence, DeliveryRecord record, int attempts, long delay, String reason) {
         if (isExpired(queue, sequence, record)) {
             if (keepsExpiredRetries && (attempts > 0 || delay > 0 || record.place() == Status.RETURNED)) {
-                bury(
+                deadLetter(
                         queue,
                         sequence,
                         record.ready(attempts),
                         reason.isEmpty() ? RETRY_EXPIRED : RETRY_EXPIRED + ": " + reason);
-                return Move.DEAD;
+                return Transition.DEAD;
             }
-            execution.store(queue, gone(queue, sequence, 0, 1));
-            return Move.EXPIRED;
+            execution.store(queue, remove(queue, sequence, 0, 1));
+            return Transition.EXPIRED;
         }
         execution.store(
                 queue,
@@ -222,15 +225,15 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                         ? queue.with(queue.deliveries()
                                 .with(sequence, record.returned(attempts, Deadlines.roundUp(now + delay))))
                         : queue.ready(sequence, record.ready(attempts)));
-        return Move.READY;
+        return Transition.READY;
     }
 
     private boolean isExpired(QueueState queue, long sequence, DeliveryRecord record) {
         return !record.lasting() && execution.agenda().isOver(queue.expiry(sequence), now);
     }
 
-    /** Without an element that is not ready. */
-    private QueueState gone(QueueState queue, long sequence, int acked, int expired) {
+    /** Removes an element that is not ready, and releases its body. */
+    private QueueState remove(QueueState queue, long sequence, int acked, int expired) {
         execution.release(queue, sequence, sequence);
         return queue.with(queue.deliveries()
                 .with(sequence, null)
@@ -240,8 +243,8 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     // ---- dead letters
 
-    /** An element that is not ready becomes a dead letter: its record moves, its body stays where it is [Q13]. */
-    private void bury(QueueState queue, long sequence, DeliveryRecord record, String reason) {
+    /** Dead-letters an element that is not ready. Only its record moves; the body stays in place [Q13]. */
+    private void deadLetter(QueueState queue, long sequence, DeliveryRecord record, String reason) {
         QueueState letters = execution.deadLetters(queue);
         int size = queue.deliveries().sizes().get(sequence);
         DeliveryRecord letter = record.dead(DeliveryAction.shortened(reason), now, size);
@@ -250,10 +253,10 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         execution.store(letters, letters.ready(sequence, letter));
     }
 
-    /** Elements that come as dead letters have sequences of their queue too, so that they can go back into it. */
-    private Result bury(QueueState queue, DeliveryAction.AddDeadLetters action) {
+    /** The new dead letters take sequences from the source queue, so that they can be redriven into it. */
+    private Result deadLetter(QueueState queue, DeliveryAction.AddDeadLetters action) {
         if (action.bodies().isEmpty() || queue.deadLetters() == null) {
-            return action.bodies().isEmpty() ? Execution.bad("no dead letter") : hasLettersOfAnother(queue);
+            return action.bodies().isEmpty() ? Execution.bad("an empty list of dead letters") : notASourceQueue(queue);
         }
         int count = action.bodies().size();
         long first = queue.tail();
@@ -272,7 +275,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     @Override
     public Result execute(DeliveryAction.AddDeadLetters action) {
         QueueState queue = execution.queue(action.queue());
-        return queue == null ? Execution.unknownQueue(action.queue()) : bury(queue, action);
+        return queue == null ? Execution.unknownQueue(action.queue()) : deadLetter(queue, action);
     }
 
     @Override
@@ -289,11 +292,11 @@ final class DeliveryExecution implements DeliveryAction.Handler {
                 : redrive(queue, action.max(), action.from(), action.cutoff());
     }
 
-    private static Result hasLettersOfAnother(QueueState queue) {
+    private static Result notASourceQueue(QueueState queue) {
         return Execution.refused(
                 Reason.NOT_ALLOWED,
-                "queue " + queue.settings().name() + " has the dead letters of queue " + queue.origin()
-                        + ": name that one");
+                "queue " + queue.settings().name() + " is the dead-letter queue of " + queue.origin()
+                        + ": specify that queue instead");
     }
 
     private Result redrive(QueueState queue, int max) {
@@ -303,7 +306,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     private Result redrive(QueueState queue, int max, long from, long cutoff) {
         if (max < 1 || queue.deadLetters() == null) {
-            return max < 1 ? Execution.bad("a redrive of " + max + " elements") : hasLettersOfAnother(queue);
+            return max < 1 ? Execution.bad("a redrive of " + max + " elements") : notASourceQueue(queue);
         }
         QueueState letters = execution.deadLetters(queue);
         QueueState after = queue;
@@ -330,45 +333,45 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         return new Result.Redriven(count, next, Math.min(cutoff, now));
     }
 
-    // ---- what ends by itself
+    // ---- deadlines
 
-    /** Moves what is due first in a queue, and says how much that was; not more than asked for. */
-    int moveDue(QueueState queue, int most) {
+    /** Processes a queue's earliest deadline, and returns the number of elements affected, up to the limit. */
+    int moveDue(QueueState queue, int limit) {
         Node<DeliveryRecord> due = queue.deliveries().firstDue(now);
-        return due == null ? expire(queue, most) : end(queue, due.key, due.value);
+        return due == null ? expire(queue, limit) : end(queue, due.key, due.value);
     }
 
     private int end(QueueState queue, long sequence, DeliveryRecord record) {
-        Move move = record.place() == Status.IN_FLIGHT
-                ? giveBack(queue, sequence, record, true, 0, LEASE_ENDED)
-                : comeBack(queue, sequence, record, record.attempts(), 0, "");
-        execution.moved(queue.created(), sequence, move.code);
+        Transition transition = record.place() == Status.IN_FLIGHT
+                ? endAttempt(queue, sequence, record, true, 0, LEASE_ENDED)
+                : requeue(queue, sequence, record, record.attempts(), 0, "");
+        execution.moved(queue.created(), sequence, transition.code);
         return 1;
     }
 
-    /** Ready elements with one stamp go together, unless one of them lasts. */
-    private int expire(QueueState queue, int most) {
+    /** Expires ready elements that share an offer time as one range, up to the next element with a record. */
+    private int expire(QueueState queue, int limit) {
         long first = queue.readyFrom(queue.deliveries().expiredBelow());
-        Node<DeliveryRecord> known = queue.deliveries().records().ceiling(first);
-        if (known != null && known.key == first && known.value.lasting()) {
+        Node<DeliveryRecord> node = queue.deliveries().records().ceiling(first);
+        if (node != null && node.key == first && node.value.lasting()) {
             execution.store(queue, queue.with(queue.deliveries().expiredBelow(first + 1)));
             return 1;
         }
-        if (keepsExpiredRetries && known != null && known.key == first && known.value.attempts() > 0) {
-            QueueState waiting = queue.taken(first, known.value.returned(known.value.attempts(), now));
+        if (keepsExpiredRetries && node != null && node.key == first && node.value.attempts() > 0) {
+            QueueState waiting = queue.taken(first, node.value.returned(node.value.attempts(), now));
             execution.store(queue, waiting);
-            return end(waiting, first, known.value);
+            return end(waiting, first, node.value);
         }
         long end = Math.min(queue.runEnd(first), queue.deliveries().stamps().nextStamp(first));
-        end = Math.min(end, first + most);
+        end = Math.min(end, first + limit);
         Node<DeliveryRecord> next = queue.deliveries().records().ceiling(first + 1);
         end = next == null ? end : Math.min(end, next.key);
         QueueState after = queue.withoutReady(first, end - first);
         execution.release(queue, first, end - 1);
         execution.store(
                 queue, after.with(after.deliveries().counted(0, end - first).expiredBelow(end)));
-        execution.moved(queue.created(), first, Move.EXPIRED.code);
-        execution.moved(queue.created(), end, Move.EXPIRED.code);
+        execution.moved(queue.created(), first, Transition.EXPIRED.code);
+        execution.moved(queue.created(), end, Transition.EXPIRED.code);
         return (int) (end - first);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/** Answers what operators ask of deliveries and dead letters [Q20]. */
+/** Answers operators' queries about deliveries and dead letters [Q20]. */
 final class DeliveryQueries {
     private DeliveryQueries() {}
 
@@ -23,7 +23,7 @@ final class DeliveryQueries {
                 letters == null ? "" : letters, state.counts(queue), state.oldestNanos(queue), held(state, queue));
     }
 
-    /** Walks the elements that have a record, up to the last one in flight; costs nothing for others. */
+    /** Scans only elements that have a record, and stops at the last one in flight. */
     private static List<Answer.Lease> held(GridState state, QueueState queue) {
         PriorityQueue<Answer.Lease> first = new PriorityQueue<>(
                 Comparator.comparingLong(Answer.Lease::leftNanos).reversed());
@@ -37,7 +37,7 @@ final class DeliveryQueries {
                 String holder = record.node() == null ? "" : record.node();
                 first.add(new Answer.Lease(
                         node.key, holder, record.attempts(), Math.max(0, record.end() - state.time())));
-                if (first.size() > Answer.Deliveries.MOST_HELD) {
+                if (first.size() > Answer.Deliveries.MAX_LEASES) {
                     first.remove();
                 }
             }

@@ -14,12 +14,11 @@ public final class DryRun {
         this.state = state;
     }
 
-    /** The state after the actions so far. */
+    /** The state after the actions executed so far. */
     public GridState state() {
         return state;
     }
 
-    /** Executes an action and returns its result. */
     public Result execute(Action action) {
         LogEntry entry = new LogEntry(
                 state.appliedIndex() + 1, state.appliedEpoch(), state.time(), EntryKind.COMMAND, new byte[0]);

@@ -27,22 +27,26 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The execution of one command: begins with a state's parts, replaces them, and collects the changes of bodies. The caller
- * makes one new state of all that, so that mark and effect are one step.
+ * The mutable working copy of the state while one entry is applied. It also collects the changes to bodies and maps.
+ * The caller builds one new state from it, so that an operation's effect and its stored result are committed
+ * atomically.
  */
 final class Execution implements Action.Executor {
     private static final Result OFFERED = new Result.Flag(true);
 
-    /** So many elements and entries end in one entry of the log at most; the next one comes at once [Q7]. */
+    /**
+     * Maximum number of elements and map entries that expire in one log entry. If more are due, the next tick follows
+     * immediately [Q7].
+     */
     static final int MAX_MOVED = 1_000;
 
     private final long index;
     private final long now;
     private final int level;
-    private final QueueExecution queueing;
+    private final QueueExecution queueExecution;
     private final DeliveryExecution deliveries;
-    private final CatalogExecution definitions;
-    private final MapExecution mapping;
+    private final CatalogExecution catalogExecution;
+    private final MapExecution mapExecution;
     private final List<BodyChange> bodies = new ArrayList<>(2);
     private final List<MapChange> changes = new ArrayList<>(1);
     private Map<String, QueueState> queues;
@@ -55,7 +59,7 @@ final class Execution implements Action.Executor {
     private Producers producers;
     private String caller = "";
 
-    /** What moved by itself, for the hash; 0 if nothing did. */
+    /** Hash of the deadline transitions in this entry; 0 if there were none. */
     private long moved;
 
     Execution(GridState before, LogEntry entry) {
@@ -70,13 +74,13 @@ final class Execution implements Action.Executor {
         used = before.used();
         agenda = before.agenda();
         producers = before.producers();
-        queueing = new QueueExecution(this, level, now);
+        queueExecution = new QueueExecution(this, level, now);
         deliveries = new DeliveryExecution(this, level, now);
-        definitions = new CatalogExecution(this, index, level);
-        mapping = new MapExecution(this, index, now);
+        catalogExecution = new CatalogExecution(this, index, level);
+        mapExecution = new MapExecution(this, index, now);
     }
 
-    /** What an entry does before its own work [Q7]. */
+    /** Processes deadlines before the entry's own payload [Q7]. */
     void begin(GridState before, LogEntry entry) {
         if (level < FeatureLevel.DELIVERIES) {
             return;
@@ -89,28 +93,28 @@ final class Execution implements Action.Executor {
         }
     }
 
-    /** Moves what is due, lowest first in each queue and map [Q7]. */
+    /** Processes expired deadlines, lowest sequence first in each queue and map [Q7]. */
     private void moveDue() {
         int left = MAX_MOVED;
         for (String name = agenda.firstDue(now); name != null && left > 0; name = agenda.firstDue(now)) {
             MapState map = name.startsWith(ExpiryIndex.MAP) ? map(name.substring(ExpiryIndex.MAP.length())) : null;
             QueueState queue = queue(name);
             if (map != null) {
-                mapping.end(map);
+                mapExecution.expireFirst(map);
                 left--;
             } else if (queue != null) {
                 left -= deliveries.moveDue(queue, left);
             } else {
-                throw new IllegalStateException("something ends in " + name + ", which is not there");
+                throw new IllegalStateException("the expiry index refers to " + name + ", which does not exist");
             }
         }
     }
 
-    /** The cluster has another configuration. */
+    /** Applies a new cluster configuration. */
     void configure(@Nullable Configuration before, Configuration latest) {
         used |= latest.voters().size() > 1 || before != null && !before.voters().equals(latest.voters());
         if (level < FeatureLevel.DELIVERIES && latest.level() >= FeatureLevel.DELIVERIES) {
-            queues.values().forEach(definitions::addDeadLetters); // [Q21]
+            queues.values().forEach(catalogExecution::addDeadLetters); // [Q21]
             maps = maps.mapValues(map -> map.forgetting(index));
         }
     }
@@ -134,7 +138,7 @@ final class Execution implements Action.Executor {
                 moved == 0 ? hash : RunningHash.mixed(hash, moved));
     }
 
-    // ---- for the parts of the execution that have classes of their own
+    // ---- used by the handlers
 
     @Nullable
     QueueState queue(String name) {
@@ -156,12 +160,12 @@ final class Execution implements Action.Executor {
 
     @Override
     public CatalogAction.Handler catalog() {
-        return definitions;
+        return catalogExecution;
     }
 
     @Override
     public QueueAction.Handler queues() {
-        return queueing;
+        return queueExecution;
     }
 
     @Override
@@ -171,7 +175,7 @@ final class Execution implements Action.Executor {
 
     @Override
     public MapAction.Handler maps() {
-        return mapping;
+        return mapExecution;
     }
 
     @Override
@@ -179,7 +183,7 @@ final class Execution implements Action.Executor {
         return new CompositeExecution(this, index, now);
     }
 
-    /** The node whose operation is being executed. */
+    /** The node that submitted the current operation. */
     String caller() {
         return caller;
     }
@@ -196,12 +200,12 @@ final class Execution implements Action.Executor {
         producers = changed;
     }
 
-    /** Something moved by itself. */
+    /** Adds a deadline transition to the hash. */
     void moved(long queue, long sequence, int code) {
         moved = RunningHash.mixed(RunningHash.mixed(RunningHash.mixed(moved, queue), sequence), code);
     }
 
-    /** A queue has changed; null if it is new. */
+    /** Stores a changed queue. {@code before} is null for a new one. */
     void store(@Nullable QueueState before, QueueState after) {
         if (level >= FeatureLevel.DELIVERIES) {
             agenda = agenda.changed(before, after);
@@ -210,7 +214,7 @@ final class Execution implements Action.Executor {
     }
 
     void delete(QueueState queue) {
-        queueing.release(queue);
+        queueExecution.release(queue);
         agenda = agenda.changed(queue, null);
         queues = queues.remove(queue.settings().name());
     }
@@ -233,7 +237,7 @@ final class Execution implements Action.Executor {
         return now;
     }
 
-    /** There are new bodies. */
+    /** Adds new bodies. */
     void put(BodyChange change) {
         used = true;
         bodies.add(change);
@@ -243,7 +247,7 @@ final class Execution implements Action.Executor {
         bodies.add(new BodyChange.Release(queue.created(), first, last));
     }
 
-    /** What can be taken back of an execution. */
+    /** A point to which the execution can be rolled back. */
     record Savepoint(
             Map<String, QueueState> queues,
             Map<String, MapState> maps,
@@ -294,8 +298,7 @@ final class Execution implements Action.Executor {
         Outcome outcome = judge(session, command.sequence(), command.action());
         if (outcome == null) {
             Result result = command.action().execute(this);
-            session =
-                    session.executed(command.sequence(), 1, result); // [S1] [S3] stored in the step that has the effect
+            session = session.executed(command.sequence(), 1, result); // [S1] [S3] stored atomically with the effect
             outcome = new Outcome.Executed(result);
         }
         sessions = sessions.put(command.session(), session);
@@ -320,7 +323,7 @@ final class Execution implements Action.Executor {
                 sequence += offers.count();
                 continue;
             }
-            for (int i = 0; i < step.count(); i++, sequence++) { // as if each had an entry of its own
+            for (int i = 0; i < step.count(); i++, sequence++) { // as if each were a separate entry
                 Action action = step.action(i);
                 Outcome outcome = judge(session, sequence, action);
                 if (outcome == null) {
@@ -337,10 +340,13 @@ final class Execution implements Action.Executor {
 
     private boolean offerInARow(Command.Offers offers) {
         QueueState queue = queue(offers.queue());
-        return queue != null && queueing.offerInARow(queue, offers.elements());
+        return queue != null && queueExecution.offerInARow(queue, offers.elements());
     }
 
-    /** A repeated receive gets what is left of its result [Q9]; any other operation gets its result again. */
+    /**
+     * Returns the outcome of an operation that must not be executed now, or null. A retried receive gets the part of
+     * its result that is still valid [Q9]; any other retry gets its stored result.
+     */
     private @Nullable Outcome judge(SessionState session, long sequence, Action action) {
         Outcome outcome = session.judge(sequence);
         if (!(action instanceof DeliveryAction.Receive receive) || !(outcome instanceof Outcome.Executed executed)) {
@@ -349,7 +355,7 @@ final class Execution implements Action.Executor {
         if (executed.result() instanceof Result.Received received) {
             return new Outcome.Executed(deliveries.stillValid(receive.queue(), received));
         }
-        return executed.result() instanceof Result.Polled // the leader has answered it as empty
+        return executed.result() instanceof Result.Polled // the leader served it as a read of an empty queue
                 ? new Outcome.Executed(Result.Received.NOTHING)
                 : outcome;
     }
@@ -358,28 +364,30 @@ final class Execution implements Action.Executor {
         if (sessions.containsKey(command.session())) {
             return new Outcome.Opened(command.session());
         }
-        if (ended.containsKey(command.session()) || isPast(command)) {
-            return new Outcome.SessionUnknown(); // [S2] its operations may have been executed, and nothing tells
+        if (ended.containsKey(command.session()) || isSuperseded(command)) {
+            // [S2] its operations may have been executed, and their results are gone
+            return new Outcome.SessionUnknown();
         }
-        ended = ended.filterValues(
-                past -> !past.storage().equals(command.owner().storage()) || past.start() >= command.start());
+        ended = ended.filterValues(tombstone ->
+                !tombstone.storage().equals(command.owner().storage()) || tombstone.start() >= command.start());
         sessions.forEach((id, session) -> {
             if (session.owner().storage().equals(command.owner().storage()) && session.start() < command.start()) {
-                end(id, session); // [S1] not remembered: its start is past
+                end(id, session); // [S1] needs no tombstone, because its start is superseded
             }
         });
         sessions = sessions.put(command.session(), SessionState.open(command.owner(), command.start()));
         return new Outcome.Opened(command.session());
     }
 
-    private boolean isPast(Command.OpenSession command) {
+    private boolean isSuperseded(Command.OpenSession command) {
         return sessions.values()
                         .exists(session ->
                                 session.owner().storage().equals(command.owner().storage())
                                         && session.start() > command.start())
                 || ended.values()
-                        .exists(past ->
-                                past.storage().equals(command.owner().storage()) && past.start() > command.start());
+                        .exists(tombstone ->
+                                tombstone.storage().equals(command.owner().storage())
+                                        && tombstone.start() > command.start());
     }
 
     private Outcome close(UUID id) {
@@ -397,7 +405,7 @@ final class Execution implements Action.Executor {
         sessions = sessions.remove(id);
     }
 
-    /** A stored result goes, and with it the bodies that it refers to [S3]. */
+    /** Releases the bodies that a discarded result references [S3]. */
     private void forget(Result result) {
         if (!(result instanceof Result.Polled polled) || polled.sequences().isEmpty()) {
             return;
@@ -416,7 +424,7 @@ final class Execution implements Action.Executor {
 
     // ---- maps
 
-    /** A map has changed. */
+    /** Stores a changed map. */
     void store(MapState before, MapState after) {
         boolean tracked = level >= FeatureLevel.DELIVERIES;
         if (tracked) {

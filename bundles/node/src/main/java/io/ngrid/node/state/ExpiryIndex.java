@@ -8,28 +8,30 @@ import io.ngrid.node.state.queue.QueueState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When something in the state ends by itself, and when nothing does. Immutable.
+ * The earliest deadline of each queue and map, and the grace period during which nothing expires. Immutable.
  *
- * @param dues the queues and maps in which something ends, the earliest first
- * @param quietSince what had ended by this time has ended
- * @param quietUntil nothing else ends before this time [Q8]
- * @param held elements of all queues that are in flight, wait, or are dead letters [Q16]
+ * @param dues one deadline per queue or map, earliest first
+ * @param quietSince start of the grace period; deadlines up to this time had already passed
+ * @param quietUntil end of the grace period; later deadlines do not take effect before it [Q8]
+ * @param held total number of in-flight, delayed and dead-lettered elements [Q16]
  */
 public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long quietSince, long quietUntil, long held) {
-    /** Nothing has an end. */
     public static final ExpiryIndex EMPTY = new ExpiryIndex(OrderedMap.empty(), 0, 0, 0);
 
-    /** What the name of a map begins with here; no queue's does. */
+    /** Prefix that distinguishes map names here. It cannot occur in a queue name. */
     static final String MAP = "/";
 
-    /** After an empty entry nothing ends for so long: whoever finished while nobody led can still say so [Q8]. */
+    /**
+     * Nothing expires for this long after a no-op entry, so that consumers can acknowledge work finished while there
+     * was no leader [Q8].
+     */
     static final long QUIET_NANOS = 5_000_000_000L;
 
     /**
-     * The end that comes next in a queue or map.
+     * The next deadline in a queue or map.
      *
      * @param time log time
-     * @param queue name of the queue, or of the map behind {@link #MAP}
+     * @param queue the queue's name, or the map's name prefixed with {@link #MAP}
      */
     record Deadline(long time, String queue) implements Comparable<Deadline> {
         @Override
@@ -39,25 +41,26 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long quietSince, l
         }
     }
 
-    /** After an empty entry. */
+    /** Starts or extends the grace period after a no-op entry. */
     ExpiryIndex quiet(long before, long now) {
         return new ExpiryIndex(dues, before < quietUntil ? quietSince : before, now + QUIET_NANOS, held);
     }
 
-    /** Whether a lease, a delay or a time to live is over. */
+    /** Whether a lease, delay or TTL has expired, allowing for the grace period. */
     boolean isOver(long end, long now) {
         return now >= (end > quietSince ? Math.max(end, quietUntil) : end);
     }
 
-    /** When the next entry changes something by itself; {@link Long#MAX_VALUE} for never. */
+    /** The log time at which the next deadline takes effect; {@link Long#MAX_VALUE} if there is none. */
     long next(long now) {
         var first = dues.iterator();
         return first.hasNext()
-                ? Math.max(now + 1, Math.max(first.next().getKey().time(), quietUntil)) // [Q7] the log has reached now
+                // [Q7] log time has already reached now
+                ? Math.max(now + 1, Math.max(first.next().getKey().time(), quietUntil))
                 : Long.MAX_VALUE;
     }
 
-    /** The queue or map in which something ended first, or null if nothing has. */
+    /** The queue or map with the earliest expired deadline, or null. */
     @Nullable
     String firstDue(long now) {
         var first = dues.iterator();
@@ -68,15 +71,17 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long quietSince, l
         return due.time() <= now ? due.queue() : null;
     }
 
-    /** A queue has changed; null where there was or is none. */
+    /** Accounts for a change of a queue. A null argument means that it was created or deleted. */
     public ExpiryIndex changed(@Nullable QueueState before, @Nullable QueueState after) {
-        long was = before == null ? DeliveryRecord.NO_END : before.deadline();
-        long is = after == null ? DeliveryRecord.NO_END : after.deadline();
+        long oldDeadline = before == null ? DeliveryRecord.NO_END : before.deadline();
+        long newDeadline = after == null ? DeliveryRecord.NO_END : after.deadline();
         QueueState any = before == null ? after : before;
-        return any == null ? this : changed(any.settings().name(), was, is, heldIn(after) - heldIn(before));
+        return any == null
+                ? this
+                : changed(any.settings().name(), oldDeadline, newDeadline, heldIn(after) - heldIn(before));
     }
 
-    /** A map has changed; null where there was or is none. */
+    /** Accounts for a change of a map. A null argument means that it was created or deleted. */
     public ExpiryIndex changed(@Nullable MapState before, @Nullable MapState after) {
         MapState any = before == null ? after : before;
         return any == null
@@ -90,18 +95,18 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long quietSince, l
                         0);
     }
 
-    private ExpiryIndex changed(String name, long was, long is, long more) {
-        if (was == is && more == 0) {
+    private ExpiryIndex changed(String name, long oldDeadline, long newDeadline, long heldDelta) {
+        if (oldDeadline == newDeadline && heldDelta == 0) {
             return this;
         }
         OrderedMap<Deadline, Boolean> changed = dues;
-        if (was != is && was != DeliveryRecord.NO_END) {
-            changed = changed.remove(new Deadline(was, name));
+        if (oldDeadline != newDeadline && oldDeadline != DeliveryRecord.NO_END) {
+            changed = changed.remove(new Deadline(oldDeadline, name));
         }
-        if (was != is && is != DeliveryRecord.NO_END) {
-            changed = changed.put(new Deadline(is, name), true);
+        if (oldDeadline != newDeadline && newDeadline != DeliveryRecord.NO_END) {
+            changed = changed.put(new Deadline(newDeadline, name), true);
         }
-        return new ExpiryIndex(changed, quietSince, quietUntil, held + more);
+        return new ExpiryIndex(changed, quietSince, quietUntil, held + heldDelta);
     }
 
     private static long heldIn(@Nullable QueueState queue) {

@@ -39,23 +39,18 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state after an entry: an immutable value, so that any thread may read it and an instant costs nothing. It follows
- * from the log alone [R6], and two states of equal logs are equal. Bodies of queue elements are not in it.
+ * The replicated state after an entry. It is immutable, so any thread may read it and a point-in-time view is free. It
+ * depends on the log alone [R6]: equal logs produce equal states. The bodies of queue elements are stored separately.
  *
- * @param appliedIndex index of the entry applied last, 0 at the beginning
+ * @param appliedIndex index of the last applied entry; initially 0
  * @param appliedEpoch that entry's epoch
  * @param time that entry's log time in nanoseconds
- * @param configuration the latest applied configuration, null at the beginning
- * @param formation the first one, which formed the cluster, null at the beginning
- * @param queues queues by name
- * @param maps maps by name
+ * @param configuration the latest applied configuration; initially null
+ * @param formation the configuration that formed the cluster; initially null
  * @param sessions open sessions by ID
- * @param ended sessions that must not be opened again, by ID
- * @param deleted queues and maps that were deleted
- * @param used whether the log has held an element, a map entry or a second member [M1]
- * @param agenda when something ends by itself
- * @param producers what producers did last
- * @param hash the running hash over all entries applied and what they came to
+ * @param ended sessions that must not be reopened, by ID
+ * @param used whether the log has ever held an element, a map entry or a second member [M1]
+ * @param hash the running hash of all applied entries and their outcomes
  */
 public record GridState(
         long appliedIndex,
@@ -92,12 +87,10 @@ public record GridState(
             0);
 
     /**
-     * Applies the next entry. Whatever a command's bytes are, it has an outcome; it never throws for them.
+     * Applies the next entry. A malformed command produces a failed outcome, never an exception.
      *
-     * @param entry the entry that follows the one applied last
-     * @return the state after it, and what it came to
-     * @throws IllegalStateException if the entry is not the next one, its epoch or time falls, or it is a configuration
-     *     that cannot be read: the log is broken
+     * @throws IllegalStateException if the log is corrupt: the index is not the next one, the epoch or time decreases,
+     *     or a configuration cannot be decoded
      */
     public ApplyResult apply(LogEntry entry) {
         checkNext(entry);
@@ -121,11 +114,11 @@ public record GridState(
         }
         if (entry.epoch() < appliedEpoch) {
             throw new IllegalStateException(
-                    "epoch falls from " + appliedEpoch + " to " + entry.epoch() + " at index " + entry.index());
+                    "epoch decreases from " + appliedEpoch + " to " + entry.epoch() + " at index " + entry.index());
         }
         if (entry.time() < time) {
             throw new IllegalStateException(
-                    "log time falls from " + time + " to " + entry.time() + " at index " + entry.index());
+                    "log time decreases from " + time + " to " + entry.time() + " at index " + entry.index());
         }
     }
 
@@ -148,11 +141,10 @@ public record GridState(
     }
 
     /**
-     * The same queues and maps in a new cluster of one node, without the sessions of the old one.
+     * Carries the queues and maps over into a new single-node cluster, without the old sessions.
      *
-     * @param position where the log of the new cluster begins
-     * @param alone its configuration, at the level of this state or a higher one
-     * @return the state
+     * @param position the start of the new cluster's log
+     * @param alone its configuration, at this state's feature level or higher
      */
     public GridState inNewCluster(LogPosition position, Configuration alone) {
         LogEntry first =
@@ -180,37 +172,30 @@ public record GridState(
                 hash);
     }
 
-    /**
-     * The feature level that the log has reached [U1].
-     *
-     * @return the level
-     */
+    /** The feature level that the log has reached [U1]. */
     public int level() {
         return configuration == null ? FeatureLevel.FIRST : configuration.level();
     }
 
     /**
-     * Whether a creation would change nothing. What is true here stays true until {@link Tombstones#changedIndex} rises: a queue
-     * or map keeps its settings, but for classes that are added.
+     * Whether a creation would be a no-op. A true result remains valid until {@link Tombstones#changedIndex} increases,
+     * because settings otherwise change only by the addition of classes.
      *
      * @param creation a {@link CatalogAction.CreateQueue} or {@link CatalogAction.CreateMap}
-     * @return true if there is one, and the settings asked for agree with it and add nothing
      */
     public boolean hasCreated(Action creation) {
         if (creation instanceof CatalogAction.CreateQueue queue) {
-            QueueState there = queues.get(queue.settings().name()).getOrNull();
-            return there != null && SettingsCompatibility.holds(there.settings(), queue.settings());
+            QueueState existing = queues.get(queue.settings().name()).getOrNull();
+            return existing != null && SettingsCompatibility.holds(existing.settings(), queue.settings());
         }
-        MapSettings asked = ((CatalogAction.CreateMap) creation).settings();
-        MapState there = maps.get(asked.name()).getOrNull();
-        return there != null && SettingsCompatibility.holds(there.settings(), asked);
+        MapSettings requested = ((CatalogAction.CreateMap) creation).settings();
+        MapState existing = maps.get(requested.name()).getOrNull();
+        return existing != null && SettingsCompatibility.holds(existing.settings(), requested);
     }
 
     /**
-     * The same state while nothing is written: ages grow, and leases come to their ends.
-     *
-     * @param logTime log time now
-     * @return a state to read from
+     * A read-only view of this state at a later log time, so that ages and remaining lease times advance while nothing
+     * is written.
      */
     public GridState at(long logTime) {
         return new GridState(
@@ -230,79 +215,45 @@ public record GridState(
                 hash);
     }
 
-    /**
-     * Answers a read.
-     *
-     * @param query what it asks
-     * @return the answer; its byte arrays belong to the state
-     */
+    /** Evaluates a query. The byte arrays in the answer belong to the state and must not be modified. */
     public Answer query(Query query) {
         return QueryEvaluator.answer(this, query);
     }
 
-    /**
-     * Whether a sequence is settled, closed or executed.
-     *
-     * @param session the session
-     * @param sequence the sequence
-     * @return true if it is so; false for an unknown session
-     */
+    /** Whether a sequence is below the floor, closed or executed. False for an unknown session. */
     public boolean isSettled(UUID session, long sequence) {
         SessionState state = sessions.get(session).getOrNull();
         return state != null && state.isSettled(sequence);
     }
 
-    /**
-     * Whether the result of an executed operation is still stored [S3].
-     *
-     * @param session the session
-     * @param sequence the sequence
-     * @return true if it is
-     */
+    /** Whether the result of an executed operation is still stored [S3]. */
     public boolean hasResult(UUID session, long sequence) {
         SessionState state = sessions.get(session).getOrNull();
         return state != null && state.results().get(sequence) != null;
     }
 
     /**
-     * Whether the elements of a result are still there for its caller. What was polled is, until nobody asks any more [S3]; what was
-     * received is while nobody else may have it [Q9].
-     *
-     * @param result the result
-     * @return true if all of them are
+     * Whether all elements of a result are still available to its caller. Polled elements are retained until the result
+     * is settled [S3]; received elements only while their lease is held [Q9].
      */
     public boolean hasElements(Result result) {
         return !(result instanceof Result.Received received)
                 || queues.values().exists(queue -> queue.created() == received.queue() && queue.isWith(received));
     }
 
-    /**
-     * The first sequence of a session that is neither executed nor closed.
-     *
-     * @param session the session
-     * @return the sequence, 1 for a session that is not open
-     */
+    /** The first sequence of a session that is neither executed nor closed; 1 if the session is not open. */
     public long firstUnsettled(UUID session) {
         SessionState state = sessions.get(session).getOrNull();
         return state == null ? 1 : state.next();
     }
 
-    /**
-     * The node that a session belongs to.
-     *
-     * @param session the session
-     * @return its owner, or null if the session is not open
-     */
+    /** The owner of a session, or null if the session is not open. */
     public @Nullable Member sessionOwner(UUID session) {
         SessionState state = sessions.get(session).getOrNull();
         return state == null ? null : state.owner();
     }
 
-    /**
-     * The open sessions.
-     *
-     * @return their owners by session, in the order of the sessions' IDs
-     */
+    /** The owners of the open sessions, ordered by session ID. */
     public java.util.SortedMap<UUID, Member> sessionOwners() {
         java.util.SortedMap<UUID, Member> owners = new java.util.TreeMap<>();
         sessions.forEach((id, session) -> owners.put(id, session.owner()));
@@ -310,14 +261,13 @@ public record GridState(
     }
 
     /**
-     * Which bodies of a queue the state refers to: elements that wait, and those of stored results [S3].
+     * Returns a test for the bodies that the state references: those of queued elements and of stored results [S3].
      *
      * @param queue the queue's creation index
-     * @return whether the body of a sequence is live
      */
     public LongPredicate liveBodies(long queue) {
-        List<QueueState> there =
-                queues.values().filter(q -> q.created() == queue).toJavaList(); // a queue and its dead letters
+        List<QueueState> existing =
+                queues.values().filter(q -> q.created() == queue).toJavaList(); // a queue and its dead-letter queue
         java.util.Set<Long> polled = new java.util.HashSet<>();
         for (SessionState session : sessions.values()) {
             for (StoredResults.Run run : session.results().runs()) {
@@ -326,32 +276,26 @@ public record GridState(
                 }
             }
         }
-        return sequence -> there.stream().anyMatch(each -> each.has(sequence)) || polled.contains(sequence);
+        return sequence -> existing.stream().anyMatch(each -> each.has(sequence)) || polled.contains(sequence);
     }
 
     /**
-     * The earliest deadline in the state: an entry with this log time or a later one changes something [R6].
-     *
-     * @return the log time; {@link Long#MAX_VALUE} if nothing ends by itself
+     * The earliest log time at which an entry would expire something [R6]; {@link Long#MAX_VALUE} if there is no
+     * deadline.
      */
     public long nextDeadline() {
         return agenda.next(time);
     }
 
     /**
-     * Whether nothing would be lost with this cluster: its log has held no element, no map entry and one member [M1].
-     *
-     * @return true if that is so
+     * Whether the cluster can be discarded without loss: its log has never held an element, a map entry or a second
+     * member [M1].
      */
     public boolean isProvisional() {
         return !used;
     }
 
-    /**
-     * What all maps take in memory, about.
-     *
-     * @return the bytes
-     */
+    /** The estimated heap usage of all maps, in bytes. */
     public long mapsMemory() {
         long bytes = 0;
         for (MapState map : maps.values()) {
@@ -360,19 +304,14 @@ public record GridState(
         return bytes;
     }
 
-    /**
-     * Where the elements of a queue are, and what became of the others; its dead letters are included [Q20].
-     *
-     * @param queue the queue
-     * @return the numbers
-     */
+    /** The element counts of a queue, including its dead letters [Q20]. */
     public QueueCounts counts(QueueState queue) {
         String name = queue.deadLetters();
         QueueState letters = name == null ? null : queues.get(name).getOrNull();
         DeliveryState.Held held = queue.deliveries().held();
-        DeliveryState.Totals own = queue.deliveries().totals();
+        DeliveryState.Totals totals = queue.deliveries().totals();
         long dead = letters == null ? 0 : letters.present();
-        long acked = own.acked()
+        long acked = totals.acked()
                 + (letters == null ? 0 : letters.deliveries().totals().acked());
         long polled = queue.polled() + (letters == null ? 0 : letters.polled());
         long waiting = (long) held.delayed() + held.returned();
@@ -384,17 +323,14 @@ public record GridState(
                 dead,
                 acked,
                 polled,
-                own.expired(),
-                queue.origin() != null ? 0 : queue.offered() - queue.present() - dead - acked - polled - own.expired(),
-                own.redelivered());
+                totals.expired(),
+                queue.origin() != null
+                        ? 0
+                        : queue.offered() - queue.present() - dead - acked - polled - totals.expired(),
+                totals.redelivered());
     }
 
-    /**
-     * Age of the oldest element of a queue, by the log.
-     *
-     * @param queue the queue
-     * @return nanoseconds, 0 if it has none
-     */
+    /** The age of a queue's oldest element in nanoseconds of log time; 0 if the queue is empty. */
     public long oldestNanos(QueueState queue) {
         SequenceTree.Node<DeliveryRecord> known = queue.deliveries().records().ceiling(0);
         long oldest = Math.min(queue.readyFrom(0), known == null ? Long.MAX_VALUE : known.key);
@@ -405,37 +341,29 @@ public record GridState(
     }
 
     /**
-     * What has happened to a map behind an index, of each key the latest change, in the order of the log. First comes that all entries
-     * went if removals behind the index are forgotten.
+     * The latest change of each key after an index, in log order. If some of those removals are no longer recorded, the
+     * list is a clear followed by all entries. Empty if the map does not exist.
      *
-     * @param map name of the map
-     * @param index the index; 0 for all that the map has
-     * @return the changes; none if there is no such map
+     * @param index 0 for the whole content of the map
      */
     public List<MapChange> changesBehind(String map, long index) {
-        MapState there = maps.get(map).getOrNull();
-        return there == null || index >= appliedIndex
+        MapState existing = maps.get(map).getOrNull();
+        return existing == null || index >= appliedIndex
                 ? List.of()
-                : there.changesBehind(index, level() >= FeatureLevel.DELIVERIES);
+                : existing.changesBehind(index, level() >= FeatureLevel.DELIVERIES);
     }
 
-    /**
-     * Elements that a poll would find.
-     *
-     * @param queue name of the queue
-     * @return the number; 0 if there is no such queue
-     */
+    /** The number of elements that a poll could take; 0 if the queue does not exist. */
     public long readyCount(String queue) {
         QueueState state = queues.get(queue).getOrNull();
         return state == null ? 0 : state.takeable();
     }
 
     /**
-     * How many calls that wait for a queue need not wait any longer.
+     * The number of blocked calls on a queue that can proceed. If the queue was deleted, all can, so that they report
+     * the error.
      *
-     * @param queue name of the queue
-     * @param room whether they wait for room, otherwise for elements
-     * @return the room or the elements; all calls if the queue was deleted, so that they hear of it
+     * @param room true for calls that wait for room, false for those that wait for elements
      */
     public long awaitedCount(String queue, boolean room) {
         if (!queues.containsKey(queue)) {
@@ -445,12 +373,8 @@ public record GridState(
     }
 
     /**
-     * Whether an offer would find enough room now.
-     *
-     * @param queue name of the queue
-     * @param count how many elements it has
-     * @param bytes how long they are in all
-     * @return the same; true if the queue was deleted, so that its caller hears of it
+     * Whether an offer of {@code count} elements with a total of {@code bytes} would fit. True if the queue was
+     * deleted, so that the offer proceeds and reports the error.
      */
     public boolean hasRoom(String queue, int count, long bytes) {
         QueueState state = queues.get(queue).getOrNull();
@@ -458,10 +382,8 @@ public record GridState(
     }
 
     /**
-     * Elements that an offer would find room for. A queue that drops its oldest elements has always room for its capacity.
-     *
-     * @param queue name of the queue
-     * @return the number; 0 if there is no such queue
+     * The number of elements that could be offered; 0 if the queue does not exist. For a drop-oldest queue this is
+     * always its capacity.
      */
     public long roomCount(String queue) {
         QueueState state = queues.get(queue).getOrNull();

@@ -15,9 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an entry does with the entries of maps. */
+/** Executes the actions on map entries, and expires entries. */
 final class MapExecution implements MapAction.Handler {
-    private static final int ENDED = 7;
+    private static final int EXPIRED = 7;
 
     private final Execution execution;
     private final long index;
@@ -69,13 +69,13 @@ final class MapExecution implements MapAction.Handler {
         return map == null ? Execution.unknownMap(action.map()) : restore(map, action.entries());
     }
 
-    /** @param ttlNanos how long the value lives; 0 for as long as the map's settings say */
+    /** A {@code ttlNanos} of 0 selects the map's default TTL. */
     private Result put(MapState map, MapAction.Put put, long ttlNanos) {
         ByteKey key = new ByteKey(put.key());
         StoredValue before = map.entries().get(key);
         boolean holds = MapState.takes(put, before);
         if (holds) {
-            put(map, key, before, new StoredValue(put.value(), index, end(map, ttlNanos)));
+            put(map, key, before, new StoredValue(put.value(), index, deadline(map, ttlNanos)));
         }
         return previous(holds, before);
     }
@@ -84,18 +84,18 @@ final class MapExecution implements MapAction.Handler {
         MapState after = map;
         for (SavedEntry entry : entries) {
             ByteKey key = new ByteKey(entry.key());
-            long end = entry.ttlNanos() == RestoreAction.NO_TTL ? StoredValue.NO_END : end(map, entry.ttlNanos());
+            long end = entry.ttlNanos() == RestoreAction.NO_TTL ? StoredValue.NO_END : deadline(map, entry.ttlNanos());
             after = put(after, key, after.entries().get(key), new StoredValue(entry.value(), index, end));
         }
         return new Result.Done();
     }
 
-    private long end(MapState map, long ttlNanos) {
-        return ttlNanos == 0 ? end(map.settings()) : Deadlines.roundUp(now + ttlNanos);
+    private long deadline(MapState map, long ttlNanos) {
+        return ttlNanos == 0 ? deadline(map.settings()) : Deadlines.roundUp(now + ttlNanos);
     }
 
-    /** When a value ends that is put now without a time of its own. */
-    private long end(MapSettings settings) {
+    /** The deadline of a value that is put now with the map's default TTL. */
+    private long deadline(MapSettings settings) {
         Duration ttl = settings.ttl();
         return ttl == null ? StoredValue.NO_END : Deadlines.roundUp(now + ttl.toNanos());
     }
@@ -120,7 +120,7 @@ final class MapExecution implements MapAction.Handler {
                     after,
                     key,
                     after.entries().get(key),
-                    new StoredValue(all.values().get(i), index, end(map.settings())));
+                    new StoredValue(all.values().get(i), index, deadline(map.settings())));
         }
         return new Result.Done();
     }
@@ -147,15 +147,16 @@ final class MapExecution implements MapAction.Handler {
         return new Result.Done();
     }
 
-    /** Removes the entry that ends first. */
-    void end(MapState map) {
+    /** Removes the entry with the earliest deadline. */
+    void expireFirst(MapState map) {
         ByteKey key = map.history().firstToEnd();
         StoredValue before = map.entries().get(key);
         if (before == null) {
-            throw new IllegalStateException("map " + map.settings().name() + " has no key " + key + ", which ends");
+            throw new IllegalStateException(
+                    "map " + map.settings().name() + " does not contain the expiring key " + key);
         }
         remove(map, key, before);
-        execution.moved(map.created(), key.hashCode(), ENDED);
+        execution.moved(map.created(), key.hashCode(), EXPIRED);
     }
 
     private static Result previous(boolean done, @Nullable StoredValue before) {

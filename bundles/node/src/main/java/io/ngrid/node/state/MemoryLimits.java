@@ -5,8 +5,9 @@ import io.ngrid.node.command.Footprint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the state that every node keeps on its heap: maps, and elements that are in flight, delayed or dead letters [Q16]. The
- * leader checks the applied state before it proposes, so operations that are already in flight can exceed a limit. Not thread-safe.
+ * Bounds the state that every node keeps on its heap: maps, and in-flight, delayed and dead-lettered elements [Q16].
+ * The leader checks the applied state before it proposes, so operations that are already in flight can exceed a limit.
+ * Not thread-safe.
  */
 public final class MemoryLimits {
     private static final long MAX_HELD = 2_000_000;
@@ -24,7 +25,7 @@ public final class MemoryLimits {
         this.maxMapBytes = maxMapBytes;
     }
 
-    /** Returns the reason for refusing an action, or null if it uses no more of an exhausted resource. */
+    /** Returns the reason for rejecting an action, or null if it uses no more of an exhausted resource. */
     public @Nullable String refusal(GridState state, Action action) {
         if (countedMaps != state.maps()) {
             countedMaps = state.maps();
@@ -37,7 +38,7 @@ public final class MemoryLimits {
         Footprint footprint = action.footprint(state);
         if (mapBytes >= maxMapBytes && footprint.mapBytes() > 0) {
             return "maps are full: they take " + mapBytes + " bytes on every node, maps.memory.max = " + maxMapBytes
-                    + ". Remove entries, or give every node more";
+                    + ". Remove entries, or raise the limit on every node";
         }
         if ((held >= MAX_HELD && footprint.held() > 0)
                 || (held >= MAX_HELD + HELD_RESERVE && footprint.heldReserve())) {

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Answers reads from a state. Elements are found by their position in O(1); a page of a map costs O(log n) and its own
+ * Evaluates queries against a state. Elements are located by position in O(1); a page of a map costs O(log n) plus its
  * length.
  */
 final class QueryEvaluator {
-    /** Most elements or entries in an answer, whatever the query asks for. */
+    /** Upper bound on the elements or entries in one answer. */
     static final int MAX_ANSWER = 10_000;
 
-    /** A page ends with the entry that reaches so many bytes of keys and values. */
+    /** A page ends with the entry that brings its keys and values to this size. */
     static final int PAGE_BYTES = 1 << 20;
 
     private QueryEvaluator() {}
@@ -66,21 +66,21 @@ final class QueryEvaluator {
 
     private static Answer browse(QueueState queue, Query.Browse browse) {
         if (browse.offset() < 0) {
-            return bad("an offset of " + browse.offset());
+            return invalid("an offset of " + browse.offset());
         }
         return from(queue, queue.readyAt(browse.offset()), browse.max());
     }
 
     private static Answer from(QueueState queue, long sequence, int max) {
         if (max < 1) {
-            return bad("at most " + max + " elements");
+            return invalid("at most " + max + " elements");
         }
         return new Answer.Elements(queue.created(), queue.readyFrom(sequence, Math.min(max, MAX_ANSWER)));
     }
 
     private static Answer page(MapState map, Query.MapPage page) {
         if (page.max() < 1) {
-            return bad("a page of " + page.max() + " entries");
+            return invalid("a page of " + page.max() + " entries");
         }
         byte[] after = page.after();
         Iterator<Map.Entry<ByteKey, StoredValue>> entries =
@@ -107,7 +107,7 @@ final class QueryEvaluator {
         return new Answer.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(name));
     }
 
-    private static Answer bad(String what) {
+    private static Answer invalid(String what) {
         return new Answer.Failed(Reason.BAD_COMMAND, what);
     }
 }

@@ -17,9 +17,9 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an entry does with the elements of a queue: appends, takes and drops them. */
+/** Executes the actions that append, poll, move and clear elements. */
 final class QueueExecution implements QueueAction.Handler {
-    /** Most elements that one poll takes, whatever it asks for. */
+    /** Upper bound on the elements that one poll returns. */
     static final int MAX_POLL = 10_000;
 
     private final Execution execution;
@@ -71,7 +71,10 @@ final class QueueExecution implements QueueAction.Handler {
                 : move(from, to, action);
     }
 
-    /** Offers that need no look at each; false, and nothing happens, if they have to be looked at one by one. */
+    /**
+     * Fast path for a run of single-element offers. Returns false, with no effect, if they must be checked
+     * individually.
+     */
     boolean offerInARow(QueueState queue, PackedBodies elements) {
         if (queue.room() < elements.count()
                 || queue.origin() != null
@@ -83,20 +86,20 @@ final class QueueExecution implements QueueAction.Handler {
         return true;
     }
 
-    /** Appends elements; nobody gets them before a delay is over, if there is one. */
+    /** Appends elements, which become ready after the delay if it is not 0. */
     private Result offer(QueueState queue, List<byte[]> elements, long delay) {
         int count = elements.size();
         if (count == 0) {
             return Execution.bad("an offer without elements");
         }
         if (queue.origin() != null) {
-            return takesNoOffers(queue);
+            return rejectOffer(queue);
         }
-        QueueState there = withRoom(queue, count, Action.total(elements));
-        if (there == null) {
+        QueueState withSpace = withRoom(queue, count, Action.total(elements));
+        if (withSpace == null) {
             return new Result.Flag(false);
         }
-        QueueState before = stamped(there);
+        QueueState before = stamped(withSpace);
         QueueState after =
                 delay == 0 ? before.append(count) : before.appendDelayed(count, Deadlines.roundUp(now + delay));
         for (int i = 0; i < count; i++) {
@@ -127,7 +130,7 @@ final class QueueExecution implements QueueAction.Handler {
     /** Dead letters take a sequence of the queue too, so that a redrive returns them to their original positions [Q14]. */
     private Result restore(QueueState queue, List<SavedElement> elements) {
         if (queue.origin() != null) {
-            return takesNoOffers(queue);
+            return rejectOffer(queue);
         }
         List<byte[]> live = elements.stream()
                 .filter(element -> element.deadLetter() == null)
@@ -165,11 +168,11 @@ final class QueueExecution implements QueueAction.Handler {
                 : queue.with(queue.deliveries().with(sequence, record));
     }
 
-    private static Result takesNoOffers(QueueState queue) {
+    private static Result rejectOffer(QueueState queue) {
         return Execution.refused(
                 Reason.NOT_ALLOWED,
-                "queue " + queue.settings().name() + " has the dead letters of queue " + queue.origin()
-                        + " and takes no offers");
+                "queue " + queue.settings().name() + " is the dead-letter queue of " + queue.origin()
+                        + " and does not accept offers");
     }
 
     private QueueState stamped(QueueState queue) {
@@ -182,14 +185,14 @@ final class QueueExecution implements QueueAction.Handler {
             return stamped(queue);
         }
         if (next.ttlNanos() == RestoreAction.NO_TTL) {
-            // Expiry proceeds in sequence order, so a recent stamp would postpone it for the older elements that
+            // Expiry proceeds in sequence order, so a recent offer time would postpone it for the older elements that
             // follow.
             return queue.present() > 0 ? queue : queue.backdated(now - ttl);
         }
         return queue.backdated(now - Math.max(0, ttl - next.ttlNanos()));
     }
 
-    /** The queue with room for so much, perhaps without its oldest elements; null if there cannot be room. */
+    /** Makes room by dropping the oldest elements if the policy allows. Returns null if the new elements cannot fit. */
     private @Nullable QueueState withRoom(QueueState queue, int count, long bytes) {
         if (queue.hasRoom(count, bytes)) {
             return queue;
@@ -197,7 +200,7 @@ final class QueueExecution implements QueueAction.Handler {
         if (queue.settings().fullPolicy() == FullPolicy.REJECT) {
             return null;
         }
-        Execution.Savepoint mark = execution.mark();
+        Execution.Savepoint savepoint = execution.mark();
         long excess = Math.max(0, count - queue.room());
         QueueState rest = excess > queue.size() ? queue : drop(queue, excess);
         while (!rest.hasRoom(count, bytes) && rest.size() > 0) {
@@ -206,7 +209,7 @@ final class QueueExecution implements QueueAction.Handler {
         if (rest.hasRoom(count, bytes)) {
             return rest;
         }
-        execution.goBack(mark);
+        execution.goBack(savepoint);
         return null;
     }
 
@@ -227,7 +230,7 @@ final class QueueExecution implements QueueAction.Handler {
             return Execution.bad("a move of " + count + " elements from " + move.from() + " to " + move.to());
         }
         if (to.origin() != null) {
-            return takesNoOffers(to);
+            return rejectOffer(to);
         }
         if (from.readyFrom(0) != move.first()
                 || count > from.size()
@@ -246,20 +249,20 @@ final class QueueExecution implements QueueAction.Handler {
         return new Result.Done();
     }
 
-    /** Lets the bodies of all elements go. */
+    /** Releases the bodies of all elements. */
     void release(QueueState queue) {
         queue.forEachRow((first, last) -> execution.release(queue, first, last));
     }
 
-    /** Takes the lowest ready elements; only the queue refers to them, so their bodies go. */
+    /** Drops the lowest ready elements. Only the queue references them, so their bodies are released. */
     private QueueState drop(QueueState queue, long count) {
         QueueState rest = queue;
         for (long left = count; left > 0; ) {
             long first = rest.readyFrom(0);
-            long row = Math.min(left, rest.runEnd(first) - first);
-            execution.release(queue, first, first + row - 1);
-            rest = rest.withoutReady(first, row);
-            left -= row;
+            long length = Math.min(left, rest.runEnd(first) - first);
+            execution.release(queue, first, first + length - 1);
+            rest = rest.withoutReady(first, length);
+            left -= length;
         }
         return rest;
     }
@@ -268,9 +271,9 @@ final class QueueExecution implements QueueAction.Handler {
         QueueState rest = queue;
         for (long left = count; left > 0; ) {
             long first = rest.readyFrom(0);
-            long row = Math.min(left, rest.runEnd(first) - first);
-            rest = rest.withoutReady(first, row);
-            left -= row;
+            long length = Math.min(left, rest.runEnd(first) - first);
+            rest = rest.withoutReady(first, length);
+            left -= length;
         }
         return rest;
     }

@@ -1,8 +1,10 @@
 package io.ngrid.node.state;
 
-/** The sentences with which the state refuses. They come from a command and the state only [R6], and have a bounded length. */
+/**
+ * Messages for rejected operations. They depend only on the command and the state [R6], and their length is bounded.
+ */
 final class RejectionMessages {
-    private static final int SHOWN = 200;
+    private static final int MAX_QUOTED = 200;
 
     private RejectionMessages() {}
 
@@ -16,22 +18,22 @@ final class RejectionMessages {
 
     private static String unknown(String kind, String name) {
         String shown = shortened(name);
-        return "there is no " + kind + " named " + shown + " in this cluster; create it by a file etc/io.ngrid." + kind
-                + "-" + shown + ".cfg on any node, or by NGridNode." + kind + "(...)";
+        return "there is no " + kind + " named " + shown + " in this cluster; create it with a file etc/io.ngrid."
+                + kind + "-" + shown + ".cfg on any node, or with NGridNode." + kind + "(...)";
     }
 
-    /** Of a creation by a file or program that merely names it. */
+    /** The message for a configuration file or program that opens a deleted queue or map. */
     static String deleted(String kind, String name) {
         String shown = shortened(name);
-        return kind + " " + shown + " was deleted; create it again by ngrid:" + kind + "-create, or by NGridNode.create"
-                + (kind.equals("map") ? "Map" : "Queue") + "(...), or no longer name it";
+        return kind + " " + shown + " was deleted; create it again with ngrid:" + kind + "-create or NGridNode.create"
+                + (kind.equals("map") ? "Map" : "Queue") + "(...), or stop referring to it";
     }
 
     static String notEmpty(String kind, String name, long size, String what) {
-        return kind + " " + shortened(name) + " has " + size + " " + what + ": force the deletion to lose them";
+        return kind + " " + shortened(name) + " has " + size + " " + what + ": force the deletion to discard them";
     }
 
     static String shortened(String text) {
-        return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
+        return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
     }
 }

@@ -7,9 +7,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The running hash over applied entries and what they came to [R6]. Two nodes that applied the same log in the same way have
- * the same; once they differ they stay different. It is compared between nodes, and kept in checkpoints: what goes into
- * it, and how, never changes, and texts for people are left out of it.
+ * The running hash of applied entries and their outcomes [R6]. It is equal on nodes that applied the same log
+ * identically, and once it diverges it stays different. Nodes compare it and checkpoints store it, so its inputs and
+ * algorithm must never change. Messages are excluded.
  */
 final class RunningHash {
     private static final int NOTHING = 0;
@@ -34,14 +34,7 @@ final class RunningHash {
         this.hash = hash;
     }
 
-    /**
-     * The hash after an entry.
-     *
-     * @param before the hash before it
-     * @param entry the entry
-     * @param outcome what it came to, null if nothing can
-     * @return the hash
-     */
+    /** Returns the hash after an entry. The outcome is null unless the entry is a command. */
     static long after(long before, LogEntry entry, @Nullable Outcome outcome) {
         RunningHash running = new RunningHash(before);
         running.add(entry.index());
@@ -127,7 +120,7 @@ final class RunningHash {
         add((long) bytes.length << 32 | crc.getValue());
     }
 
-    /** A step that loses nothing: an odd factor and a shifted xor can be undone. */
+    /** Loses no information: both multiplication by an odd number and xorshift are invertible. */
     private void add(long value) {
         hash = mixed(hash, value);
     }

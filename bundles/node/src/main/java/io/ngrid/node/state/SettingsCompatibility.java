@@ -7,138 +7,147 @@ import io.ngrid.api.QueueSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Whether settings asked for agree with those that the log has: equal, but one list of classes may be longer than the other. */
+/**
+ * Compares requested settings with those in the state. They are compatible if they are equal, except that one class
+ * list may extend the other.
+ */
 final class SettingsCompatibility {
     private SettingsCompatibility() {}
 
-    /** The first difference as a sentence, or null. */
-    static @Nullable String difference(QueueSettings there, QueueSettings asked) {
-        String what = "queue " + there.name();
-        String difference = difference(what, "codec", there.codec(), asked.codec());
+    /** Describes the first difference, or returns null. */
+    static @Nullable String difference(QueueSettings existing, QueueSettings requested) {
+        String what = "queue " + existing.name();
+        String difference = difference(what, "codec", existing.codec(), requested.codec());
         if (difference == null) {
-            difference = classes(what, "classes", there.classes(), asked.classes());
+            difference = classes(what, "classes", existing.classes(), requested.classes());
         }
         if (difference == null) {
-            difference = difference(what, "capacity", there.capacity(), asked.capacity());
+            difference = difference(what, "capacity", existing.capacity(), requested.capacity());
         }
         if (difference == null) {
-            difference = difference(what, "full.policy", policy(there.fullPolicy()), policy(asked.fullPolicy()));
+            difference = difference(what, "full.policy", policy(existing.fullPolicy()), policy(requested.fullPolicy()));
         }
-        return difference == null ? difference(what, there.deliveries(), asked.deliveries()) : difference;
+        return difference == null ? difference(what, existing.deliveries(), requested.deliveries()) : difference;
     }
 
-    /** Only what both name can differ. */
-    private static @Nullable String difference(String what, DeliverySettings there, DeliverySettings asked) {
-        String difference = named(what, "max.deliveries", there.maxDeliveries(), asked.maxDeliveries());
+    /** Only settings that both sides specify can differ. */
+    private static @Nullable String difference(String what, DeliverySettings existing, DeliverySettings requested) {
+        String difference = ifBothSet(what, "max.deliveries", existing.maxDeliveries(), requested.maxDeliveries());
         if (difference == null) {
-            difference = named(what, "element.ttl", there.elementTtl(), asked.elementTtl());
+            difference = ifBothSet(what, "element.ttl", existing.elementTtl(), requested.elementTtl());
         }
         if (difference == null) {
-            difference = named(what, "capacity.bytes", there.capacityBytes(), asked.capacityBytes());
+            difference = ifBothSet(what, "capacity.bytes", existing.capacityBytes(), requested.capacityBytes());
         }
-        return difference == null ? named(what, "strict order", there.strict(), asked.strict()) : difference;
+        return difference == null ? ifBothSet(what, "strict order", existing.strict(), requested.strict()) : difference;
     }
 
-    private static @Nullable String named(String what, String setting, @Nullable Object there, @Nullable Object asked) {
-        return there == null || asked == null ? null : difference(what, setting, there, asked);
+    private static @Nullable String ifBothSet(
+            String what, String setting, @Nullable Object existing, @Nullable Object requested) {
+        return existing == null || requested == null ? null : difference(what, setting, existing, requested);
     }
 
-    /** Whoever names a setting first sets it [Q21]. */
-    private static DeliverySettings merge(DeliverySettings there, DeliverySettings asked) {
+    /** The first request that specifies a setting determines it [Q21]. */
+    private static DeliverySettings merge(DeliverySettings existing, DeliverySettings requested) {
         return new DeliverySettings(
-                there.maxDeliveries() == null ? asked.maxDeliveries() : there.maxDeliveries(),
-                there.elementTtl() == null ? asked.elementTtl() : there.elementTtl(),
-                there.capacityBytes() == null ? asked.capacityBytes() : there.capacityBytes(),
-                there.strict() == null ? asked.strict() : there.strict(),
-                there.deadLetters() == null ? asked.deadLetters() : there.deadLetters());
+                existing.maxDeliveries() == null ? requested.maxDeliveries() : existing.maxDeliveries(),
+                existing.elementTtl() == null ? requested.elementTtl() : existing.elementTtl(),
+                existing.capacityBytes() == null ? requested.capacityBytes() : existing.capacityBytes(),
+                existing.strict() == null ? requested.strict() : existing.strict(),
+                existing.deadLetters() == null ? requested.deadLetters() : existing.deadLetters());
     }
 
-    /** The first difference as a sentence, or null. Whoever names a time to live first sets it: another one is no difference. */
-    static @Nullable String difference(MapSettings there, MapSettings asked) {
-        String what = "map " + there.name();
-        String difference = difference(what, "key.codec", there.keyCodec(), asked.keyCodec());
+    /**
+     * Describes the first difference, or returns null. The first TTL specified wins, and a different one is not a
+     * conflict.
+     */
+    static @Nullable String difference(MapSettings existing, MapSettings requested) {
+        String what = "map " + existing.name();
+        String difference = difference(what, "key.codec", existing.keyCodec(), requested.keyCodec());
         if (difference == null) {
-            difference = classes(what, "key.classes", there.keyClasses(), asked.keyClasses());
+            difference = classes(what, "key.classes", existing.keyClasses(), requested.keyClasses());
         }
         if (difference == null) {
-            difference = difference(what, "value.codec", there.valueCodec(), asked.valueCodec());
+            difference = difference(what, "value.codec", existing.valueCodec(), requested.valueCodec());
         }
         if (difference == null) {
-            difference = classes(what, "value.classes", there.valueClasses(), asked.valueClasses());
+            difference = classes(what, "value.classes", existing.valueClasses(), requested.valueClasses());
         }
         return difference;
     }
 
-    /** What keeps a queue from other settings, as a sentence; empty if nothing does. */
-    static @Nullable String obstacle(QueueSettings there, QueueSettings asked, long size) {
-        boolean readable = there.codec().equals(asked.codec())
-                && classes("", "classes", there.classes(), asked.classes()) == null
-                && asked.classes().size() >= there.classes().size();
+    /** Returns the reason why a queue cannot change to the requested settings, or null if it can. */
+    static @Nullable String obstacle(QueueSettings existing, QueueSettings requested, long size) {
+        boolean readable = existing.codec().equals(requested.codec())
+                && classes("", "classes", existing.classes(), requested.classes()) == null
+                && requested.classes().size() >= existing.classes().size();
         if (size > 0 && !readable) {
-            return "queue " + there.name() + " has " + size
+            return "queue " + existing.name() + " has " + size
                     + " elements: its codec and its classes can change only while it is empty";
         }
-        return asked.capacity() < size
-                ? "queue " + there.name() + " has " + size + " elements, more than capacity = " + asked.capacity()
+        return requested.capacity() < size
+                ? "queue " + existing.name() + " has " + size + " elements, more than capacity = "
+                        + requested.capacity()
                 : null;
     }
 
-    /** What keeps a map from other settings, as a sentence; empty if nothing does. */
-    static @Nullable String obstacle(MapSettings there, MapSettings asked, long size) {
-        boolean readable = difference(there, asked) == null
-                && merge(there, asked).withTtl(asked.ttl()).equals(asked);
+    /** Returns the reason why a map cannot change to the requested settings, or null if it can. */
+    static @Nullable String obstacle(MapSettings existing, MapSettings requested, long size) {
+        boolean readable = difference(existing, requested) == null
+                && merge(existing, requested).withTtl(requested.ttl()).equals(requested);
         return size > 0 && !readable
-                ? "map " + there.name() + " has " + size
+                ? "map " + existing.name() + " has " + size
                         + " entries: its codecs and their classes can change only while it is empty"
                 : null;
     }
 
-    /** Whether asking would change nothing. */
-    static boolean holds(QueueSettings there, QueueSettings asked) {
-        return difference(there, asked) == null && merge(there, asked).equals(there);
+    /** Whether the request would be a no-op. */
+    static boolean holds(QueueSettings existing, QueueSettings requested) {
+        return difference(existing, requested) == null
+                && merge(existing, requested).equals(existing);
     }
 
-    /** Whether asking would change nothing. */
-    static boolean holds(MapSettings there, MapSettings asked) {
-        return difference(there, asked) == null && merge(there, asked).equals(there);
+    static boolean holds(MapSettings existing, MapSettings requested) {
+        return difference(existing, requested) == null
+                && merge(existing, requested).equals(existing);
     }
 
-    /** What the log has from now on, when they agree. */
-    static QueueSettings merge(QueueSettings there, QueueSettings asked) {
+    /** Merges compatible settings. */
+    static QueueSettings merge(QueueSettings existing, QueueSettings requested) {
         return new QueueSettings(
-                there.name(),
-                there.codec(),
-                longer(there.classes(), asked.classes()),
-                there.capacity(),
-                there.fullPolicy(),
-                merge(there.deliveries(), asked.deliveries()));
+                existing.name(),
+                existing.codec(),
+                longer(existing.classes(), requested.classes()),
+                existing.capacity(),
+                existing.fullPolicy(),
+                merge(existing.deliveries(), requested.deliveries()));
     }
 
-    /** What the log has from now on, when they agree. */
-    static MapSettings merge(MapSettings there, MapSettings asked) {
+    static MapSettings merge(MapSettings existing, MapSettings requested) {
         return new MapSettings(
-                there.name(),
-                there.keyCodec(),
-                longer(there.keyClasses(), asked.keyClasses()),
-                there.valueCodec(),
-                longer(there.valueClasses(), asked.valueClasses()),
-                there.ttl() == null ? asked.ttl() : there.ttl());
+                existing.name(),
+                existing.keyCodec(),
+                longer(existing.keyClasses(), requested.keyClasses()),
+                existing.valueCodec(),
+                longer(existing.valueClasses(), requested.valueClasses()),
+                existing.ttl() == null ? requested.ttl() : existing.ttl());
     }
 
-    private static @Nullable String classes(String what, String setting, List<String> there, List<String> asked) {
-        for (int i = 0; i < Math.min(there.size(), asked.size()); i++) {
-            if (!there.get(i).equals(asked.get(i))) {
-                return difference(what, setting + "[" + i + "]", there.get(i), asked.get(i));
+    private static @Nullable String classes(
+            String what, String setting, List<String> existing, List<String> requested) {
+        for (int i = 0; i < Math.min(existing.size(), requested.size()); i++) {
+            if (!existing.get(i).equals(requested.get(i))) {
+                return difference(what, setting + "[" + i + "]", existing.get(i), requested.get(i));
             }
         }
         return null;
     }
 
-    private static @Nullable String difference(String what, String setting, Object there, Object asked) {
-        return there.equals(asked)
+    private static @Nullable String difference(String what, String setting, Object existing, Object requested) {
+        return existing.equals(requested)
                 ? null
-                : what + " exists with " + setting + " = " + RejectionMessages.shortened(there.toString())
-                        + ", asked for was " + RejectionMessages.shortened(asked.toString());
+                : what + " exists with " + setting + " = " + RejectionMessages.shortened(existing.toString())
+                        + ", but the request has " + RejectionMessages.shortened(requested.toString());
     }
 
     private static String policy(FullPolicy policy) {

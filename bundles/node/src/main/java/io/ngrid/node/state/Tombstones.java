@@ -4,15 +4,15 @@ import io.vavr.collection.Map;
 import io.vavr.collection.TreeMap;
 
 /**
- * Names of queues and maps that were deleted. A file or a program that merely names one does not bring it back; only an
+ * Names of deleted queues and maps. A configuration file or program that merely opens one does not recreate it; only an
  * explicit creation does.
  *
- * @param queues index of the deletion, by the queue's name
- * @param maps index of the deletion, by the map's name
- * @param changedIndex index of the latest entry that deleted a queue or map, or changed its settings; 0 if none ever did
+ * @param queues index of the deletion, by queue name
+ * @param maps index of the deletion, by map name
+ * @param changedIndex index of the latest entry that deleted a queue or map or changed its settings; 0 if there is none
  */
 public record Tombstones(Map<String, Long> queues, Map<String, Long> maps, long changedIndex) {
-    /** The oldest deletions are forgotten, so that a program which always makes new names does not fill the memory. */
+    /** The oldest tombstones are evicted, so that a program that keeps generating names cannot exhaust the heap. */
     static final int MOST = 10_000;
 
     public static final Tombstones NONE = new Tombstones(TreeMap.empty(), TreeMap.empty(), 0);
@@ -33,7 +33,7 @@ public record Tombstones(Map<String, Long> queues, Map<String, Long> maps, long 
         return new Tombstones(queues, maps.remove(name), index);
     }
 
-    /** The settings of a queue or map changed. */
+    /** Records that the settings of a queue or map changed. */
     Tombstones changed(long index) {
         return new Tombstones(queues, maps, index);
     }

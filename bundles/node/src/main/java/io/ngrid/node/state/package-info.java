@@ -1,7 +1,8 @@
 /**
- * The replicated state: commands, what applying them comes to, and the bytes of both. A pure value; no threads, clocks or files.
+ * The replicated state machine. {@link GridState#apply} is a pure function of the state and a log entry: it uses no
+ * threads, clocks or files.
  *
- * <p>Numbers such as [S1] are the rules of docs/protocol.md.
+ * <p>Tags such as [S1] refer to the rules in docs/internals/protocol.md.
  */
 @NullMarked
 package io.ngrid.node.state;

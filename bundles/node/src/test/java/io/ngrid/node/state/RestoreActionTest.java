@@ -48,26 +48,26 @@ class RestoreActionTest {
     void elementsThatAreOlderThanTheClusterExpireWithTheirRemainingTime() {
         restore(RestoreAction.NO_TTL);
         restore(10 * SECOND);
-        for (int batch = 0; batch < 3 * OfferTimes.MOST; batch++) {
+        for (int batch = 0; batch < 3 * OfferTimes.MAX_STAMPS; batch++) {
             restore(500 * SECOND);
         }
         grid.run(TestGrid.offer("q", "new"));
-        assertThat(readyAfter(9)).isEqualTo(3 * OfferTimes.MOST + 3);
-        assertThat(readyAfter(3)).isEqualTo(3 * OfferTimes.MOST + 2);
+        assertThat(readyAfter(9)).isEqualTo(3 * OfferTimes.MAX_STAMPS + 3);
+        assertThat(readyAfter(3)).isEqualTo(3 * OfferTimes.MAX_STAMPS + 2);
         assertThat(readyAfter(490)).isEqualTo(2);
         assertThat(readyAfter(500)).isEqualTo(1);
     }
 
     @Test
     void appendingOlderElementsExpiresNoOtherElementEarly() {
-        for (int i = 0; i < OfferTimes.MOST; i++) {
+        for (int i = 0; i < OfferTimes.MAX_STAMPS; i++) {
             grid.run(TestGrid.offer("q", "new"));
             restore(SECOND);
         }
         readyAfter(999);
         assertThat(grid.elements(grid.run(new QueueAction.Poll("q", 10_000))))
                 .filteredOn("new"::equals)
-                .hasSize(OfferTimes.MOST);
+                .hasSize(OfferTimes.MAX_STAMPS);
     }
 
     @Test

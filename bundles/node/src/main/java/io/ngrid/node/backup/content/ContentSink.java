@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives saved data as a stream: each queue or map followed by its content, and the producers. */
 public interface ContentSink {
-    /** In place of a count that the source does not specify. */
+    /** Marks a count that the source does not specify. */
     long UNKNOWN = -1;
 
     /**

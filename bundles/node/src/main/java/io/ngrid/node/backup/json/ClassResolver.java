@@ -3,7 +3,7 @@ package io.ngrid.node.backup.json;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the classes of a codec by the names that the cluster has for them, as {@code com.acme.Order} or {@code com.acme.Line[]}. */
+/** Resolves the class names in a codec's settings, such as {@code com.acme.Order} or {@code com.acme.Line[]}. */
 final class ClassResolver {
     private ClassResolver() {}
 
@@ -38,7 +38,8 @@ final class ClassResolver {
             if (dot < 0) {
                 throw e;
             }
-            return find(name.substring(0, dot) + '$' + name.substring(dot + 1), loader); // nested, written with a dot
+            // a nested class, written with a dot
+            return find(name.substring(0, dot) + '$' + name.substring(dot + 1), loader);
         }
     }
 }

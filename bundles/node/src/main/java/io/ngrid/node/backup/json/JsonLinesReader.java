@@ -34,16 +34,16 @@ import org.jspecify.annotations.Nullable;
 /** Reads the format that {@link JsonLinesWriter} writes. Errors name the file and the line. */
 public final class JsonLinesReader {
     /** Enough for an element of 8 MiB in which every character is escaped. */
-    private static final int LONGEST_LINE = 64 << 20;
+    private static final int MAX_LINE_LENGTH = 64 << 20;
 
     private static final char BYTE_ORDER_MARK = 0xFEFF;
 
-    private final ContentSink to;
+    private final ContentSink sink;
     private long lines;
     private boolean empty = true;
 
     /** The current queue or map, as in {@code queue orders}. */
-    private String section = "";
+    private @Nullable String section;
 
     private String keyCodec = "";
     private String codec = "";
@@ -53,8 +53,8 @@ public final class JsonLinesReader {
     private final Count items = new Count("lines");
     private final Count deadLetters = new Count("dead letters");
 
-    private JsonLinesReader(ContentSink to) {
-        this.to = to;
+    private JsonLinesReader(ContentSink sink) {
+        this.sink = sink;
     }
 
     /**
@@ -62,14 +62,14 @@ public final class JsonLinesReader {
      *
      * @throws IllegalArgumentException if it is invalid; the lines before the error have been passed on
      */
-    public static void send(Path file, ContentSink to) {
+    public static void send(Path file, ContentSink sink) {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file
                     + (Files.exists(file)
                             ? " is not a file; load a backup directory with ngrid:restore"
                             : " does not exist"));
         }
-        JsonLinesReader reader = new JsonLinesReader(to);
+        JsonLinesReader reader = new JsonLinesReader(sink);
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             reader.read(new BufferedReader(new InputStreamReader(in, charset(in).newDecoder())));
         } catch (IllegalArgumentException | ConfigurationException | CodecException e) {
@@ -100,7 +100,7 @@ public final class JsonLinesReader {
             throw new IllegalArgumentException("the file is empty. Check that the export and the copy succeeded");
         }
         endExport();
-        to.end();
+        sink.end();
     }
 
     private @Nullable String next(BufferedReader in) throws IOException {
@@ -111,8 +111,8 @@ public final class JsonLinesReader {
         }
         lines++;
         for (c = c == BYTE_ORDER_MARK ? in.read() : c; c >= 0 && c != '\n'; c = in.read()) {
-            if (line.length() == LONGEST_LINE) {
-                throw new IllegalArgumentException("it has more than " + LONGEST_LINE + " characters");
+            if (line.length() == MAX_LINE_LENGTH) {
+                throw new IllegalArgumentException("the line is longer than " + MAX_LINE_LENGTH + " characters");
             }
             line.append((char) c);
         }
@@ -184,7 +184,8 @@ public final class JsonLinesReader {
         section = "queue " + settings.name();
         items.expect(section, line.number("elements", ContentSink.UNKNOWN));
         deadLetters.expect(section, line.number("deadLetters", ContentSink.UNKNOWN));
-        to.queue(new ContentSink.Queue(settings, line.integer("level", 0), items.expected, deadLetters.expected, null));
+        sink.queue(
+                new ContentSink.Queue(settings, line.integer("level", 0), items.expected, deadLetters.expected, null));
     }
 
     private void element(JsonMembers line) {
@@ -198,7 +199,7 @@ public final class JsonLinesReader {
         requireSection("queue " + queue);
         (letter == null ? items : deadLetters).add();
         boolean retry = line.has("retryDelay");
-        to.element(new SavedElement(
+        sink.element(new SavedElement(
                 line.bytes("element", codec),
                 line.integer("attempts", 0),
                 line.nanos(retry ? "retryDelay" : "delay", DeliveryAction.MAX_DELAY_NANOS),
@@ -223,13 +224,13 @@ public final class JsonLinesReader {
         section = "map " + settings.name();
         items.expect(section, line.number("entries", ContentSink.UNKNOWN));
         int level = line.integer("level", 0);
-        to.map(new ContentSink.Map(settings, level, line.integer("keyLevel", level), items.expected));
+        sink.map(new ContentSink.Map(settings, level, line.integer("keyLevel", level), items.expected));
     }
 
     private void entry(JsonMembers line) {
         requireSection("map " + line.text("map"));
         items.add();
-        to.entry(new SavedEntry(
+        sink.entry(new SavedEntry(
                 line.bytes("key", keyCodec), line.bytes("value", codec), line.ttl(DeliveryAction.MAX_DELAY_NANOS)));
     }
 
@@ -247,21 +248,21 @@ public final class JsonLinesReader {
             Names.check("queue", target);
             result = new Result.Flag(line.bool("added"));
         }
-        to.producer(new SavedProducer(
+        sink.producer(new SavedProducer(
                 id.producer(), id.sequence(), target, result, line.nanos("idle", RestoreAction.MAX_NANOS)));
     }
 
-    private void requireSection(String own) {
-        if (!own.equals(section)) {
+    private void requireSection(String expected) {
+        if (!expected.equals(section)) {
             throw new IllegalArgumentException(
-                    "a line with the codec of " + Printable.value(own) + " must precede its content");
+                    "a line with the codec of " + Printable.value(expected) + " must precede its content");
         }
     }
 
     private void endSection() {
         items.end();
         deadLetters.end();
-        section = "";
+        section = null;
     }
 
     private void endExport() {

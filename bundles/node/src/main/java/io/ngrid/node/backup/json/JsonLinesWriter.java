@@ -26,10 +26,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes queues and maps as JSON Lines: a header with the totals, a line with the settings of each queue or map followed by a line
- * for each element or entry, and a line for each producer. What a member
- * {@code elementBase64}, {@code keyBase64} or {@code valueBase64} holds are the stored bytes; beside it, the name without {@code
- * Base64} only shows them. Alone, that is the text of codec {@code string}.
+ * Writes queues and maps as JSON Lines: a header with the totals, a line of settings for each queue or map followed by
+ * one line per element or entry, and one line per producer.
+ *
+ * <p>The members {@code elementBase64}, {@code keyBase64} and {@code valueBase64} hold the stored bytes. Next to one of
+ * them, the member without the suffix is for display only. On its own, that member holds the text of codec
+ * {@code string}.
  */
 public final class JsonLinesWriter implements ContentSink {
     /** The version in the header. Version 1 had no header. */
@@ -37,8 +39,8 @@ public final class JsonLinesWriter implements ContentSink {
 
     static final String BASE64 = "Base64";
 
-    /** What a longer text would show of an object is left out. */
-    private static final int LONGEST_SHOWN = 1 << 20;
+    /** Objects that render to more characters are written in base64 only. */
+    private static final int MAX_RENDERED_LENGTH = 1 << 20;
 
     private final Writer out;
     private final @Nullable ClassLoader classes;
@@ -47,11 +49,13 @@ public final class JsonLinesWriter implements ContentSink {
     private String deadLetterQueue = "";
     private Codec<?> elements = Codecs.bytes();
     private Codec<?> keys = Codecs.bytes();
-    private boolean noted;
+    private boolean warned;
 
     /**
-     * @param classes where the classes of codec {@code kryo} are, or null to write only bytes of their objects
-     * @param notes told what cannot be shown
+     * Creates a writer.
+     *
+     * @param classes loads the classes of codec {@code kryo}; if null, such objects are written in base64 only
+     * @param notes receives warnings about objects that cannot be rendered
      */
     public JsonLinesWriter(Writer out, @Nullable ClassLoader classes, Consumer<String> notes) {
         this.out = out;
@@ -72,7 +76,7 @@ public final class JsonLinesWriter implements ContentSink {
         QueueSettings settings = queue.settings();
         name = settings.name();
         deadLetterQueue = Objects.requireNonNullElse(queue.deadLetterQueue(), name + ".dlq");
-        noted = false;
+        warned = false;
         elements = codec("queue " + name, settings.codec(), settings.classes());
         DeliverySettings deliveries = settings.deliveries();
         write(new Line("queue", name)
@@ -121,7 +125,7 @@ public final class JsonLinesWriter implements ContentSink {
     public void map(Map map) {
         MapSettings settings = map.settings();
         name = settings.name();
-        noted = false;
+        warned = false;
         keys = codec("map " + name, settings.keyCodec(), settings.keyClasses());
         elements = codec("map " + name, settings.valueCodec(), settings.valueClasses());
         write(new Line("map", name)
@@ -194,20 +198,21 @@ public final class JsonLinesWriter implements ContentSink {
         if (codec == Codecs.string() && object instanceof String text) {
             return line.put(member, text);
         }
-        String shown = codec == Codecs.bytes() || object == body ? null : ObjectRenderer.of(object, LONGEST_SHOWN);
-        if (shown != null) {
-            line.put(member, new ObjectRenderer.Rendered(shown));
+        String rendered =
+                codec == Codecs.bytes() || object == body ? null : ObjectRenderer.of(object, MAX_RENDERED_LENGTH);
+        if (rendered != null) {
+            line.put(member, new ObjectRenderer.Rendered(rendered));
         }
         return line.put(member + BASE64, Base64.getEncoder().encodeToString(body));
     }
 
-    /** The object of some bytes; the bytes themselves if there is none. */
+    /** Decodes a body, or returns the array itself if decoding fails. */
     private Object decoded(Codec<?> codec, byte[] body) {
         try {
             return codec.decode(body);
         } catch (CodecException e) {
-            if (!noted) { // a wrong class would say so for each element
-                noted = true;
+            if (!warned) { // warn once, because a mismatched class fails for every element
+                warned = true;
                 notes.accept(name + ": bytes that its codec cannot decode are written in base64 only; the first: "
                         + e.getMessage());
             }

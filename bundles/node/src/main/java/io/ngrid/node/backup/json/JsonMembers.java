@@ -46,7 +46,7 @@ final class JsonMembers {
             return text;
         }
         throw new IllegalArgumentException(
-                "it needs a member " + name + " with a text, and has " + Printable.value(members.keySet()));
+                "expected a string member " + name + ", but the line has " + Printable.value(members.keySet()));
     }
 
     long number(String name) {
@@ -56,12 +56,12 @@ final class JsonMembers {
         throw invalid(name, "a non-negative integer");
     }
 
-    long number(String name, long otherwise) {
-        return has(name) ? number(name) : otherwise;
+    long number(String name, long defaultValue) {
+        return has(name) ? number(name) : defaultValue;
     }
 
-    int integer(String name, int otherwise) {
-        long number = number(name, otherwise);
+    int integer(String name, int defaultValue) {
+        long number = number(name, defaultValue);
         if (number > Integer.MAX_VALUE) {
             throw invalid(name, "at most " + Integer.MAX_VALUE);
         }

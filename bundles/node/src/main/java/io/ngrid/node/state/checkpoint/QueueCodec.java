@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The bytes of a queue with its deliveries, in blocks as {@link StateCodec} has them: one for the queue, one for each run of ready
- * elements but the last, one for each record, one for each block of sizes.
+ * Binary encoding of a queue with its delivery state, in the blocks of {@link StateCodec}: a header, then one block for
+ * each ready run except the last, for each record, and for each block of sizes.
  */
 final class QueueCodec {
     private static final int IN_FLIGHT = 1;
@@ -32,7 +32,7 @@ final class QueueCodec {
     private static final int RETURNED = 3;
     private static final int READY = 4;
 
-    /** Names of nodes, each once in memory. */
+    /** Interns node IDs. */
     private final Map<String, String> nodes = new HashMap<>();
 
     static void write(DataOutput out, QueueState queue) throws IOException {
@@ -94,7 +94,6 @@ final class QueueCodec {
         }
     }
 
-    /** What a queue begins with. */
     private record Header(QueueState queue, long runs, long records, long sizes) {}
 
     QueueState read(DataInput in) throws IOException {
@@ -132,7 +131,7 @@ final class QueueCodec {
         return sizes.stream().mapToInt(Math::toIntExact).toArray();
     }
 
-    /** How many elements a queue has, without keeping it in memory. */
+    /** Counts a queue's elements without building its state. */
     static StateSummary.Part contents(DataInput in) throws IOException {
         Header header = header(StateCodec.block(in));
         long size = header.queue().size();
@@ -213,7 +212,7 @@ final class QueueCodec {
             case DELAYED -> Status.DELAYED;
             case RETURNED -> Status.RETURNED;
             case READY -> Status.READY;
-            default -> throw new IllegalArgumentException("no place of an element has code " + code);
+            default -> throw new IllegalArgumentException("unknown element status code " + code);
         };
     }
 

@@ -36,30 +36,23 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a {@link GridState} in a checkpoint: u8 format, then blocks, each of an i32 length and so many bytes. A header
- * block says how many queues, maps, sessions and ended sessions follow; a map's block is followed by one block an entry, a
- * session's by one a result. Equal states have equal bytes. At the first feature level the format is the one that every version
- * reads [U1].
+ * Binary encoding of a {@link GridState} in a checkpoint: a u8 format, then blocks with an i32 length prefix. The
+ * header block gives the number of queues, maps, sessions and ended sessions that follow. A map's block is followed by
+ * one block per entry, and a session's by one per result. Equal states have equal bytes. The first feature level uses
+ * the format that every release can read [U1].
  */
 public final class StateCodec {
     private static final int FIRST_FORMAT = 3;
     private static final int SECOND_FORMAT = 4;
 
-    /** With deliveries, and with what producers did last. */
+    /** Adds delivery state and producers. */
     private static final int THIRD_FORMAT = 5;
 
-    /** Reads so much at once, so that a wrong length allocates no more than is there. */
+    /** Large blocks are read in chunks, so that a corrupt length cannot allocate more memory than the input holds. */
     private static final int CHUNK = 1 << 16;
 
     private StateCodec() {}
 
-    /**
-     * Writes a state.
-     *
-     * @param state the state
-     * @param out where to
-     * @throws IOException from {@code out}
-     */
     public static void write(GridState state, DataOutput out) throws IOException {
         int format = format(state.level());
         boolean second = format >= SECOND_FORMAT;
@@ -126,7 +119,6 @@ public final class StateCodec {
                 : level > FeatureLevel.FIRST ? SECOND_FORMAT : FIRST_FORMAT;
     }
 
-    /** What a state begins with. */
     record Header(
             int format,
             long index,
@@ -144,12 +136,12 @@ public final class StateCodec {
             long quietSince,
             long quietUntil,
             long producers) {
-        /** Whether a map says for which level its keys are encoded. */
+        /** Whether maps record the feature level of their keys. */
         boolean hasKeyLevels() {
             return format >= SECOND_FORMAT;
         }
 
-        /** Whether queues have deliveries. */
+        /** Whether queues have delivery state. */
         boolean hasDeliveries() {
             return format == THIRD_FORMAT;
         }
@@ -159,7 +151,7 @@ public final class StateCodec {
         int format = in.readUnsignedByte();
         if (format < FIRST_FORMAT || format > THIRD_FORMAT) {
             throw new IllegalArgumentException(
-                    "state has format " + format + ", known are " + FIRST_FORMAT + " to " + THIRD_FORMAT);
+                    "state has format " + format + ", supported are " + FIRST_FORMAT + " to " + THIRD_FORMAT);
         }
         boolean second = format >= SECOND_FORMAT;
         boolean third = format == THIRD_FORMAT;
@@ -186,11 +178,8 @@ public final class StateCodec {
     }
 
     /**
-     * Reads a state.
+     * Reads a state that {@link #write} wrote.
      *
-     * @param in what {@link #write} wrote
-     * @return the state
-     * @throws IOException from {@code in}
      * @throws IllegalArgumentException if it is malformed
      */
     public static GridState read(DataInput in) throws IOException {
@@ -336,7 +325,7 @@ public final class StateCodec {
         }
     }
 
-    /** What a map begins with; its entries and its latest removals follow, each in a block. */
+    /** The first block of a map. Its entries and recent removals follow, one block each. */
     record MapHeader(
             long created,
             MapSettings settings,

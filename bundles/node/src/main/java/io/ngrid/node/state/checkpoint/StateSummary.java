@@ -7,26 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the queues and maps of a stored state are named, and how much is in them. Found without keeping the state in memory.
- *
- * @param queues the queues, in the order of their names
- * @param maps the maps, in the order of their names
+ * The names and sizes of the queues and maps in a checkpoint, ordered by name. Read without loading the state into
+ * memory.
  */
 public record StateSummary(List<Part> queues, List<Part> maps) {
-    /**
-     * A queue or a map.
-     *
-     * @param name its name
-     * @param size how many elements or entries it has
-     */
+    /** A queue or map, and its number of elements or entries. */
     public record Part(String name, long size) {}
 
     /**
-     * Reads them.
+     * Reads the summary from the output of {@link StateCodec#write}.
      *
-     * @param in what {@link StateCodec#write} wrote
-     * @return the contents
-     * @throws IOException from {@code in}
      * @throws IllegalArgumentException if it is malformed
      */
     public static StateSummary read(DataInput in) throws IOException {
@@ -51,12 +41,7 @@ public record StateSummary(List<Part> queues, List<Part> maps) {
         return new StateSummary(queues, maps);
     }
 
-    /**
-     * How many elements or entries all of them have.
-     *
-     * @param parts the queues or the maps
-     * @return the sum
-     */
+    /** The total number of elements or entries. */
     public static long size(List<Part> parts) {
         return parts.stream().mapToLong(Part::size).sum();
     }

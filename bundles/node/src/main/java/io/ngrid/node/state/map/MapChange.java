@@ -3,11 +3,10 @@ package io.ngrid.node.state.map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an entry has done to a map, for the listeners of this node.
+ * A change to a map, reported to this node's listeners.
  *
- * @param map name of the map
- * @param index the entry's index
- * @param key the key; null if all entries went at once
- * @param value the key's new value; null if it was removed
+ * @param index index of the log entry
+ * @param key null if all entries were removed
+ * @param value the new value; null for a removal
  */
 public record MapChange(String map, long index, byte @Nullable [] key, byte @Nullable [] value) {}

@@ -5,28 +5,20 @@ import io.ngrid.node.collect.OrderedMap;
 import java.util.Map;
 
 /**
- * What a map knows of its past and future beside its entries: which ones end by themselves, and which were removed lately, so that a
- * listener can go on where it was. Immutable.
+ * A map's expiry schedule and its recent removals, from which a listener can resume. Immutable.
  *
- * @param ends entries with a time to live, the earliest end first
- * @param removed the latest removals, by rising index
- * @param removedBytes bytes of their keys
- * @param forgotten removals at this index or a lower one may be missing
+ * @param ends entries with a TTL, earliest deadline first
+ * @param removed recent removals, by ascending index
+ * @param removedBytes total size of their keys
+ * @param forgotten removals at or below this index may be missing
  */
 public record MapHistory(
         OrderedMap<KeyEvent, Boolean> ends, OrderedMap<KeyEvent, Boolean> removed, long removedBytes, long forgotten) {
-    /** Most removals that a map remembers. */
     public static final int MOST_REMOVED = 10_000;
 
-    /** Most bytes of their keys. */
     static final long MOST_REMOVED_BYTES = 1 << 20;
 
-    /**
-     * When something happens to a key.
-     *
-     * @param at log time or index
-     * @param key the key
-     */
+    /** A key with the log time of its expiry, or the index of its removal. */
     public record KeyEvent(long at, ByteKey key) implements Comparable<KeyEvent> {
         @Override
         public int compareTo(KeyEvent other) {
@@ -35,44 +27,44 @@ public record MapHistory(
         }
     }
 
-    /** Of a map that knows no removal up to an index. */
+    /** An empty history that records removals after the given index. */
     public static MapHistory from(long index) {
         return new MapHistory(OrderedMap.empty(), OrderedMap.empty(), 0, index);
     }
 
-    public MapHistory put(ByteKey key, long oldEnd, long newEnd) {
-        if (oldEnd == newEnd) {
+    public MapHistory put(ByteKey key, long oldDeadline, long newDeadline) {
+        if (oldDeadline == newDeadline) {
             return this;
         }
         OrderedMap<KeyEvent, Boolean> changed =
-                oldEnd == StoredValue.NO_END ? ends : ends.remove(new KeyEvent(oldEnd, key));
-        if (newEnd != StoredValue.NO_END) {
-            changed = changed.put(new KeyEvent(newEnd, key), true);
+                oldDeadline == StoredValue.NO_END ? ends : ends.remove(new KeyEvent(oldDeadline, key));
+        if (newDeadline != StoredValue.NO_END) {
+            changed = changed.put(new KeyEvent(newDeadline, key), true);
         }
         return new MapHistory(changed, removed, removedBytes, forgotten);
     }
 
-    public MapHistory remove(ByteKey key, long oldEnd, long index) {
-        MapHistory before = put(key, oldEnd, StoredValue.NO_END);
-        OrderedMap<KeyEvent, Boolean> known = removed.put(new KeyEvent(index, key), true);
-        long bytes = removedBytes + (known.size() == removed.size() ? 0 : key.length());
-        long lost = forgotten;
-        while (known.size() > MOST_REMOVED || bytes > MOST_REMOVED_BYTES) {
-            KeyEvent oldest = known.iterator().next().getKey();
-            known = known.remove(oldest);
+    public MapHistory remove(ByteKey key, long oldDeadline, long index) {
+        MapHistory before = put(key, oldDeadline, StoredValue.NO_END);
+        OrderedMap<KeyEvent, Boolean> retained = removed.put(new KeyEvent(index, key), true);
+        long bytes = removedBytes + (retained.size() == removed.size() ? 0 : key.length());
+        long evictedUpTo = forgotten;
+        while (retained.size() > MOST_REMOVED || bytes > MOST_REMOVED_BYTES) {
+            KeyEvent oldest = retained.iterator().next().getKey();
+            retained = retained.remove(oldest);
             bytes -= oldest.key.length();
-            lost = oldest.at;
+            evictedUpTo = oldest.at;
         }
-        return new MapHistory(before.ends, known, bytes, lost);
+        return new MapHistory(before.ends, retained, bytes, evictedUpTo);
     }
 
-    /** The earliest end; {@link Long#MAX_VALUE} if there is none. */
+    /** The earliest deadline; {@link Long#MAX_VALUE} if there is none. */
     public long earliestEnd() {
         var first = ends.iterator();
         return first.hasNext() ? first.next().getKey().at : Long.MAX_VALUE;
     }
 
-    /** The key that ends first. There must be one. */
+    /** The key with the earliest deadline, which must exist. */
     public ByteKey firstToEnd() {
         Map.Entry<KeyEvent, Boolean> first = ends.iterator().next();
         return first.getKey().key;

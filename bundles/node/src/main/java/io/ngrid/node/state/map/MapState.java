@@ -11,17 +11,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map.
+ * The state of a map. Immutable.
  *
  * @param created index of the entry that created it
- * @param settings its settings
- * @param entries its entries in the order of their keys' bytes
- * @param bytes bytes of its keys and values
- * @param puts values put so far
- * @param removes values removed so far
- * @param keyLevel the feature level at its creation: its keys are encoded for that one for ever, as they are compared by
- *     their bytes [U1]
- * @param history which entries end by themselves, and which were removed lately
+ * @param entries its entries, ordered by key bytes
+ * @param bytes total size of its keys and values
+ * @param puts number of puts so far
+ * @param removes number of removals so far
+ * @param keyLevel the feature level at its creation; keys are compared as bytes, so they are always encoded for that
+ *     level [U1]
  */
 public record MapState(
         long created,
@@ -32,32 +30,23 @@ public record MapState(
         long removes,
         int keyLevel,
         MapHistory history) {
-    /** What an entry takes beside its key and value, about. */
+    /** Estimated heap overhead of an entry. */
     private static final long ENTRY_BYTES = 128;
 
     public static MapState create(long created, MapSettings settings, int keyLevel) {
         return new MapState(created, settings, OrderedMap.empty(), 0, 0, 0, keyLevel, MapHistory.from(created));
     }
 
-    /**
-     * Number of entries.
-     *
-     * @return the number
-     */
     public int size() {
         return entries.size();
     }
 
-    /**
-     * What it takes in memory, about.
-     *
-     * @return bytes of its keys and values, and 128 an entry
-     */
+    /** The estimated heap usage in bytes. */
     public long memory() {
         return bytes + ENTRY_BYTES * size();
     }
 
-    /** Whether the condition of a put holds where there is this value, or none. */
+    /** Whether a put's condition holds for the current value, which is null if the key is absent. */
     public static boolean takes(MapAction.Put put, @Nullable StoredValue before) {
         return switch (put.condition()) {
             case ALWAYS -> true;
@@ -67,7 +56,7 @@ public record MapState(
         };
     }
 
-    /** What a value would add to {@link #memory}. */
+    /** The change in {@link #memory} if the entry were written. */
     public long growth(byte[] key, byte[] value) {
         StoredValue before = entries.get(new ByteKey(key));
         return before == null ? ENTRY_BYTES + key.length + value.length : (long) value.length - before.value().length;
@@ -116,16 +105,16 @@ public record MapState(
     }
 
     /**
-     * What has happened behind an index, of each key the latest change, in the order of the log.
+     * The latest change of each key after an index, in log order.
      *
-     * @param remembers whether removals are remembered
+     * @param tracksRemovals whether removals are recorded at the current feature level
      */
-    public List<MapChange> changesBehind(long index, boolean remembers) {
+    public List<MapChange> changesBehind(long index, boolean tracksRemovals) {
         String name = settings.name();
         List<MapChange> changes = new ArrayList<>();
-        boolean whole = index > 0 && (!remembers || index < history.forgotten());
-        long from = whole ? 0 : index;
-        if (!whole) {
+        boolean fullResync = index > 0 && (!tracksRemovals || index < history.forgotten());
+        long from = fullResync ? 0 : index;
+        if (!fullResync) {
             for (Map.Entry<MapHistory.KeyEvent, Boolean> removal : history.removed()) {
                 MapHistory.KeyEvent at = removal.getKey();
                 if (at.at() > index && entries.get(at.key()) == null) {
@@ -140,13 +129,13 @@ public record MapState(
             }
         }
         changes.sort(Comparator.comparingLong(MapChange::index));
-        if (whole) {
+        if (fullResync) {
             changes.add(0, new MapChange(name, Math.max(index, history.forgotten()), null, null));
         }
         return changes;
     }
 
-    /** As if nothing was known of removals up to an index: the first formats do not have them. */
+    /** Discards the history up to an index, which the older checkpoint formats cannot store. */
     public MapState forgetting(long index) {
         return new MapState(created, settings, entries, bytes, puts, removes, keyLevel, MapHistory.from(index));
     }

@@ -5,11 +5,11 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map's value. Equal when the bytes are.
+ * The value of a map entry. Equality compares the bytes.
  *
- * @param value the value; nobody changes it
- * @param version index of the entry that wrote it
- * @param end log time at which it goes; {@link #NO_END} for never
+ * @param value must not be modified
+ * @param version index of the log entry that wrote it
+ * @param end log time at which it expires, or {@link #NO_END}
  */
 public record StoredValue(byte[] value, long version, long end) {
     public static final long NO_END = 0;
@@ -20,10 +20,10 @@ public record StoredValue(byte[] value, long version, long end) {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof StoredValue versioned
-                && version == versioned.version
-                && end == versioned.end
-                && Arrays.equals(value, versioned.value);
+        return other instanceof StoredValue stored
+                && version == stored.version
+                && end == stored.end
+                && Arrays.equals(value, stored.value);
     }
 
     @Override

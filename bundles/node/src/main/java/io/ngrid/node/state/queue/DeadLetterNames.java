@@ -9,12 +9,7 @@ public final class DeadLetterNames {
 
     private DeadLetterNames() {}
 
-    /**
-     * Whether a name is kept for dead-letter queues: nobody creates a queue of such a name.
-     *
-     * @param name the name
-     * @return true if it is
-     */
+    /** Whether a name is reserved for dead-letter queues, so that users cannot create a queue with it. */
     public static boolean isReserved(String name) {
         return name.endsWith(SUFFIX);
     }
@@ -24,7 +19,7 @@ public final class DeadLetterNames {
         return isReserved(name) ? origin(name.substring(0, name.length() - SUFFIX.length())) : name;
     }
 
-    /** The name of a queue's dead-letter queue: the first that is free. One that would be too long is cut. */
+    /** The first free name for a queue's dead-letter queue, shortened if it would be too long. */
     public static String nameFor(String queue, Predicate<String> isTaken) {
         String suffix = SUFFIX;
         for (int number = 2; ; number++) {

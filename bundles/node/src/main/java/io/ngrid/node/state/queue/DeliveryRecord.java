@@ -3,15 +3,14 @@ package io.ngrid.node.state.queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a queue knows of an element that is not simply ready for the first time [Q1].
+ * The delivery state of an element. Elements that are simply ready for their first delivery have none [Q1].
  *
- * @param place where it is
- * @param attempts how often it has been handed out, as far as that counts [Q10]
- * @param receipt the receipt of the receive that has it, 0 unless it is in flight
- * @param end when its lease or its delay ends; {@link #NO_END} if it is ready
- * @param node the node that has it, or had it last; null if none had
- * @param lasting whether no time to live ends it, because it was a dead letter [Q14]
- * @param letter why it is a dead letter; null if it is none
+ * @param attempts number of counted deliveries [Q10]
+ * @param receipt receipt of the current lease; 0 unless in flight
+ * @param end deadline of its lease or delay; {@link #NO_END} if it is ready
+ * @param node the node that holds it or last held it, if any
+ * @param lasting whether it is exempt from the TTL because it was redriven [Q14]
+ * @param letter set if it is a dead letter
  */
 public record DeliveryRecord(
         Status place,
@@ -23,30 +22,28 @@ public record DeliveryRecord(
         @Nullable DeadLetter letter) {
     public static final long NO_END = Long.MAX_VALUE;
 
-    /** Where an element is. */
     public enum Status {
-        /** It can be handed out. */
+        /** Available for delivery. */
         READY,
-        /** Somebody has it. */
+        /** Leased to a consumer. */
         IN_FLIGHT,
-        /** Its offer was delayed. */
+        /** Offered with a delay. */
         DELAYED,
-        /** It was given back with a delay. */
+        /** Nacked with a delay. */
         RETURNED;
 
-        /** Whether it keeps its place in the order, so that a strict queue waits for it [Q6]. */
+        /** Whether the element keeps its position in the order, and so blocks a strict queue [Q6]. */
         public boolean isInOrder() {
             return this == IN_FLIGHT || this == RETURNED;
         }
     }
 
     /**
-     * Why an element is a dead letter, and since when.
+     * Why and when an element was dead-lettered.
      *
-     * @param reason why, for people
      * @param time log time
-     * @param attempts how often it was handed out before
-     * @param size its size, if its queue is bounded in bytes, otherwise 0
+     * @param attempts number of deliveries until then
+     * @param size its size if its queue has a capacity in bytes, otherwise 0
      */
     public record DeadLetter(String reason, long time, int attempts, int size) {}
 
@@ -54,7 +51,6 @@ public record DeliveryRecord(
         return new DeliveryRecord(Status.DELAYED, 0, 0, end, null, false, null);
     }
 
-    /** Handed out to somebody. */
     public static DeliveryRecord inFlight(@Nullable DeliveryRecord before, long receipt, long end, String node) {
         return new DeliveryRecord(
                 Status.IN_FLIGHT,
@@ -70,7 +66,7 @@ public record DeliveryRecord(
         return new DeliveryRecord(place, attempts, receipt, Math.max(end, later), node, lasting, letter);
     }
 
-    /** Given back, or its delay is over. */
+    /** The record after a nack, or after a delay has expired. */
     public DeliveryRecord ready(int counted) {
         return new DeliveryRecord(Status.READY, counted, 0, NO_END, node, lasting, letter);
     }
@@ -79,17 +75,17 @@ public record DeliveryRecord(
         return new DeliveryRecord(Status.RETURNED, counted, 0, until, node, lasting, letter);
     }
 
-    /** A dead letter begins anew: those who read them have attempts of their own. */
+    /** Resets the attempts, because deliveries from the dead-letter queue are counted separately. */
     public DeliveryRecord dead(String reason, long now, int size) {
         return new DeliveryRecord(Status.READY, 0, 0, NO_END, node, false, new DeadLetter(reason, now, attempts, size));
     }
 
-    /** Back in the queue that it comes from. */
+    /** The record of a dead letter that is back in its source queue. */
     public static DeliveryRecord redriven() {
         return new DeliveryRecord(Status.READY, 0, 0, NO_END, null, true, null);
     }
 
-    /** Whether it says no more than that the element is ready for the first time. */
+    /** Whether the element is simply ready for its first delivery, and needs no record. */
     public boolean isTrivial() {
         return place == Status.READY && attempts == 0 && !lasting && letter == null;
     }

@@ -7,16 +7,16 @@ import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a queue knows of its elements besides the run that new ones join: nothing at all until somebody receives one or delays its offer
- * [Q1]. Immutable; each change costs O(log n).
+ * The state of a queue's elements beyond its last ready run. It has no records until an element is received or offered
+ * with a delay [Q1]. Immutable; each change costs O(log n).
  *
- * @param early ready elements before the queue's last run
- * @param records what is known of elements in flight, waiting, or handed out before, by sequence
- * @param held how many elements are there and not ready
- * @param totals what has happened since the queue was created
- * @param expiredBelow the time to live is over for elements with a lower sequence
- * @param stamps when the elements were offered
- * @param sizes sizes of the elements, if the queue is bounded in bytes
+ * @param early ready elements that precede the last run
+ * @param records the elements that are in flight, delayed or previously delivered, by sequence
+ * @param held counts of the elements that are not ready
+ * @param totals counters since the queue was created
+ * @param expiredBelow the TTL has expired for all lower sequences
+ * @param stamps the offer times
+ * @param sizes element sizes, if the queue has a capacity in bytes
  */
 public record DeliveryState(
         SequenceSet early,
@@ -27,11 +27,11 @@ public record DeliveryState(
         OfferTimes stamps,
         ElementSizes sizes) {
     /**
-     * Elements that are there and not ready.
+     * Counts of the elements that are not ready.
      *
-     * @param inFlight a consumer has them
-     * @param delayed their offer was delayed
-     * @param returned they wait after they were given back
+     * @param inFlight leased to a consumer
+     * @param delayed offered with a delay
+     * @param returned waiting for a retry after a nack
      */
     public record Held(int inFlight, int delayed, int returned) {
         public static final Held NONE = new Held(0, 0, 0);
@@ -47,25 +47,25 @@ public record DeliveryState(
                     returned + difference(Status.RETURNED, before, after));
         }
 
-        private static int difference(Status place, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
-            return (after != null && after.place() == place ? 1 : 0)
-                    - (before != null && before.place() == place ? 1 : 0);
+        private static int difference(Status status, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
+            return (after != null && after.place() == status ? 1 : 0)
+                    - (before != null && before.place() == status ? 1 : 0);
         }
     }
 
     /**
-     * Numbers that never fall.
+     * Monotonic counters.
      *
-     * @param receipts how many receives took something
-     * @param acked elements acknowledged
-     * @param expired elements whose time to live was over
-     * @param redelivered how often an element was handed out again
+     * @param receipts receives that returned at least one element
+     * @param acked acknowledged elements
+     * @param expired elements whose TTL expired
+     * @param redelivered deliveries other than an element's first
      */
     public record Totals(long receipts, long acked, long expired, long redelivered) {
         static final Totals NONE = new Totals(0, 0, 0, 0);
     }
 
-    /** The measure of records: the earliest end. */
+    /** Records are aggregated by their earliest deadline. */
     private static final SequenceTree<DeliveryRecord> NO_RECORDS =
             SequenceTree.empty(new SequenceTree.Measure<DeliveryRecord>() {
                 @Override
@@ -87,17 +87,17 @@ public record DeliveryState(
     public static final DeliveryState NONE = new DeliveryState(
             SequenceSet.NONE, NO_RECORDS, Held.NONE, Totals.NONE, 0, OfferTimes.NONE, ElementSizes.NONE);
 
-    /** Whether a strict queue waits for somebody to finish [Q6]. */
+    /** Whether an unfinished delivery would block a strict queue [Q6]. */
     boolean isBusy() {
         return held.inFlight() + held.returned() > 0;
     }
 
-    /** The earliest end of a lease or a delay; {@link DeliveryRecord#NO_END} if there is none. */
+    /** The earliest deadline of a lease or delay; {@link DeliveryRecord#NO_END} if there is none. */
     long earliestEnd() {
         return records.measured();
     }
 
-    /** The lowest element whose lease or delay ends by a time, or null. */
+    /** The lowest element whose lease or delay expires by the given time, or null. */
     public @Nullable Node<DeliveryRecord> firstDue(long time) {
         Node<DeliveryRecord> node = records.root();
         while (node != null && node.measured <= time) {
@@ -112,7 +112,7 @@ public record DeliveryState(
         return null;
     }
 
-    /** With a record in the place of the one that an element has, or without; null for none. */
+    /** Replaces the record of an element. Null removes it. */
     public DeliveryState with(long sequence, @Nullable DeliveryRecord record) {
         DeliveryRecord before = records.get(sequence);
         boolean none = record == null || record.isTrivial();
@@ -133,9 +133,10 @@ public record DeliveryState(
         return changed == early ? this : new DeliveryState(changed, records, held, totals, expiredBelow, stamps, sizes);
     }
 
-    /** A receive took something. */
-    public DeliveryState received(int again) {
-        return with(new Totals(totals.receipts() + 1, totals.acked(), totals.expired(), totals.redelivered() + again));
+    /** Counts a receive that returned elements. */
+    public DeliveryState received(int redelivered) {
+        return with(new Totals(
+                totals.receipts() + 1, totals.acked(), totals.expired(), totals.redelivered() + redelivered));
     }
 
     public DeliveryState counted(long moreAcked, long moreExpired) {
@@ -163,7 +164,7 @@ public record DeliveryState(
         return sizes.blocks().isEmpty() ? this : with(sizes.without(first, count));
     }
 
-    /** Without any element; what was counted stays. */
+    /** Removes all elements but keeps the counters. */
     DeliveryState cleared() {
         return new DeliveryState(
                 SequenceSet.NONE, NO_RECORDS, Held.NONE, totals, expiredBelow, OfferTimes.NONE, ElementSizes.NONE);

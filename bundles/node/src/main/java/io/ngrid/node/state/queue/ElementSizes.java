@@ -5,10 +5,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sizes of a queue's elements, for a bound in bytes [Q16]: four bytes each, in blocks that go with their last element. What came
- * before the bound was set has no size here, and counts as 0. Immutable.
+ * The sizes of a queue's elements, for a capacity in bytes [Q16]. Each takes four bytes, in blocks that are freed with
+ * their last element. Elements offered before the capacity was set count as 0. Immutable.
  *
- * @param blocks the blocks by the number of their first sequence, {@value #LENGTH} to a block
+ * @param blocks blocks of {@value #LENGTH} sequences, by block number
  */
 public record ElementSizes(SequenceTree<Block> blocks) {
     public static final int LENGTH = 256;
@@ -31,7 +31,7 @@ public record ElementSizes(SequenceTree<Block> blocks) {
         }
     }));
 
-    /** Sizes of neighbours; {@link #UNKNOWN} where there is none. */
+    /** The sizes of consecutive elements; {@link #UNKNOWN} marks an empty slot. */
     public static final class Block {
         public final int[] sizes;
         final int live;
@@ -60,7 +60,7 @@ public record ElementSizes(SequenceTree<Block> blocks) {
         }
     }
 
-    /** The size of all elements together. */
+    /** The total size of all elements. */
     public long bytes() {
         return blocks.measured();
     }
@@ -81,7 +81,7 @@ public record ElementSizes(SequenceTree<Block> blocks) {
         return block == null ? 0 : Math.max(0, block.sizes[(int) (sequence % LENGTH)]);
     }
 
-    /** Without those of elements in a row. */
+    /** Removes the sizes of consecutive elements. */
     ElementSizes without(long first, long count) {
         SequenceTree<Block> rest = blocks;
         for (var next = blocks.ceiling(first / LENGTH);

@@ -4,16 +4,17 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the elements of a queue were offered: not a time for each, but some {@value #MOST} stamps, each for all elements from its sequence
- * to the next one's [Q11]. An element is never older than its stamp says. Immutable.
+ * Approximate offer times of a queue's elements [Q11]. There are at most {@value #MAX_STAMPS} timestamps, and each
+ * covers the elements from its sequence up to that of the next. A timestamp is never earlier than the actual offer, so
+ * no element expires early. Immutable.
  */
 public final class OfferTimes {
-    /** Most stamps; beyond, every other one goes, and those that come are farther apart. */
-    public static final int MOST = 1_024;
+    /** At this limit, neighbouring timestamps are merged in pairs and the resolution becomes coarser. */
+    public static final int MAX_STAMPS = 1_024;
 
-    private static final long FIRST_GRAIN_NANOS = 10_000_000;
+    private static final long INITIAL_RESOLUTION_NANOS = 10_000_000;
 
-    static final OfferTimes NONE = new OfferTimes(new long[0], new long[0], FIRST_GRAIN_NANOS);
+    static final OfferTimes NONE = new OfferTimes(new long[0], new long[0], INITIAL_RESOLUTION_NANOS);
 
     private final long[] sequences;
     private final long[] times;
@@ -26,7 +27,7 @@ public final class OfferTimes {
     }
 
     public static OfferTimes of(long[] sequences, long[] times, long grain) {
-        if (sequences.length != times.length || sequences.length > MOST || grain < 1) {
+        if (sequences.length != times.length || sequences.length > MAX_STAMPS || grain < 1) {
             throw new IllegalArgumentException(
                     sequences.length + " sequences with " + times.length + " times, " + grain + " ns apart");
         }
@@ -45,62 +46,62 @@ public final class OfferTimes {
         return grain;
     }
 
-    /** Whether elements offered now need a stamp of their own. */
+    /** Whether elements offered now need a new timestamp. */
     boolean isDue(long now) {
         return times.length == 0 || now > times[times.length - 1];
     }
 
-    /** Whether the last stamp is accurate for an element that was offered at the given time. */
+    /** Whether the last timestamp is accurate for an element that was offered at the given time. */
     boolean covers(long time) {
         return !isDue(time) && times[times.length - 1] - time <= grain;
     }
 
     /**
-     * With a stamp for the elements that come from now on.
+     * Adds a timestamp for the next elements.
      *
      * @param sequence the next element's sequence
      * @param now log time
-     * @param lowest no element with a lower sequence is there any more
-     * @param ttl the queue's time to live, or 0: it decides how far stamps are apart
+     * @param lowest the lowest sequence still in the queue
+     * @param ttl the queue's TTL, or 0; determines the resolution
      */
     OfferTimes with(long sequence, long now, long lowest, long ttl) {
         int from = Math.max(0, at(lowest));
-        long apart = ttl > 0 ? Math.max(1, ttl / 1_000) : grain;
+        long spacing = ttl > 0 ? Math.max(1, ttl / 1_000) : grain;
         long[] kept = Arrays.copyOfRange(sequences, from, sequences.length);
         long[] until = Arrays.copyOfRange(times, from, times.length);
-        if (kept.length > 0 && kept[kept.length - 1] == sequence) { // nothing came since
-            until[until.length - 1] = now + apart;
-            return new OfferTimes(kept, until, apart);
+        if (kept.length > 0 && kept[kept.length - 1] == sequence) { // no element was offered since the last timestamp
+            until[until.length - 1] = now + spacing;
+            return new OfferTimes(kept, until, spacing);
         }
-        if (kept.length >= MOST) {
-            int half = MOST / 2;
-            for (int i = 0; i < half; i++) { // the later time of two: nothing gets too old
+        if (kept.length >= MAX_STAMPS) {
+            int half = MAX_STAMPS / 2;
+            for (int i = 0; i < half; i++) { // keep the later time, so that no element expires early
                 kept[i] = kept[2 * i];
                 until[i] = Math.max(until[2 * i], until[2 * i + 1]);
             }
             kept = Arrays.copyOf(kept, half);
             until = Arrays.copyOf(until, half);
-            apart = ttl > 0 ? apart : 2 * apart;
+            spacing = ttl > 0 ? spacing : 2 * spacing;
         }
         kept = Arrays.copyOf(kept, kept.length + 1);
         until = Arrays.copyOf(until, until.length + 1);
         kept[kept.length - 1] = sequence;
-        until[until.length - 1] = now + apart;
-        return new OfferTimes(kept, until, apart);
+        until[until.length - 1] = now + spacing;
+        return new OfferTimes(kept, until, spacing);
     }
 
-    /** Position of the stamp of a sequence; -1 if it is older than all. */
+    /** The position of the timestamp that covers a sequence; -1 if the sequence precedes all of them. */
     private int at(long sequence) {
         int found = Arrays.binarySearch(sequences, sequence);
         return found >= 0 ? found : -found - 2;
     }
 
-    /** Log time at which an element had been offered at the latest; {@link Long#MAX_VALUE} if nothing is known. */
+    /** An upper bound on the log time at which an element was offered; {@link Long#MAX_VALUE} if unknown. */
     public long offeredBy(long sequence) {
         return times.length == 0 ? Long.MAX_VALUE : times[Math.max(0, at(sequence))];
     }
 
-    /** The sequence from which on elements have a later stamp than a given one; {@link Long#MAX_VALUE} if none have. */
+    /** The first sequence with a later timestamp than the given one; {@link Long#MAX_VALUE} if there is none. */
     public long nextStamp(long sequence) {
         int next = Math.max(0, at(sequence)) + 1;
         return next < sequences.length ? sequences[next] : Long.MAX_VALUE;

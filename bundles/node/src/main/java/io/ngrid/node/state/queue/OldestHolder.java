@@ -4,26 +4,21 @@ import io.ngrid.node.collect.SequenceTree;
 import io.ngrid.node.state.queue.DeliveryRecord.Status;
 import java.util.Iterator;
 
-/** Finds out who has the oldest element in flight, for people who look at a queue every second. */
+/** Finds the holder of a queue's oldest in-flight element, cheaply enough for monitoring that polls every second. */
 public final class OldestHolder {
-    /** So many elements with a record are looked at: those before may wait, or have been given back. */
-    static final int LOOKED_AT = 1_000;
+    /** Maximum number of records to scan. The first records may belong to delayed or nacked elements. */
+    static final int MAX_SCANNED = 1_000;
 
     private OldestHolder() {}
 
-    /**
-     * The node whose caller has the element in flight with the lowest sequence.
-     *
-     * @param queue the queue
-     * @return its ID; empty if there is none among the first elements that were ever handed out or delayed
-     */
+    /** The ID of the node that holds the in-flight element with the lowest sequence; empty if the scan finds none. */
     public static String of(QueueState queue) {
         if (queue.deliveries().held().inFlight() == 0) {
             return "";
         }
         Iterator<SequenceTree.Node<DeliveryRecord>> records =
                 queue.deliveries().records().from(0);
-        for (int i = 0; i < LOOKED_AT && records.hasNext(); i++) {
+        for (int i = 0; i < MAX_SCANNED && records.hasNext(); i++) {
             DeliveryRecord record = records.next().value;
             if (record.place() == Status.IN_FLIGHT) {
                 return record.node() == null ? "" : record.node();

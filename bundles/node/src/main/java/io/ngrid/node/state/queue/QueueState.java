@@ -13,18 +13,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue. Elements that can be handed out are ready. While nobody receives any, they are those from head up to, but without, tail;
- * whatever else there is to know of its elements is in {@link DeliveryState}. Immutable.
+ * The state of a queue. Elements that are available for delivery are called ready. If the queue is only offered to and
+ * polled, they are the range from {@code head} inclusive to {@code tail} exclusive; all other element state is in
+ * {@link DeliveryState}. Immutable.
  *
- * @param created index of the entry that created it; its name in the body store, which it shares with its dead letters
- * @param settings its settings
- * @param head sequence of the first element of the last run of ready ones, the one that new elements join
- * @param tail sequence that the next element gets
- * @param offered elements offered so far
- * @param polled elements polled so far; what is neither polled nor there was acknowledged, has expired, or was dropped or cleared
- * @param deliveries what else is known of its elements
- * @param deadLetters name of the queue that has its dead letters; null if it has none, or is one
- * @param origin name of the queue whose dead letters it has; null if it has none
+ * @param created index of the entry that created it; also its key in the body store, which it shares with its
+ *     dead-letter queue
+ * @param head first sequence of the last ready run, to which new elements are appended
+ * @param tail sequence of the next element
+ * @param offered total number of elements offered
+ * @param polled total number of elements polled; the other elements that left were acknowledged, expired, dropped or
+ *     cleared
+ * @param deadLetters name of its dead-letter queue; null if it has none or is one
+ * @param origin name of the source queue if this is a dead-letter queue, otherwise null
  */
 public record QueueState(
         long created,
@@ -36,7 +37,7 @@ public record QueueState(
         DeliveryState deliveries,
         @Nullable String deadLetters,
         @Nullable String origin) {
-    /** Checks what must always hold. */
+    /** Checks the invariants. */
     public QueueState {
         if (head < 1
                 || tail < head
@@ -47,7 +48,7 @@ public record QueueState(
         }
     }
 
-    /** A queue without deliveries. */
+    /** Creates a queue without delivery state. */
     public QueueState(long created, QueueSettings settings, long head, long tail, long offered, long polled) {
         this(created, settings, head, tail, offered, polled, DeliveryState.NONE, null, null);
     }
@@ -56,51 +57,38 @@ public record QueueState(
         return new QueueState(created, settings, 1, 1, 0, 0);
     }
 
-    /** The queue for the dead letters of another. */
+    /** Creates the dead-letter queue of a source queue. */
     public static QueueState deadLetters(QueueState origin, QueueSettings settings) {
-        long behind = ByteReader.MAX_SEQUENCE; // nothing is offered to it, so all it has is in front of its last run
+        long end = ByteReader.MAX_SEQUENCE; // it accepts no offers, so all its elements precede its last run
         return new QueueState(
-                origin.created, settings, behind, behind, 0, 0, DeliveryState.NONE, null, origin.settings.name());
+                origin.created, settings, end, end, 0, 0, DeliveryState.NONE, null, origin.settings.name());
     }
 
-    /**
-     * Number of elements that are ready.
-     *
-     * @return the number
-     */
+    /** The number of ready elements. */
     public long size() {
         return tail - head + deliveries.early().count();
     }
 
-    /**
-     * Number of elements that are there, also those in flight and those that wait.
-     *
-     * @return the number
-     */
+    /** The number of elements, including in-flight and delayed ones. */
     public long present() {
         return size() + deliveries.held().all();
     }
 
-    /**
-     * Elements that still fit without dropping any.
-     *
-     * @return the number
-     */
+    /** The number of elements that fit without dropping any. */
     public long room() {
         return settings.capacity() - present();
     }
 
-    /** Whether elements of a size still fit without dropping any. */
+    /** Whether elements with the given total size fit without dropping any. */
     public boolean hasRoom(long count, long bytes) {
-        Long most = settings.deliveries().capacityBytes();
+        Long limit = settings.deliveries().capacityBytes();
         return count <= room()
-                && (most == null || bytes <= most - deliveries.sizes().bytes());
+                && (limit == null || bytes <= limit - deliveries.sizes().bytes());
     }
 
     /**
-     * Elements that a poll or a receive would get now: none while a strict queue waits for somebody to finish [Q6].
-     *
-     * @return the number
+     * The number of elements that a poll or receive could take; 0 while a strict queue is blocked by an unfinished
+     * delivery [Q6].
      */
     public long takeable() {
         return isBlocked() ? 0 : size();
@@ -110,21 +98,19 @@ public record QueueState(
         return Boolean.TRUE.equals(settings.deliveries().strict()) && deliveries.isBusy();
     }
 
-    /** After so many deliveries an element becomes a dead letter; 0 for no limit [Q10]. */
+    /** The number of deliveries after which an element is dead-lettered; 0 for no limit [Q10]. */
     public int mostDeliveries() {
-        Integer most = settings.deliveries().maxDeliveries();
-        return deadLetters == null ? 0 : most == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : most;
+        Integer limit = settings.deliveries().maxDeliveries();
+        return deadLetters == null ? 0 : limit == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : limit;
     }
 
     /**
-     * Where an element goes that is given back after its last attempt [Q10].
-     *
-     * @param attempts how often it was handed out
-     * @return name of the queue with the dead letters; null if the element comes again
+     * The dead-letter queue for an element that is nacked after the given number of attempts, or null if it will be
+     * redelivered [Q10].
      */
     public @Nullable String deadLettersAfter(long attempts) {
-        int most = mostDeliveries();
-        return most > 0 && attempts >= most ? deadLetters : null;
+        int limit = mostDeliveries();
+        return limit > 0 && attempts >= limit ? deadLetters : null;
     }
 
     public long ttlNanos() {
@@ -132,14 +118,14 @@ public record QueueState(
         return ttl == null ? 0 : ttl.toNanos();
     }
 
-    /** When the time to live of an element is over; {@link DeliveryRecord#NO_END} for never. */
+    /** The log time at which an element's TTL expires; {@link DeliveryRecord#NO_END} if it has none. */
     public long expiry(long sequence) {
         long ttl = ttlNanos();
         long offered = ttl == 0 ? Long.MAX_VALUE : deliveries.stamps().offeredBy(sequence);
         return offered == Long.MAX_VALUE ? DeliveryRecord.NO_END : Deadlines.roundUp(offered + ttl);
     }
 
-    /** The next log time at which something in it ends; {@link DeliveryRecord#NO_END} if nothing does. */
+    /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_END} if there is none. */
     public long deadline() {
         long end = deliveries.earliestEnd();
         if (settings.deliveries().elementTtl() == null) {
@@ -151,7 +137,7 @@ public record QueueState(
 
     // ---- ready elements
 
-    /** The lowest ready sequence from a given one on; {@link Long#MAX_VALUE} if there is none. */
+    /** The lowest ready sequence at or above the given one; {@link Long#MAX_VALUE} if there is none. */
     public long readyFrom(long sequence) {
         long early = deliveries.early().isEmpty()
                 ? Long.MAX_VALUE
@@ -160,7 +146,7 @@ public record QueueState(
         return early != Long.MAX_VALUE ? early : late < tail ? late : Long.MAX_VALUE;
     }
 
-    /** The lowest ready sequences from a given one on. */
+    /** Up to {@code max} ready sequences at or above the given one. */
     public List<Long> readyFrom(long sequence, long max) {
         if (deliveries.early().isEmpty() || sequence >= head) {
             long first = Math.min(Math.max(sequence, head), tail);
@@ -176,32 +162,31 @@ public record QueueState(
         return found;
     }
 
-    /** The end of the run of a ready sequence. */
+    /** The exclusive end of the run that contains a ready sequence. */
     public long runEnd(long ready) {
         Node<Long> run = ready >= head ? null : deliveries.early().lengths().floor(ready);
         return run == null ? tail : run.key + run.value;
     }
 
-    /** The ready sequence that has so many lower ones, or the one that comes next. */
+    /** The ready sequence at a zero-based position, or the tail if there are too few. */
     public long readyAt(long position) {
         long early = deliveries.early().count();
         return position < early ? deliveries.early().at(position) : head + Math.min(position - early, tail - head);
     }
 
-    /** With elements at the end. */
     public QueueState append(long count) {
         return new QueueState(
                 created, settings, head, tail + count, offered + count, polled, deliveries, deadLetters, origin);
     }
 
-    /** With elements at the end that are not in it: the next ones come behind them. */
+    /** Consumes sequences at the tail without making them ready. */
     public QueueState passed(int count) {
         DeliveryState more = deliveries.withEarly(deliveries.early().with(head, tail - head));
         return new QueueState(
                 created, settings, tail + count, tail + count, offered + count, polled, more, deadLetters, origin);
     }
 
-    /** With elements at the end that nobody gets before a time. */
+    /** Appends elements that become ready at the given time. */
     public QueueState appendDelayed(int count, long end) {
         QueueState after = passed(count);
         DeliveryState more = after.deliveries;
@@ -211,7 +196,7 @@ public record QueueState(
         return after.with(more);
     }
 
-    /** Without ready elements in a row, and without what is known of them. */
+    /** Removes consecutive ready elements with their records and sizes. */
     public QueueState withoutReady(long first, long count) {
         DeliveryState rest = deliveries;
         if (!rest.records().isEmpty()) {
@@ -224,7 +209,7 @@ public record QueueState(
         return taken(first, count, rest.withoutSizes(first, count));
     }
 
-    /** A ready element is handed out, or moves to another place. */
+    /** Removes an element from the ready set and gives it a new record. */
     public QueueState taken(long sequence, DeliveryRecord record) {
         return taken(sequence, 1, deliveries.with(sequence, record));
     }
@@ -238,21 +223,22 @@ public record QueueState(
         return new QueueState(created, settings, first + count, tail, offered, polled, changed, deadLetters, origin);
     }
 
-    /** An element that was not ready is, in its own place [Q5]. */
+    /** Makes an element ready again at its original position [Q5]. */
     public QueueState ready(long sequence, DeliveryRecord record) {
         DeliveryState changed = deliveries.with(sequence, record);
         if (sequence + 1 != head) {
             return with(changed.withEarly(changed.early().with(sequence, 1)));
         }
         long begin = sequence;
-        if (changed.early().end() == sequence && !changed.early().isEmpty()) { // equal queues have equal runs
+        // merge adjacent runs, so that equal queues have equal runs
+        if (changed.early().end() == sequence && !changed.early().isEmpty()) {
             begin = changed.early().lastRun();
             changed = changed.withEarly(changed.early().without(begin, sequence - begin));
         }
         return new QueueState(created, settings, begin, tail, offered, polled, changed, deadLetters, origin);
     }
 
-    // ---- the rest
+    // ---- other updates
 
     public QueueState with(QueueSettings changed) {
         return new QueueState(created, changed, head, tail, offered, polled, deliveries, deadLetters, origin);
@@ -262,7 +248,7 @@ public record QueueState(
         return new QueueState(created, settings, head, tail, offered, polled, changed, deadLetters, origin);
     }
 
-    /** With the size of an element, if there is a bound in bytes. */
+    /** Records the size of an element if the queue has a capacity in bytes. */
     public QueueState withSize(long sequence, int size) {
         return settings.deliveries().capacityBytes() == null
                 ? this
@@ -277,23 +263,23 @@ public record QueueState(
         return new QueueState(created, settings, head, tail, offered, polled, deliveries, name, origin);
     }
 
-    /** A stamp for elements that come now, if they need one [Q11]. */
+    /** Records the offer time of the next elements, unless the last timestamp covers them [Q11]. */
     public QueueState stamped(long now) {
         return deliveries.stamps().isDue(now) ? withStamp(now) : this;
     }
 
-    /** A stamp for restored elements, which can be older than the elements before them. */
+    /** Records the offer time of restored elements, which can be older than the elements before them. */
     public QueueState backdated(long offeredAt) {
         return deliveries.stamps().covers(offeredAt) ? this : withStamp(offeredAt);
     }
 
     private QueueState withStamp(long now) {
-        Node<DeliveryRecord> known = deliveries.records().ceiling(0);
-        long lowest = Math.min(readyFrom(0), known == null ? tail : known.key);
+        Node<DeliveryRecord> firstRecord = deliveries.records().ceiling(0);
+        long lowest = Math.min(readyFrom(0), firstRecord == null ? tail : firstRecord.key);
         return with(deliveries.with(deliveries.stamps().with(tail, now, Math.min(lowest, tail), ttlNanos())));
     }
 
-    /** With a stamp also for elements that came before there were any, and with a new look at what has expired: settings changed. */
+    /** After a change of settings, gives a timestamp to elements that have none and restarts the expiry scan. */
     public QueueState restamped(long now) {
         if (settings.deliveries().elementTtl() == null) {
             return this;
@@ -302,13 +288,12 @@ public record QueueState(
         return stamped.with(stamped.deliveries.expiredBelow(0));
     }
 
-    /** Without any element. */
     public QueueState cleared() {
         return new QueueState(
                 created, settings, tail, tail, offered, polled, deliveries.cleared(), deadLetters, origin);
     }
 
-    /** Whether all elements are still in flight with the receipt that a receive got. */
+    /** Whether all elements of a receive are still in flight under its receipt. */
     public boolean isWith(Result.Received received) {
         return received.sequences().stream().allMatch(sequence -> {
             DeliveryRecord record = deliveries.records().get(sequence);
@@ -316,42 +301,32 @@ public record QueueState(
         });
     }
 
-    /** Whether an element is there, ready or not. */
+    /** Whether the queue contains an element, ready or not. */
     public boolean has(long sequence) {
         return sequence >= head && sequence < tail
                 || deliveries.records().get(sequence) != null
                 || deliveries.early().contains(sequence);
     }
 
-    /**
-     * Tells the sequences of all elements that are there, by rows, ready ones first.
-     *
-     * @param rows told the first and the last sequence of each row
-     */
-    public void forEachRow(RowConsumer rows) {
+    /** Reports the sequences of all elements as inclusive ranges, ready ones first. */
+    public void forEachRow(RowConsumer consumer) {
         for (Iterator<Node<Long>> runs = deliveries.early().from(0); runs.hasNext(); ) {
             Node<Long> run = runs.next();
-            rows.row(run.key, run.key + run.value - 1);
+            consumer.row(run.key, run.key + run.value - 1);
         }
         if (head < tail) {
-            rows.row(head, tail - 1);
+            consumer.row(head, tail - 1);
         }
         for (Node<DeliveryRecord> node : deliveries.records()) {
             if (node.value.place() != DeliveryRecord.Status.READY) {
-                rows.row(node.key, node.key);
+                consumer.row(node.key, node.key);
             }
         }
     }
 
-    /** Hears of sequences in a row. */
+    /** Receives an inclusive range of sequences. */
     @FunctionalInterface
     public interface RowConsumer {
-        /**
-         * There are some.
-         *
-         * @param first the first
-         * @param last the last
-         */
         void row(long first, long last);
     }
 }

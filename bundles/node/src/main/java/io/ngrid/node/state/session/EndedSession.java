@@ -3,8 +3,8 @@ package io.ngrid.node.state.session;
 import io.ngrid.spi.StorageId;
 
 /**
- * A session that has ended, remembered until a later start of the same storage opens one: were it opened again, its
- * operations could be executed again.
+ * The tombstone of a session. Reopening the session would allow its operations to be executed twice, so this is kept
+ * until a later start of the same storage opens a session.
  *
  * @param storage the owner's storage
  * @param start the node's start number

@@ -7,19 +7,19 @@ import io.vavr.collection.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last sequence of each producer and what it came to [Q18]. Immutable.
+ * The last sequence and result of each idempotent producer [Q18]. Immutable.
  *
- * @param last by the producers' names
- * @param byUse their names by {@link Producer#index}
+ * @param last the last operation, by producer name
+ * @param byUse producer names, by {@link Producer#index}
  */
 public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) {
-    /** Most producers; beyond, new ones are refused. */
+    /** New producers are rejected once this limit is reached. */
     public static final int MOST = 100_000;
 
-    /** A producer is forgotten so long after its last use: 7 days of log time. */
+    /** A producer expires 7 days of log time after its last use. */
     public static final long RETENTION_NANOS = 7L * 24 * 3_600 * 1_000_000_000;
 
-    private static final int FORGOTTEN_AT_ONCE = 100;
+    private static final int MAX_EVICTIONS = 100;
 
     public static final Producers NONE =
             new Producers(HashMap.empty(), SequenceTree.empty(new SequenceTree.Measure<String>() {
@@ -40,11 +40,9 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
             }));
 
     /**
-     * What a producer did last.
+     * The last operation of a producer.
      *
-     * @param sequence its sequence
-     * @param target the queue that it offered to; empty for a step of several parts
-     * @param result what that came to
+     * @param target the queue that it offered to; empty for an atomic step
      * @param index its position in the order of use, from {@link #nextIndex}
      * @param time log time of its last use
      */
@@ -54,7 +52,7 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
         return last.get(name).getOrNull();
     }
 
-    /** A producer that is there. */
+    /** Returns a producer that must exist. */
     public Producer known(String name) {
         return last.get(name).get();
     }
@@ -71,10 +69,10 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
         return new Producers(last.put(name, now), used.with(now.index(), name));
     }
 
-    /** Without some that were not used for too long. */
+    /** Evicts a bounded number of producers whose retention has expired. */
     public Producers forget(long now) {
         Producers rest = this;
-        for (int i = 0; i < FORGOTTEN_AT_ONCE; i++) {
+        for (int i = 0; i < MAX_EVICTIONS; i++) {
             SequenceTree.Node<String> oldest = rest.byUse.ceiling(0);
             Producer producer = oldest == null ? null : rest.get(oldest.value);
             if (oldest == null || producer == null || now - producer.time() < RETENTION_NANOS) {

@@ -10,15 +10,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session [S1]. Its sequences are below the floor (settled), closed (settled, without a result), executed (with a result),
- * or open.
+ * The state of a session [S1]. Each sequence is below the floor (settled), closed (settled, with no result), executed
+ * (with a result), or open.
  *
  * @param owner the node and its storage
  * @param start the node's start number
- * @param floor every lower sequence is settled
- * @param next the lowest open sequence; follows from the rest, kept because every operation asks for it
- * @param closed closed sequences from the floor on
- * @param results results of executed sequences from the floor on
+ * @param floor all lower sequences are settled
+ * @param next the lowest open sequence; derived, but cached because every operation needs it
+ * @param closed closed sequences at or above the floor
+ * @param results results of executed sequences at or above the floor
  */
 public record SessionState(Member owner, long start, long floor, long next, Set<Long> closed, StoredResults results) {
 
@@ -26,22 +26,23 @@ public record SessionState(Member owner, long start, long floor, long next, Set<
         return new SessionState(owner, start, 1, 1, HashSet.empty(), StoredResults.NONE);
     }
 
-    /** A session of which everything is known but {@link #next}. */
+    /** Creates a session and derives {@link #next}. */
     public static SessionState of(Member owner, long start, long floor, Set<Long> closed, StoredResults results) {
         return new SessionState(owner, start, floor, nextFrom(floor, closed, results), closed, results);
     }
 
     /**
-     * Takes over what a request says of other sequences. Results that are dropped go to {@code dropped}.
+     * Applies the information about other sequences that a request carries.
      *
-     * @param newFloor lowest sequence that the proxy has not settled; a lower one than before changes nothing
+     * @param newFloor the lowest sequence that the proxy has not settled; ignored if it is below the current floor
      * @param newlyClosed sequences that the proxy has settled
-     * @param readEmpty polls that were answered as empty by a read
+     * @param readEmpty polls that the leader served as reads of an empty queue
+     * @param dropped receives the discarded results
      */
     public SessionState settle(long newFloor, List<Long> newlyClosed, List<Long> readEmpty, Consumer<Result> dropped) {
         Set<Long> stillClosed = closed;
         StoredResults kept = results;
-        long from = Math.max(floor, newFloor); // [S1] it never falls
+        long from = Math.max(floor, newFloor); // [S1] the floor never decreases
         if (from > floor) {
             kept = kept.withoutBelow(from, dropped);
             stillClosed = withoutBelow(stillClosed, from);
@@ -50,7 +51,7 @@ public record SessionState(Member owner, long start, long floor, long next, Set<
             if (sequence >= from && !stillClosed.contains(sequence)) {
                 stillClosed = stillClosed.add(sequence);
                 Result result = kept.get(sequence);
-                if (result != null) { // nobody may ask for it any more
+                if (result != null) { // the proxy will not request it again
                     dropped.accept(result);
                     kept = kept.without(sequence);
                 }
@@ -68,7 +69,7 @@ public record SessionState(Member owner, long start, long floor, long next, Set<
                 owner, start, from, nextFrom(Math.max(next, from), stillClosed, kept), stillClosed, kept);
     }
 
-    /** What a sequence comes to without being executed now; null if it is to be executed. */
+    /** The outcome of a sequence that must not be executed now, or null if it is next. */
     public @Nullable Outcome judge(long sequence) {
         if (sequence < floor || closed.contains(sequence)) {
             return new Outcome.Settled();
@@ -80,7 +81,7 @@ public record SessionState(Member owner, long start, long floor, long next, Set<
         return sequence > next ? new Outcome.Gap(next) : null;
     }
 
-    /** Whether so many sequences from a given one on are all to be executed now. */
+    /** Whether all {@code count} sequences from {@code first} can be executed now. */
     public boolean isOpen(long first, int count) {
         return first == next
                 && results.endBefore(first)
@@ -91,7 +92,9 @@ public record SessionState(Member owner, long start, long floor, long next, Set<
         return sequence < next || closed.contains(sequence) || results.get(sequence) != null;
     }
 
-    /** With the result of the lowest open sequence, and of as many behind it as {@link #isOpen} has allowed. */
+    /**
+     * Stores one result for {@code count} sequences from the lowest open one, which {@link #isOpen} must have allowed.
+     */
     public SessionState executed(long first, int count, Result result) {
         if (first != next) {
             throw new IllegalStateException("executed sequence " + first + " while " + next + " is open");

@@ -7,19 +7,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored results of a session by sequence [S1]. Sequences in a row with the same short result are one run, so that a thousand
- * offers cost one object. Immutable; equal results have equal runs.
+ * The results of a session by sequence [S1]. Consecutive equal mergeable results form one run, so that a thousand
+ * offers cost one object. Immutable; equal contents have equal runs.
  */
 public final class StoredResults {
-    /**
-     * Consecutive sequences with one result.
-     *
-     * @param first the first sequence
-     * @param count how many
-     * @param result the result of each
-     */
+    /** Consecutive sequences with the same result. */
     public record Run(long first, int count, Result result) {
-        /** The sequence behind the last one. */
+        /** The exclusive end. */
         public long end() {
             return first + count;
         }
@@ -37,7 +31,6 @@ public final class StoredResults {
         }
     }
 
-    /** No result. */
     public static final StoredResults NONE = new StoredResults();
 
     private final Run[] runs;
@@ -50,7 +43,6 @@ public final class StoredResults {
         return List.of(runs);
     }
 
-    /** Whether there is none. */
     public boolean isEmpty() {
         return runs.length == 0;
     }
@@ -69,7 +61,7 @@ public final class StoredResults {
         return at >= 0 && sequence < runs[at].end() ? runs[at].result : null;
     }
 
-    /** How many runs begin before a sequence. */
+    /** The number of runs that begin below a sequence. */
     private int before(long sequence) {
         int low = 0;
         int high = runs.length;
@@ -84,7 +76,7 @@ public final class StoredResults {
         return low;
     }
 
-    /** The first sequence from a given one on that has no result. */
+    /** The lowest sequence at or above the given one that has no result. */
     long firstWithout(long from) {
         long next = from;
         for (int at = Math.max(0, before(from + 1) - 1); at < runs.length && runs[at].first <= next; at++) {
@@ -93,12 +85,12 @@ public final class StoredResults {
         return next;
     }
 
-    /** Whether a sequence and all higher ones have none. */
+    /** Whether there is no result at or above a sequence. */
     boolean endBefore(long sequence) {
         return runs.length == 0 || runs[runs.length - 1].end() <= sequence;
     }
 
-    /** With a result for sequences that have none. */
+    /** Adds a result for sequences that have none. */
     public StoredResults with(long first, int count, Result result) {
         Run added = new Run(first, count, result);
         int at = before(first);
@@ -114,7 +106,7 @@ public final class StoredResults {
         return replace(at, right, added);
     }
 
-    /** Without the result of a sequence that has one. */
+    /** Removes the result of a sequence, which must have one. */
     StoredResults without(long sequence) {
         int at = before(sequence + 1) - 1;
         Run run = runs[at];
@@ -128,7 +120,7 @@ public final class StoredResults {
         return replace(at, at + 1, run.upTo(sequence), run.from(sequence + 1));
     }
 
-    /** Without those of the sequences below a bound; each goes to {@code dropped}, of equal short ones only one. */
+    /** Removes the results below a bound, and passes the result of each affected run to {@code dropped}. */
     StoredResults withoutBelow(long bound, Consumer<Result> dropped) {
         int at = 0;
         while (at < runs.length && runs[at].first < bound) {
