@@ -84,12 +84,12 @@ final class BacklogBench {
         if (process.waitFor() != 0) {
             throw new IllegalStateException(contender + ": the " + mode + " process failed: " + output);
         }
-        Map<String, Long> figures = new HashMap<>();
+        Map<String, Long> values = new HashMap<>();
         output.lines().filter(line -> line.startsWith("figure ")).forEach(line -> {
             String[] words = line.split(" ", -1);
-            figures.put(words[1], Long.parseLong(words[2]));
+            values.put(words[1], Long.parseLong(words[2]));
         });
-        return figures;
+        return values;
     }
 
     /**

@@ -189,8 +189,8 @@ final class Recording {
             follows(id, node, follow.epoch());
         } else if (event instanceof ReplicationEvent.Requested requested) {
             requested(id, node, requested.request(), truncateFrom, appended, effects);
-        } else if (event instanceof ReplicationEvent.LeaderCommit heard && node.leaderEpoch == 0) {
-            commitHeard(id, node, heard, effects);
+        } else if (event instanceof ReplicationEvent.LeaderCommit leaderCommit && node.leaderEpoch == 0) {
+            commitHeard(id, node, leaderCommit, effects);
         } else if (event instanceof ReplicationEvent.Flushed flushed) {
             node.log.reported.flushed(flushed.ticket());
             if (node.leaderEpoch > 0) { // the leader's own disk counts like any other [R2]
@@ -198,8 +198,8 @@ final class Recording {
             }
         } else if (node.leaderEpoch > 0 && !appended.isEmpty()) { // a proposal or a tick
             steps.add("offer", id, node.leaderEpoch, appended.size());
-        } else if (event instanceof ReplicationEvent.FetchReceived asked) {
-            recordFetch(id, asked.from().node(), effects);
+        } else if (event instanceof ReplicationEvent.FetchReceived fetch) {
+            recordFetch(id, fetch.from().node(), effects);
         } else if (event instanceof ReplicationEvent.EntriesFetched fetched) {
             recordAdoption(id, node, fetched.entries().epoch(), truncateFrom, appended);
         } else if (event instanceof ReplicationEvent.ReadRequested requested) {
@@ -277,16 +277,16 @@ final class Recording {
 
     /** A commit index in a heartbeat is modelled as an empty request at position 0. */
     private void commitHeard(
-            NodeId id, RecordedNode node, ReplicationEvent.LeaderCommit heard, List<ReplicationEffect> effects) {
+            NodeId id, RecordedNode node, ReplicationEvent.LeaderCommit leaderCommit, List<ReplicationEffect> effects) {
         if (commit(node, effects)) {
             steps.add(
                     "replicate",
                     id,
-                    heard.epoch(),
+                    leaderCommit.epoch(),
                     0,
                     0,
                     List.of(),
-                    heard.commitIndex(),
+                    leaderCommit.commitIndex(),
                     0,
                     List.of(),
                     node.commitIndex);

@@ -27,7 +27,7 @@ final class BoundedQueueMonitor {
 
     private record Element(long offered, int size) {}
 
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final List<Element> elements = new ArrayList<>();
 
     /** Sequence numbers consumed by the dead letters of timed-out polls [S3]. */
@@ -42,19 +42,19 @@ final class BoundedQueueMonitor {
     /** Elements from this position on are certainly present. */
     private int maxHead;
 
-    BoundedQueueMonitor(InvariantMonitor watch) {
-        this.watch = watch;
+    BoundedQueueMonitor(InvariantMonitor monitor) {
+        this.monitor = monitor;
     }
 
     /** Expires elements, as the state machine does before it applies an entry. */
     void beforeApply(long now) {
         time = now;
         while (minHead < elements.size()
-                && watch.deliveries.mustHaveExpired(expiry(minHead) + ttl() / 1_000 + 2 * RESOLUTION_NANOS)) {
+                && monitor.deliveries.mustHaveExpired(expiry(minHead) + ttl() / 1_000 + 2 * RESOLUTION_NANOS)) {
             minHead++;
         }
         maxHead = Math.max(maxHead, minHead);
-        while (maxHead < elements.size() && watch.deliveries.mayHaveExpired(expiry(maxHead))) {
+        while (maxHead < elements.size() && monitor.deliveries.mayHaveExpired(expiry(maxHead))) {
             maxHead++;
         }
     }
@@ -91,10 +91,10 @@ final class BoundedQueueMonitor {
                 && result instanceof Result.Polled polled
                 && polled.queue() > 0) { // otherwise the leader served the poll as a read of the empty queue
             polled(polled.sequences());
-        } else if (action instanceof DeliveryAction.AddDeadLetters bury
-                && bury.queue().equals(QUEUE)
+        } else if (action instanceof DeliveryAction.AddDeadLetters deadLetters
+                && deadLetters.queue().equals(QUEUE)
                 && result instanceof Result.Flag) {
-            bury.bodies().forEach(body -> skipped.add(1L + elements.size() + skipped.size()));
+            deadLetters.bodies().forEach(body -> skipped.add(1L + elements.size() + skipped.size()));
         } else if (action instanceof CompositeAction.Atomically step && result instanceof Result.Step outcome) {
             for (int i = 0; i < step.steps().size(); i++) {
                 boolean isFull = outcome.verdict() == Result.Verdict.FULL && outcome.position() == i;
@@ -109,14 +109,14 @@ final class BoundedQueueMonitor {
         long addedBytes = bodies.stream().mapToLong(body -> body.length).sum();
         boolean drops = settings != null && settings.fullPolicy() == FullPolicy.DROP_OLDEST;
         if (!accepted) {
-            watch.require(
+            monitor.require(
                     addedBytes > capacity() || !drops && bytesFrom(minHead) + addedBytes > capacity(),
                     "[Q16]",
                     () -> "an offer of " + addedBytes + " bytes is rejected at " + bytesFrom(minHead) + " of "
                             + capacity());
             return;
         }
-        watch.require(
+        monitor.require(
                 addedBytes <= capacity() && (drops || bytesFrom(maxHead) + addedBytes <= capacity()),
                 "[Q16]",
                 () -> "an offer of " + addedBytes + " bytes is accepted at " + bytesFrom(maxHead) + " of "
@@ -138,7 +138,7 @@ final class BoundedQueueMonitor {
         long first = sequences.isEmpty()
                 ? elements.size()
                 : sequences.get(0) - 1 - skipped.headSet(sequences.get(0)).size();
-        watch.require(
+        monitor.require(
                 first >= minHead && first <= maxHead,
                 "[Q11]",
                 () -> "at " + time + " the first element is " + first + ", expected " + minHead + " to " + maxHead);

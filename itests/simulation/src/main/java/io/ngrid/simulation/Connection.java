@@ -276,26 +276,26 @@ final class Connection {
     }
 
     /** Handles the death of one end's node. The peer is notified only if the operating system survived. */
-    void died(End of, boolean notifyPeer) {
+    void died(End dead, boolean notifyPeer) {
         if (!broken) {
-            of.dropUnsent(network.time.now());
+            dead.dropUnsent(network.time.now());
             if (notifyPeer) {
                 // Messages in flight still arrive, followed by the end of the stream.
-                long last = of.outgoing.isEmpty() ? network.time.now() : of.outgoing.getLast().arrives;
-                network.time.at(last + of.delay(), () -> {
+                long last = dead.outgoing.isEmpty() ? network.time.now() : dead.outgoing.getLast().arrives;
+                network.time.at(last + dead.delay(), () -> {
                     if (!broken) {
-                        markBroken("connection of dead " + of.owner.node() + " to "
-                                + of.peer.info().id());
-                        scheduleClose(of.other());
+                        markBroken("connection of dead " + dead.owner.node() + " to "
+                                + dead.peer.info().id());
+                        scheduleClose(dead.other());
                     }
                 });
             } else {
-                markBroken("connection of powered-off " + of.owner.node() + " to "
-                        + of.peer.info().id());
+                markBroken("connection of powered-off " + dead.owner.node() + " to "
+                        + dead.peer.info().id());
                 // The other end notices only by idle timeout; see Endpoint.closeIfIdle.
             }
         }
-        of.closed = true;
+        dead.closed = true;
     }
 
     private void markBroken(String description) {

@@ -99,9 +99,9 @@ final class ConsumerWorkload {
                             : new QueueAction.OfferDelayed(DeliveryMonitor.QUEUE, values(), randomNanos()));
         } else if (kind < 9) {
             Action offer = new QueueAction.Offer(DeliveryMonitor.QUEUE, values());
-            Action once = new CompositeAction.Idempotent("producer-" + node, ++produced, offer);
-            write(node, once);
-            write(node, once); // duplicate, as after a restart of the producer process
+            Action idempotent = new CompositeAction.Idempotent("producer-" + node, ++produced, offer);
+            write(node, idempotent);
+            write(node, idempotent); // duplicate, as after a restart of the producer process
         } else if (kind < 10) {
             int max = 1 + random.nextInt(3);
             write(

@@ -40,7 +40,7 @@ final class DeliveryMonitor {
         }
     }
 
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final Map<Long, Lease> leases = new HashMap<>();
     private final Map<Long, Long> notBefore = new HashMap<>();
     private final Map<Long, Integer> attempts = new HashMap<>();
@@ -60,8 +60,8 @@ final class DeliveryMonitor {
     private long graceEnd;
     private boolean disabled;
 
-    DeliveryMonitor(InvariantMonitor watch) {
-        this.watch = watch;
+    DeliveryMonitor(InvariantMonitor monitor) {
+        this.monitor = monitor;
     }
 
     /** Disables the checks: after a power cut has lost committed entries, deliveries cannot be tracked. */
@@ -79,7 +79,7 @@ final class DeliveryMonitor {
             leases.replaceAll((sequence, lease) ->
                     mayHaveExpired(lease.end) ? lease : new Lease(lease.queue, lease.receipt, lease.end + bridged));
         }
-        if (entry.kind() == EntryKind.NO_OP && watch.levels.committed() >= FeatureLevel.DELIVERIES) { // [Q8]
+        if (entry.kind() == EntryKind.NO_OP && monitor.levels.committed() >= FeatureLevel.DELIVERIES) { // [Q8]
             graceStart = time < graceEnd ? graceStart : time;
             graceEnd = entry.time() + GRACE_NANOS;
         }
@@ -90,8 +90,8 @@ final class DeliveryMonitor {
     void afterApply(GridState state) {
         QueueState queue = state.queues().get(QUEUE).getOrNull();
         if (queue != null && queue.deadLetters() != null && !disabled) {
-            QueueState letters = state.queues().get(queue.deadLetters()).get();
-            long present = queue.present() + letters.present();
+            QueueState deadLetters = state.queues().get(queue.deadLetters()).get();
+            long present = queue.present() + deadLetters.present();
             require(
                     present == offered - done.size(),
                     "[Q20]",
@@ -130,9 +130,9 @@ final class DeliveryMonitor {
             for (int i = 0; i < offer.bodies().size(); i++) {
                 notBefore.put(++offered, time + offer.delayNanos());
             }
-        } else if (action instanceof CompositeAction.Idempotent once) {
+        } else if (action instanceof CompositeAction.Idempotent idempotent) {
             // [Q18] deduplicated across sessions
-            executed(once.producer() + " " + once.sequence(), once.action(), result);
+            executed(idempotent.producer() + " " + idempotent.sequence(), idempotent.action(), result);
         } else if (action instanceof CompositeAction.Atomically step
                 && result instanceof Result.Step outcome
                 && outcome.verdict() == Result.Verdict.DONE) {
@@ -248,6 +248,6 @@ final class DeliveryMonitor {
     }
 
     private void require(boolean condition, String rule, java.util.function.Supplier<String> message) {
-        watch.require(condition || disabled, rule, message);
+        monitor.require(condition || disabled, rule, message);
     }
 }

@@ -88,9 +88,9 @@ final class DigestChain {
                 Arrays.copyOfRange(digests, end - count + 1, end + 1));
     }
 
-    void append(Slice piece) {
-        for (int i = 0; i < piece.epochs.length; i++) {
-            add(piece.epochs[i], piece.digests[i]);
+    void append(Slice slice) {
+        for (int i = 0; i < slice.epochs.length; i++) {
+            add(slice.epochs[i], slice.digests[i]);
         }
     }
 

@@ -129,11 +129,11 @@ final class FaultInjector {
         cluster.trace().note("faults end");
         shortages.stop();
         cluster.network().fetchDelayer.reset();
-        for (Link line : cluster.network().links()) {
-            line.healAll();
-            line.dropsPerMillion = 0;
-            line.duplicatesPerMillion = 0;
-            line.maxDelayNanos = plan.maxDelayNanos();
+        for (Link link : cluster.network().links()) {
+            link.healAll();
+            link.dropsPerMillion = 0;
+            link.duplicatesPerMillion = 0;
+            link.maxDelayNanos = plan.maxDelayNanos();
         }
         cluster.network().restoreLatency();
         for (SimulatedNode node : cluster.nodes()) {
@@ -266,7 +266,7 @@ final class FaultInjector {
         SimulatedNode node = anyUp();
         if (node != null) {
             long freeBytes = random.nextInt(random.nextBoolean() ? 1_000 : 40_000);
-            cluster.trace().note("disk of " + node + " has room for " + freeBytes + " bytes");
+            cluster.trace().note("disk of " + node + " has " + freeBytes + " bytes free");
             node.limitFreeSpace(freeBytes);
             later(500, 15_000, () -> node.disk().capacity(Long.MAX_VALUE));
         }
@@ -314,7 +314,7 @@ final class FaultInjector {
             ProvenLog.Range range = ranges.get(random.nextInt(ranges.size()));
             if (range.length() > 0 && node.disk().files().contains(range.path())) {
                 long offset = random.nextLong(range.length());
-                cluster.trace().note("rot at " + node + " in " + range.path() + " at " + offset);
+                cluster.trace().note("bit flip at " + node + " in " + range.path() + " at " + offset);
                 node.markDamaged();
                 node.disk().flipBit(range.path(), offset, random.nextInt(8));
             }
@@ -372,12 +372,12 @@ final class FaultInjector {
         });
     }
 
-    private void change(String what, Function<NodeOperations, CompletableFuture<String>> change) {
+    private void change(String description, Function<NodeOperations, CompletableFuture<String>> change) {
         cluster.nodes().stream().filter(SimulatedNode::isLeader).findFirst().ifPresent(leader -> {
-            cluster.trace().note("requested: " + what);
+            cluster.trace().note("requested: " + description);
             leader.change(change)
                     .whenComplete((done, failure) ->
-                            cluster.trace().note(what + ": " + (failure == null ? done : failure.getMessage())));
+                            cluster.trace().note(description + ": " + (failure == null ? done : failure.getMessage())));
         });
     }
 
@@ -457,9 +457,9 @@ final class FaultInjector {
     }
 
     private void deafenLeader() {
-        List<List<SimulatedNode>> lines = leaderLinks(true, false);
-        cut(lines);
-        lines.forEach(
+        List<List<SimulatedNode>> links = leaderLinks(true, false);
+        cut(links);
+        links.forEach(
                 pair -> cluster.network().sever(pair.get(0).id(), pair.get(1).id()));
     }
 
@@ -503,14 +503,14 @@ final class FaultInjector {
      */
     private void delayLeader() {
         boolean in = random.nextBoolean();
-        List<List<SimulatedNode>> lines = leaderLinks(in, !in);
+        List<List<SimulatedNode>> links = leaderLinks(in, !in);
         if (in) {
             cut(leaderLinks(false, true));
         }
-        cluster.trace().note("late " + lines);
-        long longest = 3 * plan.electionTimeout().toNanos();
-        lines.forEach(pair -> line(pair).maxDelayNanos = plan.maxDelayNanos() + random.nextLong(longest));
-        later(200, 5_000, () -> lines.forEach(pair -> line(pair).maxDelayNanos = plan.maxDelayNanos()));
+        cluster.trace().note("late " + links);
+        long maxExtraNanos = 3 * plan.electionTimeout().toNanos();
+        links.forEach(pair -> link(pair).maxDelayNanos = plan.maxDelayNanos() + random.nextLong(maxExtraNanos));
+        later(200, 5_000, () -> links.forEach(pair -> link(pair).maxDelayNanos = plan.maxDelayNanos()));
     }
 
     /** The links to the leader, from the leader, or both. */
@@ -536,17 +536,17 @@ final class FaultInjector {
             return;
         }
         cluster.trace().note("cut " + pairs);
-        pairs.forEach(pair -> line(pair).cut());
+        pairs.forEach(pair -> link(pair).cut());
         later(100, random.nextInt(3) == 0 ? 10_000 : 3_000, () -> {
-            cluster.trace().note("mend " + pairs);
+            cluster.trace().note("heal " + pairs);
             pairs.forEach(pair -> {
-                line(pair).heal();
+                link(pair).heal();
                 cluster.network().healed(pair.get(0).id(), pair.get(1).id());
             });
         });
     }
 
-    private Link line(List<SimulatedNode> pair) {
+    private Link link(List<SimulatedNode> pair) {
         return cluster.network().link(pair.get(0).id(), pair.get(1).id());
     }
 
@@ -564,21 +564,21 @@ final class FaultInjector {
     }
 
     private void slowLink() {
-        Link line = anyLink();
-        if (line != null) {
-            line.maxDelayNanos = plan.maxDelayNanos() + random.nextInt(1_000) * MILLI;
-            later(200, 5_000, () -> line.maxDelayNanos = plan.maxDelayNanos());
+        Link link = anyLink();
+        if (link != null) {
+            link.maxDelayNanos = plan.maxDelayNanos() + random.nextInt(1_000) * MILLI;
+            later(200, 5_000, () -> link.maxDelayNanos = plan.maxDelayNanos());
         }
     }
 
     private void lossyLink() {
-        Link line = anyLink();
-        if (line != null) {
-            line.dropsPerMillion = random.nextInt(200_000);
-            line.duplicatesPerMillion = random.nextInt(200_000);
+        Link link = anyLink();
+        if (link != null) {
+            link.dropsPerMillion = random.nextInt(200_000);
+            link.duplicatesPerMillion = random.nextInt(200_000);
             later(200, 8_000, () -> {
-                line.dropsPerMillion = 0;
-                line.duplicatesPerMillion = 0;
+                link.dropsPerMillion = 0;
+                link.duplicatesPerMillion = 0;
             });
         }
     }

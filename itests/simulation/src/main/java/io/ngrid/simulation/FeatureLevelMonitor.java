@@ -22,14 +22,14 @@ import java.util.Set;
  * level that some voter has never supported, and the cluster's level never decreases.
  */
 final class FeatureLevelMonitor {
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final Map<NodeId, Integer> supported = new HashMap<>();
     private final Map<NodeId, Integer> highestSupported = new HashMap<>();
     private final Set<NodeId> pinned = new HashSet<>();
     private int committed;
 
-    FeatureLevelMonitor(InvariantMonitor watch) {
-        this.watch = watch;
+    FeatureLevelMonitor(InvariantMonitor monitor) {
+        this.monitor = monitor;
     }
 
     /** Records that a node starts with a release that supports {@code level}. */
@@ -56,7 +56,7 @@ final class FeatureLevelMonitor {
         Configuration configuration = Configuration.decode(entry.payload());
         checkSupported(member.node(), configuration);
         for (Member voter : configuration.voters()) {
-            watch.require(
+            monitor.require(
                     configuration.level() <= highestSupported.getOrDefault(voter.node(), FeatureLevel.FIRST),
                     "[U1]",
                     () -> member + " has " + entry.position() + " of level " + configuration.level() + ", which "
@@ -68,13 +68,13 @@ final class FeatureLevelMonitor {
     void sent(NodeId to, Message message) {
         int level = supported.getOrDefault(to, FeatureLevel.FIRST);
         if (message instanceof ClockReport) {
-            watch.require(
+            monitor.require(
                     highestSupported.getOrDefault(to, FeatureLevel.FIRST) >= FeatureLevel.DOWNTIME,
                     "[U1]",
                     () -> to + " supports level " + level + ", but receives a clock report");
         }
         if (level < FeatureLevel.JOINED_READS && committed < FeatureLevel.JOINED_READS) {
-            watch.require(
+            monitor.require(
                     !isJoined(message), "[U1]", () -> to + " supports level " + level + ", but receives joined reads");
         }
     }
@@ -90,7 +90,7 @@ final class FeatureLevelMonitor {
     /** Checks that a node supports the configuration that it uses. */
     void checkSupported(NodeId node, Configuration configuration) {
         int level = supported.getOrDefault(node, FeatureLevel.FIRST);
-        watch.require(
+        monitor.require(
                 configuration.level() <= level,
                 "[U1]",
                 () -> node + " supports level " + level + ", but uses " + configuration);
@@ -99,7 +99,7 @@ final class FeatureLevelMonitor {
     void committed(LogEntry entry) {
         if (entry.kind() == EntryKind.CONFIGURATION) {
             int level = Configuration.decode(entry.payload()).level();
-            watch.require(
+            monitor.require(
                     level >= committed, "[U1]", () -> "the feature level decreases from " + committed + " to " + level);
             committed = level;
         }

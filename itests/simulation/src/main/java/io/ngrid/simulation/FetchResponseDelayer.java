@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the same indexes.
  */
 final class FetchResponseDelayer {
-    private record Held(NodeId sender, NodeId requester, long previousIndex, List<Link> lines) {}
+    private record Held(NodeId sender, NodeId requester, long previousIndex, List<Link> links) {}
 
     private final VirtualNetwork network;
     private final long maxDelayNanos;
@@ -37,16 +37,16 @@ final class FetchResponseDelayer {
             return false;
         }
         armed = false;
-        List<Link> lines = new ArrayList<>();
+        List<Link> links = new ArrayList<>();
         for (NodeId other : network.nodes()) {
             if (!other.equals(sender)) {
-                lines.add(network.link(sender, other));
-                lines.add(network.link(other, sender));
+                links.add(network.link(sender, other));
+                links.add(network.link(other, sender));
             }
         }
-        Held current = new Held(sender, requester, response.previous().index(), lines);
+        Held current = new Held(sender, requester, response.previous().index(), links);
         held = current;
-        lines.forEach(Link::cut);
+        links.forEach(Link::cut);
         network.trace.note("delaying fetch response of " + sender + " to " + requester);
         network.time.at(network.time.now() + maxDelayNanos, () -> {
             if (held == current) {
@@ -77,7 +77,7 @@ final class FetchResponseDelayer {
     private void release(Held current) {
         held = null;
         network.trace.note("fetch response of " + current.sender + " to " + current.requester + " released");
-        current.lines.forEach(Link::heal);
+        current.links.forEach(Link::heal);
         for (NodeId other : network.nodes()) {
             network.healed(current.sender, other);
             network.healed(other, current.sender);

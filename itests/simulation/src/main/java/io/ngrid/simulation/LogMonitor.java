@@ -38,7 +38,7 @@ final class LogMonitor {
 
     private static final int SCAN_BYTES = 1 << 20;
 
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final CommitListener listener;
     private final Map<LogPosition, Long> digests = new HashMap<>();
     private final Map<LogPosition, LogEntry> entries = new HashMap<>();
@@ -65,8 +65,8 @@ final class LogMonitor {
     /** The epoch in which each entry was committed, in index order. */
     private final List<Long> committedIn = new ArrayList<>();
 
-    LogMonitor(InvariantMonitor watch, CommitListener listener) {
-        this.watch = watch;
+    LogMonitor(InvariantMonitor monitor, CommitListener listener) {
+        this.monitor = monitor;
         this.listener = listener;
     }
 
@@ -77,7 +77,7 @@ final class LogMonitor {
         ShadowLog old = copies.get(member);
         DigestChain compacted =
                 old != null && old.installing != before && conflicts(old.durable, before) ? old.durable : committed;
-        watch.require(
+        monitor.require(
                 before <= compacted.end(),
                 "[C1]",
                 () -> member + " has compacted its log to " + before + ", only " + committed.end() + " is committed");
@@ -93,7 +93,7 @@ final class LogMonitor {
         if (old != null) {
             long certain = old.guaranteedIndex();
             boolean restarted = before == old.installing && recovered.matches(committed, before);
-            watch.require(
+            monitor.require(
                     restarted || recovered.matches(old.durable, certain) || losses.explain(old, certain, recovered),
                     "[R1]",
                     () -> member + " had its log on disk up to " + certain + " of epoch " + old.durable.epoch(certain)
@@ -120,26 +120,26 @@ final class LogMonitor {
         LogPosition position = entry.position();
         long digest = log.digest(position.index());
         Long before = digests.putIfAbsent(position, digest);
-        watch.require(
+        monitor.require(
                 // until the divergence shows in its state [R6]
                 before == null || before == digest || isStranded(member.node()),
                 "[R3]",
                 () -> "the log of " + member + " and another log both contain " + position
                         + " but differ at or before it");
         entries.putIfAbsent(position, entry);
-        watch.levels.inLog(member, entry);
+        monitor.levels.inLog(member, entry);
     }
 
     void appended(ShadowLog copy, long ticket, List<LogEntry> added) {
         long end = copy.staged.end();
         LogEntry first = added.get(0);
         if (copy.append(ticket, added)) {
-            watch.require(
+            monitor.require(
                     first.index() == end + 1 && first.epoch() >= copy.staged.epoch(end),
                     "[R3]",
                     () -> copy.member + " appends " + first.position() + " after " + end);
             for (LogEntry entry : added) {
-                watch.time.appended(entry, copy.staged.epoch(entry.index() - 1));
+                monitor.time.appended(entry, copy.staged.epoch(entry.index() - 1));
                 checkLogMatching(copy.member, copy.staged, entry);
                 if (copy.leaderEpoch > 0 && entry.kind() == EntryKind.CONFIGURATION) {
                     checkConfigurationChange(copy, entry);
@@ -179,7 +179,7 @@ final class LogMonitor {
         boolean reverted = next.current().equals(change.former()); // also true if the change was a no-op
         if (before != null && change.isJoint() && !reverted && next.equals(change.settled())) {
             int disks = disks(next.current(), copy.staged, before.index());
-            watch.require(
+            monitor.require(
                     disks >= next.quorums().replication(),
                     "[M3]",
                     () -> copy.member + " completes the change to " + next.current() + ", whose entry is on " + disks
@@ -189,13 +189,13 @@ final class LogMonitor {
 
     void truncated(ShadowLog copy, long ticket, long fromIndex) {
         if (copy.truncate(ticket, fromIndex)) {
-            watch.require(
+            monitor.require(
                     fromIndex > copy.commitIndex,
                     "[R3]",
                     () -> copy.member + " truncates its log from " + fromIndex + ", committed up to "
                             + copy.commitIndex);
             LogPosition last = acknowledged.getOrDefault(copy.member, LogPosition.ZERO);
-            watch.require(
+            monitor.require(
                     last.epoch() != copy.epoch || fromIndex > last.index(),
                     "[R1]",
                     () -> copy.member + " truncates its log from " + fromIndex + " in epoch " + copy.epoch
@@ -205,7 +205,7 @@ final class LogMonitor {
 
     /** Records that a snapshot replaces the state. From now on the log may start after its index. */
     void installing(ShadowLog copy, long index, long epoch) {
-        watch.require(
+        monitor.require(
                 index > copy.commitIndex && index <= committed.end() && committed.epoch(index) == epoch,
                 "[C1]",
                 () -> copy.member + ", with commit index " + copy.commitIndex + ", installs a snapshot at " + epoch
@@ -223,7 +223,7 @@ final class LogMonitor {
         copy.epoch = epoch;
         copy.leaderEpoch = epoch;
         Member other = leaders.putIfAbsent(epoch, copy.member);
-        watch.require(
+        monitor.require(
                 other == null || other.equals(copy.member),
                 "[E1]",
                 () -> "epoch " + epoch + " has two leaders, " + other + " and " + copy.member);
@@ -238,7 +238,7 @@ final class LogMonitor {
             incomplete.add(new LogPosition(leader.leaderEpoch, common));
             return;
         }
-        watch.require(
+        monitor.require(
                 isComplete,
                 "[R2]",
                 () -> leader.member + " leads epoch " + leader.leaderEpoch + " without the committed entry "
@@ -319,7 +319,7 @@ final class LogMonitor {
         if (copy.leaderEpoch > 0) { // a follower's configuration may be stale
             recordConfiguration(configuration);
         }
-        watch.require(
+        monitor.require(
                 index >= copy.commitIndex && index <= copy.staged.end(),
                 "[R2]",
                 () -> copy.member + " goes from commit index " + copy.commitIndex + " to " + index
@@ -331,14 +331,14 @@ final class LogMonitor {
             }
             abandon(copy.staged.commonPrefix(committed) + 1);
         }
-        watch.require(
+        monitor.require(
                 copy.staged.matches(committed, Math.min(index, committed.end())),
                 "[R2]",
                 () -> copy.member + " has committed up to " + index
                         + " entries that conflict with those committed up to " + committed.end());
         boolean isFirst = committed.end() < index; // a follower can be first if its disk completes the quorum [R5]
         if (copy.leaderEpoch > 0 || isFirst) {
-            watch.require(
+            monitor.require(
                     copy.staged.epoch(index) == copy.epoch,
                     "[R2]",
                     () -> copy.member + " commits entry " + copy.staged.epoch(index) + ":" + index
@@ -346,7 +346,7 @@ final class LogMonitor {
             requireDisks(copy, index, effectiveConfiguration(copy, configuration), Quorums::commit, "commits");
         }
         long before = committed.end();
-        while (committed.end() < index && !watch.isViolated()) {
+        while (committed.end() < index && !monitor.isViolated()) {
             committed.append(copy.staged, committed.end() + 1);
             committedIn.add(copy.epoch);
             LogEntry entry = entries.get(new LogPosition(committed.epoch(committed.end()), committed.end()));
@@ -363,7 +363,7 @@ final class LogMonitor {
 
     /** Discards committed entries that were lost to power cuts and that a new leader now overwrites. */
     private void abandon(long fromIndex) {
-        watch.require(
+        monitor.require(
                 isLost(fromIndex),
                 "[R2]",
                 () -> "entry " + committed.epoch(fromIndex) + ":" + fromIndex
@@ -379,7 +379,7 @@ final class LogMonitor {
         if (copy.leaderEpoch > 0) {
             recordConfiguration(configuration);
         }
-        watch.require(
+        monitor.require(
                 copy.staged.epoch(index) == copy.epoch,
                 "[R2]",
                 () -> copy.member + " would answer up to entry " + copy.staged.epoch(index) + ":" + index
@@ -400,7 +400,7 @@ final class LogMonitor {
         for (VoterSet voters : configuration.voterSets()) {
             int disks = disks(voters, copy.staged, index);
             int needed = quorum.applyAsInt(voters.quorums());
-            watch.require(
+            monitor.require(
                     disks >= needed,
                     "[R2]",
                     () -> copy.member + " " + what + " entry " + copy.staged.epoch(index) + ":" + index + " that is on "
@@ -416,7 +416,7 @@ final class LogMonitor {
                 && configuration.voterSets().stream()
                         .anyMatch(voters -> disks(voters, committed, index)
                                 >= voters.quorums().replication());
-        watch.require(
+        monitor.require(
                 isDurable,
                 "[R2]",
                 () -> "the operation of entry " + index + " succeeded, but is on too few disks of " + configuration);
@@ -438,7 +438,7 @@ final class LogMonitor {
 
     /** Checks that a follower acknowledges only entries that are durable and match the leader's log. */
     void acknowledges(ShadowLog copy, long epoch, long index) {
-        watch.require(
+        monitor.require(
                 index <= copy.durable.end(),
                 "[R1]",
                 () -> copy.member + " acknowledges " + index + ", but its durable log ends at " + copy.durable.end());
@@ -446,7 +446,7 @@ final class LogMonitor {
         Member leader = leaders.get(epoch);
         ShadowLog leading = leader == null ? null : copies.get(leader);
         if (leading != null && leading.leaderEpoch == epoch) {
-            watch.require(
+            monitor.require(
                     copy.durable.matches(leading.staged, index) || isStranded(copy.member.node()),
                     "[R1]",
                     () -> copy.member + " acknowledges " + index + " in epoch " + epoch
@@ -456,7 +456,7 @@ final class LogMonitor {
 
     /** Checks a checkpoint that has just been published. */
     void checkpointed(ShadowLog copy, long index) {
-        watch.require(
+        monitor.require(
                 copy.durable.matches(committed, index)
                         || abandoned.stream().anyMatch(lost -> copy.durable.matches(lost, index)),
                 "[R1]",

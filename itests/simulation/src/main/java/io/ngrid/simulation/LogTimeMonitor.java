@@ -25,7 +25,7 @@ final class LogTimeMonitor {
 
     private record Election(List<Member> voters, Configuration configuration) {}
 
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final Map<LogPosition, Stamp> stamps = new HashMap<>();
     private final Map<Long, Election> elections = new HashMap<>();
     private final Map<Long, Long> timelines = new HashMap<>();
@@ -35,8 +35,8 @@ final class LogTimeMonitor {
     private long tolerance = TOLERANCE;
     private boolean mayPause;
 
-    LogTimeMonitor(InvariantMonitor watch) {
-        this.watch = watch;
+    LogTimeMonitor(InvariantMonitor monitor) {
+        this.monitor = monitor;
     }
 
     void measureBy(LongSupplier nanos) {
@@ -84,12 +84,12 @@ final class LogTimeMonitor {
         boolean mayBeEarly = start != null
                 && election.configuration.canElect(
                         voter -> election.voters.contains(voter) && wrongClocks.contains(voter.node()));
-        watch.require(
+        monitor.require(
                 ahead <= tolerance || mayBeEarly,
                 "[T3]",
                 () -> entry + " gains " + ahead / 1_000_000 + " ms on true time");
         if (start != null && !mayPause && wrongClocks.isEmpty() && haveSavedClocks(election, previousEpoch)) {
-            watch.require(
+            monitor.require(
                     -ahead <= tolerance, "[T3]", () -> entry + " loses " + -ahead / 1_000_000 + " ms of true time");
         }
     }

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks that every change of the voters or of W passes through a joint configuration [M3]. */
 final class MembershipMonitor {
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private @Nullable Configuration latest;
     private long index;
     private int changes;
 
-    MembershipMonitor(InvariantMonitor watch) {
-        this.watch = watch;
+    MembershipMonitor(InvariantMonitor monitor) {
+        this.monitor = monitor;
     }
 
     void committed(LogEntry entry) {
@@ -32,7 +32,7 @@ final class MembershipMonitor {
         boolean begins = next.isJoint() && !previous.isJoint() && areSame(previous.current(), next.former());
         boolean isRepeated = next.isJoint() && previous.isJoint() && areSame(previous.current(), next.current());
         boolean isReverted = !next.isJoint() && previous.isJoint() && areSame(next.current(), previous.former());
-        watch.require(
+        monitor.require(
                 begins || isRepeated || isReverted, "[M3]", () -> "the configuration " + next + " follows " + previous);
     }
 

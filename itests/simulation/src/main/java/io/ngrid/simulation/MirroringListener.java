@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * equal the map at that index [L3].
  */
 final class MirroringListener implements MapWatch.Sink {
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final SimulatedNode node;
     private final Map<ByteBuffer, ByteBuffer> mirror = new HashMap<>();
     private MapWatch.@Nullable Subscription subscription;
     private int starts;
 
-    MirroringListener(InvariantMonitor watch, SimulatedNode node) {
-        this.watch = watch;
+    MirroringListener(InvariantMonitor monitor, SimulatedNode node) {
+        this.monitor = monitor;
         this.node = node;
     }
 
@@ -39,9 +39,9 @@ final class MirroringListener implements MapWatch.Sink {
         }
         long index = current.index();
         Map<ByteBuffer, ByteBuffer> expected = new HashMap<>();
-        List<MapChange> all = watch.states.at(index).changesBehind(TtlMapMonitor.MAP, 0);
+        List<MapChange> all = monitor.states.at(index).changesBehind(TtlMapMonitor.MAP, 0);
         all.forEach(change -> change(expected, change));
-        watch.require(
+        monitor.require(
                 mirror.equals(expected),
                 "[L3]",
                 () -> "a listener on " + node + " has " + mirror.keySet() + " at index " + index + ", expected "

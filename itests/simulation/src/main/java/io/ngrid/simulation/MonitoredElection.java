@@ -14,44 +14,44 @@ import java.util.List;
 final class MonitoredElection implements Election {
     private final Election core;
     private final Member self;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final Trace trace;
     private Configuration configuration;
 
-    private MonitoredElection(Election core, ElectionOptions options, InvariantMonitor watch, Trace trace) {
+    private MonitoredElection(Election core, ElectionOptions options, InvariantMonitor monitor, Trace trace) {
         this.core = core;
         this.self = options.self();
         this.configuration = options.configuration();
-        this.watch = watch;
+        this.monitor = monitor;
         this.trace = trace;
     }
 
-    static ElectionFactory factory(ElectionFactory delegate, InvariantMonitor watch, Trace trace) {
+    static ElectionFactory factory(ElectionFactory delegate, InvariantMonitor monitor, Trace trace) {
         return (options, random, now) ->
-                new MonitoredElection(delegate.create(options, random, now), options, watch, trace);
+                new MonitoredElection(delegate.create(options, random, now), options, monitor, trace);
     }
 
     @Override
     public List<ElectionEffect> handle(ElectionEvent event, long nowNanos) {
         if (event instanceof ElectionEvent.Degraded) {
-            watch.degraded(self);
+            monitor.degraded(self);
         } else if (event instanceof ElectionEvent.Configured configured) {
             configuration = configured.configuration();
         }
         List<ElectionEffect> effects = core.handle(event, nowNanos);
-        ShadowLog copy = watch.running(self);
+        ShadowLog copy = monitor.running(self);
         for (ElectionEffect effect : effects) {
             if (effect instanceof ElectionEffect.Lead lead) {
                 trace.note(self.node() + " leads epoch " + lead.epoch());
-                watch.votes.elected(self, lead.epoch(), configuration);
+                monitor.votes.elected(self, lead.epoch(), configuration);
                 if (copy != null) {
-                    watch.logs.becameLeader(copy, lead.epoch());
+                    monitor.logs.becameLeader(copy, lead.epoch());
                 }
             } else if (effect instanceof ElectionEffect.Follow follow) {
                 trace.note(self.node() + " follows " + follow.leader() + " in epoch " + follow.epoch());
             } else if (effect instanceof ElectionEffect.StopAdmitting stop) {
                 trace.note(self.node() + " transfers leadership to " + stop.to());
-                watch.transferStarted(self.node(), stop.to());
+                monitor.transferStarted(self.node(), stop.to());
             }
         }
         return effects;

@@ -22,20 +22,20 @@ import java.util.random.RandomGenerator;
 final class MonitoredReplication implements Replication {
     private final Replication core;
     private final Member self;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final Map<Long, Long> committedBeforeRead = new HashMap<>();
 
-    private MonitoredReplication(Replication core, Member self, InvariantMonitor watch) {
+    private MonitoredReplication(Replication core, Member self, InvariantMonitor monitor) {
         this.core = core;
         this.self = self;
-        this.watch = watch;
+        this.monitor = monitor;
     }
 
-    static ReplicationFactory factory(ReplicationFactory delegate, InvariantMonitor watch) {
+    static ReplicationFactory factory(ReplicationFactory delegate, InvariantMonitor monitor) {
         return new ReplicationFactory() {
             @Override
             public Replication create(ReplicationOptions options, LogReader log, long nowNanos) {
-                return new MonitoredReplication(delegate.create(options, log, nowNanos), options.self(), watch);
+                return new MonitoredReplication(delegate.create(options, log, nowNanos), options.self(), monitor);
             }
 
             @Override
@@ -48,11 +48,11 @@ final class MonitoredReplication implements Replication {
     @Override
     public List<ReplicationEffect> handle(ReplicationEvent event, long nowNanos) {
         if (event instanceof ReplicationEvent.ReadRequested read) {
-            committedBeforeRead.put(read.read(), watch.logs.committedIndex());
+            committedBeforeRead.put(read.read(), monitor.logs.committedIndex());
         } else if (event instanceof ReplicationEvent.Lead) {
             committedBeforeRead.clear();
         }
-        ShadowLog copy = watch.running(self);
+        ShadowLog copy = monitor.running(self);
         if (copy != null) {
             trackRole(copy, event);
         }
@@ -80,17 +80,17 @@ final class MonitoredReplication implements Replication {
 
     private void checkEffect(ShadowLog copy, ReplicationEffect effect) {
         if (effect instanceof ReplicationEffect.Append append) {
-            watch.logs.appended(copy, append.ticket(), append.entries());
+            monitor.logs.appended(copy, append.ticket(), append.entries());
         } else if (effect instanceof ReplicationEffect.Truncate truncate) {
-            watch.logs.truncated(copy, truncate.ticket(), truncate.fromIndex());
+            monitor.logs.truncated(copy, truncate.ticket(), truncate.fromIndex());
         } else if (effect instanceof ReplicationEffect.Committed committed) {
-            watch.logs.committed(copy, committed.index(), configuration());
+            monitor.logs.committed(copy, committed.index(), configuration());
         } else if (effect instanceof ReplicationEffect.Answerable answerable) {
-            watch.logs.answerable(copy, answerable.index(), configuration());
+            monitor.logs.answerable(copy, answerable.index(), configuration());
         } else if (effect instanceof ReplicationEffect.ReadConfirmed read) {
             Long before = committedBeforeRead.remove(read.read());
-            watch.require(
-                    before != null && read.index() >= Math.min(before, watch.logs.lostFrom() - 1),
+            monitor.require(
+                    before != null && read.index() >= Math.min(before, monitor.logs.lostFrom() - 1),
                     "[L1]",
                     () -> self + " answers a read at index " + read.index() + ", but " + before
                             + " was committed when it arrived");
@@ -104,10 +104,10 @@ final class MonitoredReplication implements Replication {
      * checks fully committed logs [E7].
      */
     private void checkActiveConfiguration(ShadowLog copy) {
-        if (copy.commitIndex >= copy.staged.end() && !watch.logs.isStranded(self.node())) {
+        if (copy.commitIndex >= copy.staged.end() && !monitor.logs.isStranded(self.node())) {
             Configuration active = core.view().configuration();
-            watch.require(
-                    active.equals(watch.states.at(copy.commitIndex).configuration()),
+            monitor.require(
+                    active.equals(monitor.states.at(copy.commitIndex).configuration()),
                     "[E7]",
                     () -> self + " uses " + active + ", which is not the last one in its log");
         }
@@ -118,7 +118,7 @@ final class MonitoredReplication implements Replication {
         Configuration configuration = core.view().configuration();
         for (VoterSet voters : configuration.voterSets()) {
             Quorums quorums = voters.quorums();
-            watch.require(
+            monitor.require(
                     quorums.election() + quorums.commit() > quorums.voters()
                             && 2 * quorums.election() > quorums.voters()
                             && quorums.commit() <= quorums.replication(),

@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
 /** Reports a storage's durability claims to the monitor for as long as its node is alive. */
 final class MonitoredStorage implements Storage {
     private final Storage delegate;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final BooleanSupplier alive;
 
-    private MonitoredStorage(Storage delegate, InvariantMonitor watch, BooleanSupplier alive) {
+    private MonitoredStorage(Storage delegate, InvariantMonitor monitor, BooleanSupplier alive) {
         this.delegate = delegate;
-        this.watch = watch;
+        this.monitor = monitor;
         this.alive = alive;
     }
 
@@ -49,7 +49,7 @@ final class MonitoredStorage implements Storage {
      * @param alive whether the node is still alive
      */
     static StorageFactory factory(
-            StorageFactory delegate, InvariantMonitor watch, long segmentBytes, BooleanSupplier alive) {
+            StorageFactory delegate, InvariantMonitor monitor, long segmentBytes, BooleanSupplier alive) {
         return new StorageFactory() {
             @Override
             public Disk disk(Path directory) throws IOException {
@@ -65,7 +65,7 @@ final class MonitoredStorage implements Storage {
                         segmentBytes / 4,
                         segmentBytes / 2,
                         options.knownLevel());
-                return new MonitoredStorage(delegate.open(disk, small, random), watch, alive);
+                return new MonitoredStorage(delegate.open(disk, small, random), monitor, alive);
             }
         };
     }
@@ -87,28 +87,28 @@ final class MonitoredStorage implements Storage {
 
     private Group monitored(Group group) {
         Member self = new Member(identity().node(), identity().storage());
-        watch.votes.opened(self, group.votes().read());
+        monitor.votes.opened(self, group.votes().read());
         ShadowLog copy;
         try {
-            copy = watch.logs.opened(self, group.log());
+            copy = monitor.logs.opened(self, group.log());
         } catch (UnfinishedException e) { // the monitor's own reads can hit a shortage too
             group.close();
             throw e;
         }
-        watch.opened(copy);
+        monitor.opened(copy);
         return new MonitoredGroup(
                 group,
                 new MonitoredVotes(group.votes(), self),
                 new MonitoredLog(group.log(), copy),
                 new MonitoredCheckpoints(group.checkpoints(), copy),
                 copy,
-                watch);
+                monitor);
     }
 
     @Override
     public void raise(int level) {
         if (level > identity().level()) {
-            watch.levels.pin(identity().node());
+            monitor.levels.pin(identity().node());
         }
         delegate.raise(level);
     }
@@ -134,11 +134,11 @@ final class MonitoredStorage implements Storage {
             ChangeLog log,
             Checkpoints checkpoints,
             ShadowLog copy,
-            InvariantMonitor watch)
+            InvariantMonitor monitor)
             implements Group {
         @Override
         public void install(IncomingSnapshot snapshot) {
-            watch.logs.installing(copy, snapshot.index(), snapshot.epoch());
+            monitor.logs.installing(copy, snapshot.index(), snapshot.epoch());
             group.install(snapshot);
         }
 
@@ -155,14 +155,14 @@ final class MonitoredStorage implements Storage {
         @Override
         public SavedClock savedClock() {
             SavedClock clock = group.savedClock();
-            watch.time.saved(copy.member, clock);
+            monitor.time.saved(copy.member, clock);
             return clock;
         }
 
         @Override
         public void saveClock(SavedClock clock) {
             group.saveClock(clock);
-            watch.time.saved(copy.member, clock);
+            monitor.time.saved(copy.member, clock);
         }
 
         @Override
@@ -219,7 +219,7 @@ final class MonitoredStorage implements Storage {
         public void write(Vote vote, StorageHistory history) {
             votes.write(vote, history);
             if (alive.getAsBoolean()) {
-                watch.votes.written(self, vote);
+                monitor.votes.written(self, vote);
             }
         }
 
@@ -252,7 +252,7 @@ final class MonitoredStorage implements Storage {
         public void publish() {
             checkpoints.publish();
             if (alive.getAsBoolean()) {
-                watch.logs.checkpointed(copy, checkpoints.index());
+                monitor.logs.checkpointed(copy, checkpoints.index());
             }
         }
 
@@ -283,13 +283,13 @@ final class MonitoredStorage implements Storage {
 
         @Override
         public void append(long ticket, List<LogEntry> entries) {
-            watch.logs.appended(copy, ticket, entries);
+            monitor.logs.appended(copy, ticket, entries);
             log.append(ticket, entries);
         }
 
         @Override
         public void truncate(long ticket, long fromIndex) {
-            watch.logs.truncated(copy, ticket, fromIndex);
+            monitor.logs.truncated(copy, ticket, fromIndex);
             log.truncate(ticket, fromIndex);
         }
 

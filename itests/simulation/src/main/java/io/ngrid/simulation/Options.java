@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param faultNanos duration of the fault phase, or 0 to let the seed choose
  * @param thinkTimeFactor factor applied to each client's think time
  * @param durability when an entry counts as durable, or null to let the seed choose
- * @param lasting whether one disk or link fault persists after the others have healed
+ * @param persistentFault whether one disk or link fault persists after the others have healed
  * @param noRollbacks whether disk rollbacks are disabled
- * @param parts the factories that nodes are built from
+ * @param components the factories that nodes are built from
  */
 public record Options(
         int nodes,
@@ -21,12 +21,12 @@ public record Options(
         long faultNanos,
         int thinkTimeFactor,
         @Nullable Durability durability,
-        boolean lasting,
+        boolean persistentFault,
         boolean noRollbacks,
-        Components parts) {
+        Components components) {
     /** Options for runs that never lose data: every entry is fsynced, and no disk is rolled back. */
-    public Options(int nodes, int quorum, long faultNanos, int thinkTimeFactor, Components parts) {
-        this(nodes, quorum, faultNanos, thinkTimeFactor, Durability.FSYNC, false, true, parts);
+    public Options(int nodes, int quorum, long faultNanos, int thinkTimeFactor, Components components) {
+        this(nodes, quorum, faultNanos, thinkTimeFactor, Durability.FSYNC, false, true, components);
     }
 
     /** Options for runs in which disks may be rolled back. */
@@ -36,9 +36,9 @@ public record Options(
             long faultNanos,
             int thinkTimeFactor,
             @Nullable Durability durability,
-            boolean lasting,
-            Components parts) {
-        this(nodes, quorum, faultNanos, thinkTimeFactor, durability, lasting, false, parts);
+            boolean persistentFault,
+            Components components) {
+        this(nodes, quorum, faultNanos, thinkTimeFactor, durability, persistentFault, false, components);
     }
 
     /**

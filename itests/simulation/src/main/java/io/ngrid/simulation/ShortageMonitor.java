@@ -8,23 +8,23 @@ import java.util.Arrays;
 
 /** A shortage is not damage [D3]. These rules hold whatever other faults the node's disk has. */
 final class ShortageMonitor {
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
 
-    ShortageMonitor(InvariantMonitor watch) {
-        this.watch = watch;
+    ShortageMonitor(InvariantMonitor monitor) {
+        this.monitor = monitor;
     }
 
     /** Called when a lane or a start fails. Returns whether the cause is a shortage that the node may retry. */
     boolean explains(SimulatedNode node, Throwable failure) {
         if (Shortage.of(failure) != null) {
-            watch.require(
+            monitor.require(
                     namesShortage(String.valueOf(failure.getMessage())),
                     "[D3]",
                     () -> node + " does not name the cause of " + failure);
             return true;
         }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            watch.require(
+            monitor.require(
                     !(cause instanceof ShortageException),
                     "[D3]",
                     () -> node + " treats a shortage as fatal: " + failure);
@@ -34,12 +34,12 @@ final class ShortageMonitor {
 
     /** Checks a status that a node has published. */
     void published(SimulatedNode node, NodeStatus status) {
-        watch.require(
+        monitor.require(
                 status.state() != NodeState.DEGRADED || !namesShortage(status.reason()),
                 "[D3]",
                 () -> node + " is degraded by a shortage: " + status.reason());
         // A leak in each attempt to reopen would make a shortage of descriptors permanent.
-        watch.require(
+        monitor.require(
                 !node.isSuspended() || node.disk().openDescriptors() == 0,
                 "[D3]",
                 () -> node + " is suspended with " + node.disk().openDescriptors() + " open files: " + status.reason());

@@ -83,14 +83,14 @@ public final class Simulation {
 
     private Simulation(Plan plan, Options options, @Nullable Consumer<String> listener) {
         this.plan = plan;
-        this.hasPersistentFault = options.lasting();
+        this.hasPersistentFault = options.persistentFault();
         cluster = new SimulatedCluster(
                 plan.nodes(),
                 plan.quorum(),
                 plan.seed(),
                 plan.electionTimeout(),
                 plan.maxOutboundBytes(),
-                options.parts(),
+                options.components(),
                 listener);
         cluster.powerIsSteady = plan.isPowerSteady();
         cluster.mayLoseWrites = plan.durability() == Durability.OS && !plan.isPowerSteady();

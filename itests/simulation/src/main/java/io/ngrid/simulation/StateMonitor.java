@@ -34,7 +34,7 @@ import java.util.Set;
 final class StateMonitor implements LogMonitor.CommitListener {
     private record Element(long queue, long sequence) {}
 
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final List<GridState> states = new ArrayList<>(List.of(GridState.EMPTY));
     private final Map<Element, Long> values = new HashMap<>();
     private final Map<Long, Long> writtenAt = new HashMap<>();
@@ -46,19 +46,19 @@ final class StateMonitor implements LogMonitor.CommitListener {
     private final Set<Long> lostValues = new HashSet<>();
     private final Set<String> operations = new HashSet<>();
 
-    StateMonitor(InvariantMonitor watch) {
-        this.watch = watch;
+    StateMonitor(InvariantMonitor monitor) {
+        this.monitor = monitor;
     }
 
     @Override
     public void committed(LogEntry entry) {
-        watch.committed();
-        watch.levels.committed(entry);
-        watch.members.committed(entry);
+        monitor.committed();
+        monitor.levels.committed(entry);
+        monitor.members.committed(entry);
         try {
-            watch.deliveries.beforeApply(entry);
-            watch.boundedQueue.beforeApply(entry.time());
-            watch.ttlMap.beforeApply(entry.index(), entry.time());
+            monitor.deliveries.beforeApply(entry);
+            monitor.boundedQueue.beforeApply(entry.time());
+            monitor.ttlMap.beforeApply(entry.index(), entry.time());
             ApplyResult applied = states.get(states.size() - 1).apply(entry);
             states.add(applied.state());
             applied.bodies()
@@ -75,25 +75,25 @@ final class StateMonitor implements LogMonitor.CommitListener {
                     && applied.outcome() instanceof Outcome.Batch batchOutcome) {
                 executed(entry.index(), batch, batchOutcome);
             }
-            watch.deliveries.afterApply(applied.state());
+            monitor.deliveries.afterApply(applied.state());
         } catch (RuntimeException e) {
-            watch.fail("[R6]", "entry " + entry + " cannot be applied: " + e);
+            monitor.fail("[R6]", "entry " + entry + " cannot be applied: " + e);
         }
     }
 
     /** Passes a result to the other monitors. It may be the cached result of a retry. */
     private void answered(String operation, Action action, Result result) {
-        watch.deliveries.executed(operation, action, result);
+        monitor.deliveries.executed(operation, action, result);
         if (operations.add(operation) && lostStates.isEmpty()) {
-            watch.boundedQueue.executed(action, result);
-            watch.ttlMap.executed(action, result);
+            monitor.boundedQueue.executed(action, result);
+            monitor.ttlMap.executed(action, result);
         }
     }
 
     @Override
     public void lost(long fromIndex) {
-        watch.lost(fromIndex);
-        watch.deliveries.disable();
+        monitor.lost(fromIndex);
+        monitor.deliveries.disable();
         List<GridState> discarded = states.subList((int) fromIndex, states.size());
         for (GridState state : discarded) {
             lostStates
@@ -101,8 +101,8 @@ final class StateMonitor implements LogMonitor.CommitListener {
                     .add(state);
         }
         discarded.clear();
-        watch.levels.lost(latest());
-        watch.members.lost(latest().configuration());
+        monitor.levels.lost(latest());
+        monitor.members.lost(latest().configuration());
         for (Map<Long, Long> at : List.of(writtenAt, takenAt)) {
             at.forEach((value, index) -> {
                 if (index >= fromIndex) {
@@ -172,13 +172,13 @@ final class StateMonitor implements LogMonitor.CommitListener {
                 .anyMatch(lost -> fingerprint(lost) == fingerprint(state))) {
             return;
         }
-        watch.require(
+        monitor.require(
                 index < states.size(),
                 "[R6]",
                 () -> node + " has applied " + index + ", but the commit index is " + (states.size() - 1));
         if (index < states.size()) {
             GridState expected = states.get((int) index);
-            watch.require(
+            monitor.require(
                     fingerprint(state) == fingerprint(expected)
                             && (!deep
                                     || state.equals(expected)

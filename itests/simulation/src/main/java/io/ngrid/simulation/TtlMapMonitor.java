@@ -19,13 +19,13 @@ final class TtlMapMonitor {
     /** A versioned value that expires within {@link #RESOLUTION_NANOS} of {@code expiry}. */
     private record Value(long version, long expiry) {}
 
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final Map<ByteBuffer, Value> values = new HashMap<>();
     private long index;
     private long time;
 
-    TtlMapMonitor(InvariantMonitor watch) {
-        this.watch = watch;
+    TtlMapMonitor(InvariantMonitor monitor) {
+        this.monitor = monitor;
     }
 
     void beforeApply(long entry, long now) {
@@ -73,7 +73,7 @@ final class TtlMapMonitor {
 
     /** Checks the version that an operation returned for a key. */
     private void checkVersion(byte[] key, long version) {
-        watch.require(
+        monitor.require(
                 mayHave(key, version),
                 "[Q7]",
                 () -> "at " + time + " a key has version " + version + ", not " + values.get(ByteBuffer.wrap(key)));
@@ -83,7 +83,7 @@ final class TtlMapMonitor {
         boolean changed = outcome.verdict() == Result.Verdict.CHANGED;
         for (int i = 0; i < (changed ? outcome.position() : conditions.size()); i++) {
             CompositeAction.Condition condition = conditions.get(i);
-            watch.require(
+            monitor.require(
                     mayHave(condition.key(), condition.version()),
                     "[Q19]",
                     () -> "a step finds version " + condition.version() + ", but the value is "
@@ -93,8 +93,8 @@ final class TtlMapMonitor {
             CompositeAction.Condition condition = conditions.get(outcome.position());
             Value current = values.get(ByteBuffer.wrap(condition.key()));
             boolean mayDiffer = current == null ? condition.version() != 0 : current.version != condition.version();
-            watch.require(
-                    mayDiffer || current != null && watch.deliveries.mayHaveExpired(current.expiry),
+            monitor.require(
+                    mayDiffer || current != null && monitor.deliveries.mayHaveExpired(current.expiry),
                     "[Q19]",
                     () -> "a step does not find version " + condition.version() + ", although it is current: "
                             + current);
@@ -105,11 +105,11 @@ final class TtlMapMonitor {
     private boolean mayHave(byte[] key, long version) {
         @Nullable Value current = values.get(ByteBuffer.wrap(key));
         if (version == 0) {
-            return current == null || watch.deliveries.mayHaveExpired(current.expiry);
+            return current == null || monitor.deliveries.mayHaveExpired(current.expiry);
         }
         return current != null
                 && current.version == version
                 && (current.expiry == Long.MAX_VALUE
-                        || !watch.deliveries.mustHaveExpired(current.expiry + RESOLUTION_NANOS));
+                        || !monitor.deliveries.mustHaveExpired(current.expiry + RESOLUTION_NANOS));
     }
 }

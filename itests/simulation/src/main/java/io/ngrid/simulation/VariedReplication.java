@@ -35,7 +35,7 @@ final class VariedReplication implements Replication {
     private final Replication core;
     private final Set<Variation> variations;
     private final SplittableRandom random;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private boolean isLeader;
     private boolean transferring;
     private boolean refusesWrites;
@@ -49,12 +49,12 @@ final class VariedReplication implements Replication {
             ReplicationOptions options,
             Set<Variation> variations,
             SplittableRandom random,
-            InvariantMonitor watch,
+            InvariantMonitor monitor,
             long nowNanos) {
         this.core = core;
         this.variations = variations;
         this.random = random;
-        this.watch = watch;
+        this.monitor = monitor;
         this.lastTime = options.lastTime();
         this.lastNanos = nowNanos;
         this.maxDeadlineNanos =
@@ -63,14 +63,14 @@ final class VariedReplication implements Replication {
     }
 
     static ReplicationFactory factory(
-            ReplicationFactory delegate, Set<Variation> variations, SplittableRandom random, InvariantMonitor watch) {
+            ReplicationFactory delegate, Set<Variation> variations, SplittableRandom random, InvariantMonitor monitor) {
         return new ReplicationFactory() {
             @Override
             public Replication create(ReplicationOptions options, LogReader log, long nowNanos) {
                 ReplicationOptions varied =
                         variations.contains(Variation.SMALL_BOUNDS) ? withSmallLimits(options) : options;
                 return new VariedReplication(
-                        delegate.create(varied, log, nowNanos), options, variations, random.split(), watch, nowNanos);
+                        delegate.create(varied, log, nowNanos), options, variations, random.split(), monitor, nowNanos);
             }
 
             @Override
@@ -110,8 +110,8 @@ final class VariedReplication implements Replication {
             isLeader = event instanceof ReplicationEvent.Lead;
             transferring = false;
             refusesWrites = false;
-        } else if (event instanceof ReplicationEvent.PrepareTransfer handOver) {
-            transferring = handOver.voter() != null; // nothing is appended during a transfer [E6]
+        } else if (event instanceof ReplicationEvent.PrepareTransfer transfer) {
+            transferring = transfer.voter() != null; // nothing is appended during a transfer [E6]
         }
         if (event instanceof ReplicationEvent.DeadlineSet set) {
             deadline = set.logTime();
@@ -126,7 +126,7 @@ final class VariedReplication implements Replication {
         if (isLeader && !transferring && !refusesWrites && lastTime < deadline && deadline < Long.MAX_VALUE) {
             long due = lastNanos + deadline - lastTime;
             long next = core.nextTickNanos();
-            watch.require(next <= due, "[R6]", () -> "a tick is due at " + due + ", the next step is at " + next);
+            monitor.require(next <= due, "[R6]", () -> "a tick is due at " + due + ", the next step is at " + next);
         }
         return effects;
     }
@@ -172,7 +172,7 @@ final class VariedReplication implements Replication {
         long before = lastTime;
         lastTime = entry.time();
         if (entry.kind() == EntryKind.TICK && !received && isLeader) {
-            watch.require(
+            monitor.require(
                     before < deadline && entry.time() >= deadline,
                     "[R6]",
                     () -> "a tick of " + entry.time() + " after " + before + " for the deadline " + deadline);

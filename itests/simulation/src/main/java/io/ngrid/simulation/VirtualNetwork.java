@@ -64,13 +64,13 @@ final class VirtualNetwork {
         TreeMap<NodeId, Link> outgoing = new TreeMap<>();
         for (NodeId other : List.copyOf(links.keySet())) {
             outgoing.put(other, new Link(minDelayNanos, maxDelayNanos));
-            link(other).put(node, new Link(minDelayNanos, maxDelayNanos));
+            linksFrom(other).put(node, new Link(minDelayNanos, maxDelayNanos));
             time.after(0, 20 * MILLI, () -> maintain(other, node));
         }
         links.put(node, outgoing);
     }
 
-    private TreeMap<NodeId, Link> link(NodeId from) {
+    private TreeMap<NodeId, Link> linksFrom(NodeId from) {
         TreeMap<NodeId, Link> outgoing = links.get(from);
         if (outgoing == null) {
             throw new IllegalArgumentException("no node " + from);
@@ -79,11 +79,11 @@ final class VirtualNetwork {
     }
 
     Link link(NodeId from, NodeId to) {
-        Link line = link(from).get(to);
-        if (line == null) {
+        Link link = linksFrom(from).get(to);
+        if (link == null) {
             throw new IllegalArgumentException("no link " + from + " to " + to);
         }
-        return line;
+        return link;
     }
 
     List<Link> links() {
@@ -173,7 +173,7 @@ final class VirtualNetwork {
     }
 
     /**
-     * Elections and replication must tolerate loss and reordering. Storage histories need not: a late one looks like a
+     * Elections and replication must tolerate loss and reordering. Storage histories are exempt: a late one looks like a
      * rollback [M8].
      */
     static boolean mayBeLost(Message message) {

@@ -19,19 +19,19 @@ final class VoteMonitor {
 
     private record Candidacy(long epoch, Member candidate) {}
 
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final Map<Member, Vote> durable = new HashMap<>();
     private final Map<Ballot, Member> granted = new HashMap<>();
     private final Map<Candidacy, LogPosition> candidacies = new HashMap<>();
 
-    VoteMonitor(InvariantMonitor watch) {
-        this.watch = watch;
+    VoteMonitor(InvariantMonitor monitor) {
+        this.monitor = monitor;
     }
 
     /** Checks the vote that a node has recovered from disk. */
     void opened(Member member, Vote recovered) {
         Vote before = durable.get(member);
-        watch.require(
+        monitor.require(
                 before == null
                         || recovered.epoch() > before.epoch()
                         || recovered.epoch() == before.epoch() && !before.isContradictedBy(recovered),
@@ -56,7 +56,7 @@ final class VoteMonitor {
 
     /** Checks that an epoch in an outgoing message is durable. */
     void announces(Member member, long epoch) {
-        watch.require(
+        monitor.require(
                 epoch <= epoch(member),
                 "[E1]",
                 () -> member + " announces epoch " + epoch + ", but its durable vote is " + durable.get(member));
@@ -79,7 +79,7 @@ final class VoteMonitor {
                 .findFirst()
                 .orElse(null);
         if (candidate == null) {
-            watch.fail(
+            monitor.fail(
                     "[E1]",
                     voter + " votes for " + to + " in epoch " + epoch
                             + ", which has not requested it; its durable vote is " + vote);
@@ -87,7 +87,7 @@ final class VoteMonitor {
         }
         votes(voter, candidate, epoch);
         LogPosition last = candidacies.get(new Candidacy(epoch, candidate));
-        watch.require(
+        monitor.require(
                 last != null && last.compareTo(voterLast) >= 0,
                 "[E1]",
                 () -> voter + " votes in epoch " + epoch + " for " + candidate + " whose log ends at " + last
@@ -100,21 +100,21 @@ final class VoteMonitor {
                 .filter(voter -> voter.equals(leader) // its own vote is persisted before it announces its leadership
                         || leader.equals(granted.get(new Ballot(epoch, voter))))
                 .toList();
-        watch.time.elected(
+        monitor.time.elected(
                 epoch,
                 Stream.concat(Stream.of(leader), votes.stream()).distinct().toList(),
                 configuration);
         boolean isElected = configuration.voterSets().stream()
                 .allMatch(set -> set.members().stream().filter(votes::contains).count()
                         >= set.quorums().election());
-        watch.require(
+        monitor.require(
                 isElected,
                 "[E1]",
                 () -> leader + " leads epoch " + epoch + " with the votes of " + votes + ", by " + configuration);
     }
 
     private void votes(Member voter, Member candidate, long epoch) {
-        watch.require(
+        monitor.require(
                 durable.containsKey(voter)
                         && durable.get(voter).epoch() == epoch
                         && durable.get(voter).isFor(candidate),
@@ -122,7 +122,7 @@ final class VoteMonitor {
                 () -> voter + " votes for " + candidate + " in epoch " + epoch + ", but its durable vote is "
                         + durable.get(voter));
         Member other = granted.putIfAbsent(new Ballot(epoch, voter), candidate);
-        watch.require(
+        monitor.require(
                 other == null || other.equals(candidate),
                 "[E1]",
                 () -> voter + " votes twice in epoch " + epoch + ", for " + other + " and " + candidate);

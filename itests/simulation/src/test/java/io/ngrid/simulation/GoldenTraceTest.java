@@ -65,8 +65,8 @@ class GoldenTraceTest {
                     call("offer", new QueueAction.Offer("orders", List.of(words[1].getBytes(StandardCharsets.UTF_8))));
                 case "poll" -> call("poll", new QueueAction.Poll("orders", 1));
                 case "run" -> cluster.time().runFor(TimeUnit.MILLISECONDS.toNanos(numbers[0]));
-                case "cut" -> line(numbers).cut();
-                case "mend" -> line(numbers).heal();
+                case "cut" -> link(numbers).cut();
+                case "mend" -> link(numbers).heal();
                 case "crash" -> cluster.node(numbers[0]).crash();
                 case "restart" -> cluster.node(numbers[0]).start();
                 default -> throw new IllegalArgumentException("unknown step " + step);
@@ -83,7 +83,7 @@ class GoldenTraceTest {
             lines.clear();
         }
 
-        private Link line(int[] numbers) {
+        private Link link(int[] numbers) {
             return cluster.network()
                     .link(
                             cluster.node(numbers[0]).id(),

@@ -338,13 +338,13 @@ class SnapshotTest {
     private static void cut(SimulatedCluster cluster, SimulatedNode node, boolean cut) {
         for (SimulatedNode other : cluster.nodes()) {
             if (other != node) {
-                for (Link line : List.of(
+                for (Link link : List.of(
                         cluster.network().link(node.id(), other.id()),
                         cluster.network().link(other.id(), node.id()))) {
                     if (cut) {
-                        line.cut();
+                        link.cut();
                     } else {
-                        line.heal();
+                        link.heal();
                     }
                 }
             }

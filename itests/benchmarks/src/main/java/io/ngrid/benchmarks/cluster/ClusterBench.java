@@ -76,12 +76,12 @@ public record ClusterBench(Selection selection, Pace pace, Path out) {
 
     private void measure(Workload work, Peer peer, PeerProcess process, int round, ClusterReport report) {
         CpuTime before = process.time();
-        Optional<Measurement> figures = process.run(work, pace.roundMillis());
-        if (figures.isPresent()) {
-            report.add(work, peer, round, figures.get());
+        Optional<Measurement> measurement = process.run(work, pace.roundMillis());
+        if (measurement.isPresent()) {
+            report.add(work, peer, round, measurement.get());
         }
-        if (figures.isPresent() && peer == Peer.NGRID) {
-            double calls = figures.get().perSecond() * pace.roundMillis() / 1e3;
+        if (measurement.isPresent() && peer == Peer.NGRID) {
+            double calls = measurement.get().perSecond() * pace.roundMillis() / 1e3;
             report.add(work, process.time().since(before), calls);
         }
     }

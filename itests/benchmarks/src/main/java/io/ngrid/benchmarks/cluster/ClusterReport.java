@@ -39,8 +39,8 @@ final class ClusterReport {
         this.peers = peers;
     }
 
-    void add(Workload work, Peer peer, int round, Measurement figures) {
-        add(work.toString(), peer, round, figures);
+    void add(Workload work, Peer peer, int round, Measurement measurement) {
+        add(work.toString(), peer, round, measurement);
     }
 
     /** Adds the CPU time used by a number of NGrid calls. */
@@ -51,20 +51,20 @@ final class ClusterReport {
         put(processors, work.toString(), BUSY, used.busy());
     }
 
-    void addFsync(int round, Measurement figures) {
-        add(FSYNC, MACHINE, round, figures);
+    void addFsync(int round, Measurement measurement) {
+        add(FSYNC, MACHINE, round, measurement);
     }
 
-    void addRoundTrip(int round, Measurement figures) {
-        add(ROUND_TRIP, MACHINE, round, figures);
+    void addRoundTrip(int round, Measurement measurement) {
+        add(ROUND_TRIP, MACHINE, round, measurement);
     }
 
-    private void add(String work, Object subject, int round, Measurement figures) {
-        lines.add(String.format(Locale.ROOT, "\"%s\",\"%s\",%d,%s", work, subject, round, figures));
-        put(rates, work, subject, figures.perSecond());
-        put(p50, work, subject, figures.micros50());
-        put(p99, work, subject, figures.micros99());
-        put(p999, work, subject, figures.micros999());
+    private void add(String work, Object subject, int round, Measurement measurement) {
+        lines.add(String.format(Locale.ROOT, "\"%s\",\"%s\",%d,%s", work, subject, round, measurement));
+        put(rates, work, subject, measurement.perSecond());
+        put(p50, work, subject, measurement.micros50());
+        put(p99, work, subject, measurement.micros99());
+        put(p999, work, subject, measurement.micros999());
     }
 
     private static void put(Map<String, Rounds<Object>> all, String work, Object subject, double value) {

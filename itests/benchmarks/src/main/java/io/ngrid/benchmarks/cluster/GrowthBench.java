@@ -64,9 +64,10 @@ public record GrowthBench(List<Growth> growths, Pace pace, Path out) {
             processes.values().forEach(process -> process.run(pace.warmMillis() / 2));
             for (int round = 1; round <= pace.rounds(); round++) {
                 for (Map.Entry<Integer, GrowthProcess> process : processes.entrySet()) {
-                    Measurement figures = process.getValue().run(pace.roundMillis());
-                    rates.add(process.getKey(), figures.perSecond());
-                    lines.add(String.format(Locale.ROOT, "\"%s\",%d,%d,%s", growth, process.getKey(), round, figures));
+                    Measurement measurement = process.getValue().run(pace.roundMillis());
+                    rates.add(process.getKey(), measurement.perSecond());
+                    lines.add(String.format(
+                            Locale.ROOT, "\"%s\",%d,%d,%s", growth, process.getKey(), round, measurement));
                 }
             }
             processes.values().forEach(GrowthProcess::verify);

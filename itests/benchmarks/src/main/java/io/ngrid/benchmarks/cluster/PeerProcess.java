@@ -108,12 +108,12 @@ public final class PeerProcess implements AutoCloseable {
 
     private static String measure(Cluster cluster, Workload work, long millis) throws Exception {
         try {
-            Measurement figures = work.run(cluster, millis);
+            Measurement measurement = work.run(cluster, millis);
             String problem = cluster.healthProblem();
             if (!problem.isEmpty()) {
                 throw new IllegalStateException("after " + work + ": " + problem);
             }
-            return figures.toString();
+            return measurement.toString();
         } catch (UnsupportedOperationException e) {
             return NONE;
         }
