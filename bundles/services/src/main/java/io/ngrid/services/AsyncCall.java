@@ -57,7 +57,7 @@ final class AsyncCall {
         return failedOn == node;
     }
 
-    void expireBy(Future<?> timer) {
+    void setTimeoutTask(Future<?> timer) {
         timeoutTask = timer;
     }
 

@@ -7,9 +7,9 @@ import java.util.List;
  * was renamed or moved. The cluster knows only the first name.
  *
  * @param stored the name recorded in the cluster
- * @param here the name of the class in this bundle
+ * @param local the name of the class in this bundle
  */
-record ClassEntry(String stored, String here) {
+record ClassEntry(String stored, String local) {
     private static final String NAME_PATTERN = "[^\\s=,]+";
 
     static boolean isValid(String entry) {
@@ -40,8 +40,8 @@ record ClassEntry(String stored, String here) {
      *
      * @throws ClassNotFoundException if the loader cannot find the class
      */
-    Class<?> in(ClassLoader loader) throws ClassNotFoundException {
-        String name = here;
+    Class<?> load(ClassLoader loader) throws ClassNotFoundException {
+        String name = local;
         int dimensions = 0;
         for (; name.endsWith("[]"); name = name.substring(0, name.length() - 2).trim()) {
             dimensions++;

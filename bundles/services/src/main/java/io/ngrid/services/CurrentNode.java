@@ -39,7 +39,7 @@ final class CurrentNode implements AutoCloseable {
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final ScheduledThreadPoolExecutor timer;
     private final CallbackExecutor callbacks = new CallbackExecutor("ngrid-services-callback");
-    private final Workers<Target> workers = new Workers<>();
+    private final Workers<CallTarget> workers = new Workers<>();
     private volatile @Nullable NGridNode node;
     private volatile long operationTimeoutNanos = DEFAULT_TIMEOUT_NANOS;
     private volatile boolean closed;
@@ -66,7 +66,7 @@ final class CurrentNode implements AutoCloseable {
     }
 
     /** The consumers of all queue services. Each is owned by the per-bundle view of its queue. */
-    Workers<Target> workers() {
+    Workers<CallTarget> workers() {
         return workers;
     }
 
@@ -173,7 +173,7 @@ final class CurrentNode implements AutoCloseable {
             full = deferred.size() >= MAX_DEFERRED;
             if (ready == null && !closed && remaining > 0 && !full) {
                 deferred.put(call.ticket(), call);
-                call.expireBy(timer.schedule(() -> expire(call), remaining, TimeUnit.NANOSECONDS));
+                call.setTimeoutTask(timer.schedule(() -> expire(call), remaining, TimeUnit.NANOSECONDS));
                 return;
             }
         } finally {

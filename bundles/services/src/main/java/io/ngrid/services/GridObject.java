@@ -26,26 +26,26 @@ final class GridObject<S> {
      * @param settings the effective settings
      * @param file the settings from the file, or null
      */
-    record Agreed<S>(S settings, @Nullable S file) {}
+    record Effective<S>(S settings, @Nullable S file) {}
 
-    private final Kind<S> kind;
+    private final ObjectKind<S> kind;
     private final String name;
     private @Nullable S file;
     private @Nullable String source;
     private @Nullable S cluster;
-    private @Nullable Agreed<S> agreed;
-    private @Nullable ConfigurationException disagreement;
+    private @Nullable Effective<S> effective;
+    private @Nullable ConfigurationException conflict;
     private @Nullable NGridNode reportedBy;
     private @Nullable NGridNode proposedTo;
     private @Nullable ServiceRegistration<?> registration;
     private @Nullable Hashtable<String, Object> published;
 
-    GridObject(Kind<S> kind, String name) {
+    GridObject(ObjectKind<S> kind, String name) {
         this.kind = kind;
         this.name = name;
     }
 
-    Kind<S> kind() {
+    ObjectKind<S> kind() {
         return kind;
     }
 
@@ -69,13 +69,13 @@ final class GridObject<S> {
     /** Applies the settings of a file, replacing any earlier settings from the same file. */
     synchronized void declare(S settings, String from) {
         if (source != null && !source.equals(from)) {
-            throw new ConfigurationException(from + ": name = " + name + " is not allowed: the " + kind.word() + " "
+            throw new ConfigurationException(from + ": name = " + name + " is not allowed: the " + kind.label() + " "
                     + name + " is already declared in " + source);
         }
         file = settings;
         source = from;
         proposedTo = null;
-        agree();
+        reconcile();
     }
 
     /** Removes the settings of a file, unless they have been replaced since. */
@@ -83,44 +83,44 @@ final class GridObject<S> {
         if (file == declared) {
             file = null;
             source = null;
-            agree();
+            reconcile();
         }
     }
 
     /** Updates the cluster settings from a node. Returns true if the effective settings changed. */
-    synchronized boolean learn(NGridNode node) {
-        Agreed<S> before = agreed;
-        for (S settings : kind.of(node)) {
+    synchronized boolean refreshFrom(NGridNode node) {
+        Effective<S> before = effective;
+        for (S settings : kind.list(node)) {
             if (kind.name(settings).equals(name)) {
                 reportedBy = node;
                 if (!settings.equals(cluster)) {
                     cluster = settings;
-                    agree();
+                    reconcile();
                 }
-                return agreed != null && !agreed.equals(before);
+                return effective != null && !effective.equals(before);
             }
         }
         if (node == reportedBy) { // it was deleted, or the node has dropped its provisional cluster
             reportedBy = null;
             cluster = null;
-            agree();
+            reconcile();
         }
         return false;
     }
 
-    private void agree() {
-        disagreement = null;
+    private void reconcile() {
+        conflict = null;
         S fromCluster = cluster;
         S fromFile = file;
         if (fromFile == null || fromCluster == null) {
             S settings = fromCluster != null ? fromCluster : fromFile;
-            agreed = settings == null ? null : new Agreed<>(settings, fromFile);
+            effective = settings == null ? null : new Effective<>(settings, fromFile);
             return;
         }
         try {
-            S settings = kind.agree(fromFile, fromCluster, String.valueOf(source));
-            agreed = new Agreed<>(settings, fromFile);
-            Differences diff = kind.differences(fromFile, settings);
+            S settings = kind.merge(fromFile, fromCluster, String.valueOf(source));
+            effective = new Effective<>(settings, fromFile);
+            SettingsDiff diff = kind.differences(fromFile, settings);
             if (!diff.isEmpty()) {
                 LOG.warn(
                         "{} differs from the cluster's settings, which take precedence: {}",
@@ -129,8 +129,8 @@ final class GridObject<S> {
             }
         } catch (ConfigurationException e) {
             LOG.error(e.getMessage());
-            disagreement = e;
-            agreed = new Agreed<>(fromCluster, fromFile);
+            conflict = e;
+            effective = new Effective<>(fromCluster, fromFile);
         }
     }
 
@@ -140,33 +140,34 @@ final class GridObject<S> {
      * @throws ConfigurationException if the file conflicts with the cluster, or the object is neither declared nor in
      *     the cluster
      */
-    synchronized Agreed<S> agreed() {
-        if (disagreement != null) {
-            throw new ConfigurationException(String.valueOf(disagreement.getMessage()), disagreement);
+    synchronized Effective<S> effective() {
+        if (conflict != null) {
+            throw new ConfigurationException(String.valueOf(conflict.getMessage()), conflict);
         }
-        if (agreed == null) {
+        if (effective == null) {
             throw new ConfigurationException(
-                    kind.word() + " " + name + " was deleted or never existed: declare it in a file, or create it");
+                    kind.label() + " " + name + " was deleted or never existed: declare it in a file, or create it");
         }
-        return agreed;
+        return effective;
     }
 
     /** Returns why the file conflicts with the cluster, or null if it does not. */
-    synchronized @Nullable String disagreement() {
-        return disagreement == null ? null : disagreement.getMessage();
+    synchronized @Nullable String conflict() {
+        return conflict == null ? null : conflict.getMessage();
     }
 
     /**
      * Returns the settings to propose in order to create the declared object or extend its classes, or null. Each
-     * proposal is returned once per node, and again after {@link #notProposed} or after the node has dropped a
+     * proposal is returned once per node, and again after {@link #resetProposal} or after the node has dropped a
      * provisional cluster that had the object [M1].
      */
-    synchronized @Nullable S toPropose(NGridNode node) {
-        if (file == null || disagreement != null || agreed == null) {
+    synchronized @Nullable S pendingProposal(NGridNode node) {
+        if (file == null || conflict != null || effective == null) {
             return null;
         }
-        S settings = agreed.settings();
-        if (kind.of(node).contains(settings)) { // ask this node: it may belong to a different cluster than the last one
+        S settings = effective.settings();
+        if (kind.list(node)
+                .contains(settings)) { // ask this node: it may belong to a different cluster than the last one
             proposedTo = null;
             return null;
         }
@@ -178,7 +179,7 @@ final class GridObject<S> {
     }
 
     /** Records that the proposal failed or its node has gone away. */
-    synchronized void notProposed() {
+    synchronized void resetProposal() {
         proposedTo = null;
     }
 
@@ -188,7 +189,7 @@ final class GridObject<S> {
         ServiceRegistration<?> current = registration;
         if (current == null) {
             registration = context.registerService(
-                    new String[] {kind.service().getName()}, new ConsumerServices(this, nodes), properties);
+                    new String[] {kind.service().getName()}, new GridServiceFactory(this, nodes), properties);
         } else if (!properties.equals(published)) {
             current.setProperties(properties);
         }
@@ -206,8 +207,8 @@ final class GridObject<S> {
     private synchronized Hashtable<String, Object> properties(@Nullable NGridNode node) {
         Hashtable<String, Object> properties = new Hashtable<>();
         properties.put(kind.nameProperty(), name);
-        if (agreed != null) {
-            properties.put("ngrid.codec", kind.codecs(agreed.settings()));
+        if (effective != null) {
+            properties.put("ngrid.codec", kind.codecs(effective.settings()));
         }
         if (node != null) {
             properties.put("ngrid.node", node.id().value());

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 final class GridObjects<S> {
     private static final Logger LOG = LoggerFactory.getLogger(GridObjects.class);
 
-    private final Kind<S> kind;
-    private final Proposals proposals;
+    private final ObjectKind<S> kind;
+    private final ProposalExecutor proposals;
     private final Runnable refresh;
     private final RefusedFiles refused;
     private final Map<String, GridObject<S>> objects = new ConcurrentSkipListMap<>();
@@ -33,7 +33,7 @@ final class GridObjects<S> {
      * @param refresh schedules {@link #refresh} on the thread that registers services
      * @param refused is notified of files that are valid but conflict with the cluster
      */
-    GridObjects(Kind<S> kind, Proposals proposals, Runnable refresh, RefusedFiles refused) {
+    GridObjects(ObjectKind<S> kind, ProposalExecutor proposals, Runnable refresh, RefusedFiles refused) {
         this.kind = kind;
         this.proposals = proposals;
         this.refresh = refresh;
@@ -76,13 +76,13 @@ final class GridObjects<S> {
     void refresh(BundleContext context, CurrentNode nodes) {
         NGridNode node = nodes.get();
         if (node != null) {
-            kind.of(node).forEach(settings -> object(kind.name(settings)));
-            objects.values().forEach(object -> object.learn(node));
+            kind.list(node).forEach(settings -> object(kind.name(settings)));
+            objects.values().forEach(object -> object.refreshFrom(node));
         }
         objects.values().forEach(this::reportConflict); // first, because a registration may wait for the cluster
         for (GridObject<S> object : objects.values()) {
             if (node == null) {
-                object.notProposed();
+                object.resetProposal();
             } else {
                 propose(object, node);
             }
@@ -95,7 +95,7 @@ final class GridObjects<S> {
     }
 
     private void reportConflict(GridObject<S> object) {
-        String reason = object.disagreement();
+        String reason = object.conflict();
         if (reason == null) {
             refused.accept(id(object));
         } else {
@@ -105,37 +105,37 @@ final class GridObjects<S> {
 
     /** Differs from the ID of the file, which may also be rejected as invalid. */
     private String id(GridObject<S> object) {
-        return kind.word() + " " + object.name();
+        return kind.label() + " " + object.name();
     }
 
     private void propose(GridObject<S> object, NGridNode node) {
-        S settings = object.toPropose(node);
+        S settings = object.pendingProposal(node);
         if (settings == null) {
             return;
         }
         proposals.submit(() -> {
             try {
                 kind.create(node, settings);
-                if (!kind.of(node).contains(settings)) { // not applied locally yet, or not supported by older nodes
-                    object.notProposed();
-                    proposals.muchLater(refresh);
+                if (!kind.list(node).contains(settings)) { // not applied locally yet, or not supported by older nodes
+                    object.resetProposal();
+                    proposals.scheduleRecheck(refresh);
                 }
             } catch (ConfigurationException e) {
-                boolean exists = kind.of(node).stream()
+                boolean exists = kind.list(node).stream()
                         .anyMatch(existing -> kind.name(existing).equals(object.name()));
                 if (exists) {
                     LOG.debug(
                             "{} {} exists with other settings",
-                            kind.word(),
+                            kind.label(),
                             object.name(),
                             e); // the next refresh reports the differences
                 } else {
                     LOG.warn("{}: {}", Printable.of(object.source()), e.getMessage()); // it was deleted
                 }
             } catch (NGridException e) {
-                LOG.debug("{} {} is not created yet: {}", kind.word(), object.name(), e.getMessage());
-                object.notProposed();
-                proposals.later(refresh);
+                LOG.debug("{} {} is not created yet: {}", kind.label(), object.name(), e.getMessage());
+                object.resetProposal();
+                proposals.scheduleRetry(refresh);
             }
         });
     }

@@ -42,7 +42,7 @@ public final class GridServices {
     static final String DRAINING = "ngrid.draining";
 
     private final CurrentNode nodes = new CurrentNode();
-    private final Proposals proposals = new Proposals();
+    private final ProposalExecutor proposals = new ProposalExecutor();
     private final AtomicBoolean refreshPending = new AtomicBoolean();
     private final NGridListener listener = node -> refresh();
     private final GridObjects<QueueSettings> queues;
@@ -56,8 +56,8 @@ public final class GridServices {
     public GridServices(BundleContext context) {
         this.context = context;
         RefusedFiles refused = new RefusedFiles(context);
-        queues = new GridObjects<>(Kind.QUEUE, proposals, this::refresh, refused);
-        maps = new GridObjects<>(Kind.MAP, proposals, this::refresh, refused);
+        queues = new GridObjects<>(ObjectKind.QUEUE, proposals, this::refresh, refused);
+        maps = new GridObjects<>(ObjectKind.MAP, proposals, this::refresh, refused);
         readiness = new Readiness(context, this::refresh, proposals);
         registrar = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
             Thread thread = new Thread(task, "ngrid-services");
@@ -65,7 +65,7 @@ public final class GridServices {
             return thread;
         });
         registrar.setRejectedExecutionHandler((task, pool) -> {}); // discard tasks after shutdown
-        hook = StoppingBundles.register(context, nodes.workers());
+        hook = BundleStopHook.register(context, nodes.workers());
     }
 
     GridObjects<QueueSettings> queues() {
@@ -81,8 +81,8 @@ public final class GridServices {
      * until it does.
      */
     @SuppressWarnings("unchecked")
-    <E> DistributedQueue<E> queue(String name, Consumer client) {
-        return (DistributedQueue<E>) new ConsumerServices(queues.object(name), nodes).serviceFor(client);
+    <E> DistributedQueue<E> queue(String name, ClientBundle client) {
+        return (DistributedQueue<E>) new GridServiceFactory(queues.object(name), nodes).serviceFor(client);
     }
 
     @Reference(

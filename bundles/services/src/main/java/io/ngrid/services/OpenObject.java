@@ -10,21 +10,21 @@ import org.osgi.framework.BundleReference;
  *
  * @param <S> the type of the settings
  */
-final class OpenObject<S> implements Target {
-    private record Opened<S>(NGridNode node, GridObject.Agreed<S> agreed, Object object) {}
+final class OpenObject<S> implements CallTarget {
+    private record Opened<S>(NGridNode node, GridObject.Effective<S> agreed, Object object) {}
 
     private final GridObject<S> grid;
-    private final Consumer client;
+    private final ClientBundle client;
     private volatile @Nullable Opened<S> opened;
 
-    OpenObject(GridObject<S> grid, Consumer client) {
+    OpenObject(GridObject<S> grid, ClientBundle client) {
         this.grid = grid;
         this.client = client;
     }
 
     @Override
-    public Object on(NGridNode node) {
-        GridObject.Agreed<S> agreed = grid.agreed();
+    public Object resolve(NGridNode node) {
+        GridObject.Effective<S> agreed = grid.effective();
         Opened<S> current = opened;
         if (current != null && current.node() == node && current.agreed() == agreed) {
             return current.object();
@@ -40,8 +40,8 @@ final class OpenObject<S> implements Target {
     }
 
     @Override
-    public boolean learn(NGridNode node) {
-        return grid.learn(node);
+    public boolean refreshFrom(NGridNode node) {
+        return grid.refreshFrom(node);
     }
 
     boolean isUsedBy(Bundle bundle) {
@@ -58,6 +58,6 @@ final class OpenObject<S> implements Target {
 
     @Override
     public String toString() {
-        return grid.kind().word() + " " + grid.name();
+        return grid.kind().label() + " " + grid.name();
     }
 }

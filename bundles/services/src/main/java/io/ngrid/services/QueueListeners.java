@@ -94,7 +94,7 @@ public final class QueueListeners implements ServiceTrackerCustomizer<QueueListe
             return; // already unregistered
         }
         try {
-            Consumer consumer = Consumer.of(bundle);
+            ClientBundle consumer = ClientBundle.of(bundle);
             ListenerSettings settings = ListenerSettings.of(
                     FrameworkUtil.asMap(reference.getProperties()),
                     running.listener.getClass().getName() + " of bundle " + consumer.bundle());

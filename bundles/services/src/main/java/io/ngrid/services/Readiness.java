@@ -13,13 +13,13 @@ import org.osgi.framework.ServiceRegistration;
 final class Readiness {
     private final BundleContext context;
     private final Runnable refresh;
-    private final Proposals timer;
+    private final ProposalExecutor timer;
     private final AtomicBoolean recheckPending = new AtomicBoolean();
     private @Nullable ServiceRegistration<?> registration;
     private boolean closed;
 
     /** Creates an instance that schedules calls of {@link #update} through {@code refresh}. */
-    Readiness(BundleContext context, Runnable refresh, Proposals timer) {
+    Readiness(BundleContext context, Runnable refresh, ProposalExecutor timer) {
         this.context = context;
         this.refresh = refresh;
         this.timer = timer;
@@ -36,7 +36,7 @@ final class Readiness {
                 added.unregister();
             }
         } else if (node.leader().isPresent() && recheckPending.compareAndSet(false, true)) {
-            timer.later(
+            timer.scheduleRetry(
                     () -> { // a node does not notify its listeners when the leader begins to accept writes
                         recheckPending.set(false);
                         refresh.run();

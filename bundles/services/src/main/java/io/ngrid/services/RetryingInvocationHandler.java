@@ -33,18 +33,18 @@ final class RetryingInvocationHandler implements InvocationHandler {
     private static final long FOREVER = Long.MAX_VALUE / 2;
     private static final Duration MAX_TIMEOUT = Duration.ofNanos(FOREVER);
 
-    private final Target target;
+    private final CallTarget target;
     private final CurrentNode nodes;
     private final boolean view;
     private final Map<Method, Object> views = new ConcurrentHashMap<>();
-    private final Set<LastingSubscription> subscriptions = ConcurrentHashMap.newKeySet();
+    private final Set<RebindingSubscription> subscriptions = ConcurrentHashMap.newKeySet();
     private volatile boolean released;
 
-    RetryingInvocationHandler(Target target, CurrentNode nodes) {
+    RetryingInvocationHandler(CallTarget target, CurrentNode nodes) {
         this(target, nodes, false);
     }
 
-    private RetryingInvocationHandler(Target target, CurrentNode nodes, boolean view) {
+    private RetryingInvocationHandler(CallTarget target, CurrentNode nodes, boolean view) {
         this.target = target;
         this.nodes = nodes;
         this.view = view;
@@ -176,7 +176,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
             return wrapResult(result);
         }
         MapListener<Object, Object> listener = (MapListener<Object, Object>) Objects.requireNonNull(args[0]);
-        MapSubscription subscription = new LastingSubscription(first, node, target, nodes, listener, subscriptions);
+        MapSubscription subscription = new RebindingSubscription(first, node, target, nodes, listener, subscriptions);
         if (released) { // while the listener was being added
             subscription.close();
         }
@@ -199,7 +199,7 @@ final class RetryingInvocationHandler implements InvocationHandler {
         if (result instanceof Optional<?> optional) {
             return optional.map(this::wrapResult);
         } else if (result instanceof Delivery<?> delivery) {
-            return new LastingDelivery<>(delivery, target, nodes);
+            return new RebindingDelivery<>(delivery, target, nodes);
         } else if (result instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Delivery<?>) {
             return list.stream().map(this::wrapResult).toList();
         }
@@ -209,9 +209,9 @@ final class RetryingInvocationHandler implements InvocationHandler {
     /** Invokes the method, and retries if it failed because the cluster's settings differ from the cached ones. */
     private @Nullable Object invokeOn(NGridNode node, Method method, @Nullable Object[] args) throws Throwable {
         try {
-            return method.invoke(target.on(node), args);
+            return method.invoke(target.resolve(node), args);
         } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof ConfigurationException && target.learn(node)) {
+            if (e.getCause() instanceof ConfigurationException && target.refreshFrom(node)) {
                 return invokeOn(node, method, args);
             }
             throw Objects.requireNonNull(e.getCause());
@@ -226,11 +226,11 @@ final class RetryingInvocationHandler implements InvocationHandler {
 
     private Object view(Method method) {
         Class<?> type = method.getReturnType();
-        Target viewTarget = new Target() {
+        CallTarget viewTarget = new CallTarget() {
             @Override
-            public Object on(NGridNode node) {
+            public Object resolve(NGridNode node) {
                 try {
-                    return Objects.requireNonNull(method.invoke(target.on(node)));
+                    return Objects.requireNonNull(method.invoke(target.resolve(node)));
                 } catch (InvocationTargetException e) {
                     if (e.getCause() instanceof RuntimeException error) {
                         throw error;
@@ -247,8 +247,8 @@ final class RetryingInvocationHandler implements InvocationHandler {
             }
 
             @Override
-            public boolean learn(NGridNode node) {
-                return target.learn(node);
+            public boolean refreshFrom(NGridNode node) {
+                return target.refreshFrom(node);
             }
         };
         return Proxy.newProxyInstance(

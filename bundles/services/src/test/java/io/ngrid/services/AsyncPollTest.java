@@ -23,7 +23,7 @@ class AsyncPollTest {
     @ParameterizedTest
     @ValueSource(strings = {"cancel", "complete", "completeAsync", "orTimeout"})
     void everyElementIsDeliveredQueuedOrDeadLettered(String completion, @TempDir Path directory) {
-        try (OneNode grid = new OneNode(directory)) {
+        try (SingleNodeFixture grid = new SingleNodeFixture(directory)) {
             DistributedQueue<String> queue = grid.queueService("jobs");
             List<String> offered =
                     IntStream.range(0, COUNT).mapToObj(Integer::toString).toList();

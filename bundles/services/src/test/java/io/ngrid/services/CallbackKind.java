@@ -34,14 +34,14 @@ enum CallbackKind {
     FAILED_CREATION_COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
     UNDECODABLE_POLL_COMPLETION(CompletableFuture.class, RunsOn.CALLBACK_THREAD),
     ASYNC_DECODER(Codec.class, RunsOn.CALLBACK_THREAD),
-    LISTENER_DECODER(Codec.class, RunsOn.OWN_THREAD),
-    WORKER_DECODER(Codec.class, RunsOn.OWN_THREAD),
+    LISTENER_DECODER(Codec.class, RunsOn.DEDICATED_THREAD),
+    WORKER_DECODER(Codec.class, RunsOn.DEDICATED_THREAD),
     BLOCKING_DECODER(Codec.class, RunsOn.CALLER),
     ENCODER(Codec.class, RunsOn.CALLER),
-    MAP_LISTENER(MapListener.class, RunsOn.OWN_THREAD),
-    NODE_LISTENER(NGridListener.class, RunsOn.OWN_THREAD),
-    WORKER(QueueListener.class, RunsOn.OWN_THREAD),
-    DELIVERY_WORKER(DeliveryListener.class, RunsOn.OWN_THREAD),
+    MAP_LISTENER(MapListener.class, RunsOn.DEDICATED_THREAD),
+    NODE_LISTENER(NGridListener.class, RunsOn.DEDICATED_THREAD),
+    WORKER(QueueListener.class, RunsOn.DEDICATED_THREAD),
+    DELIVERY_WORKER(DeliveryListener.class, RunsOn.DEDICATED_THREAD),
     COMPUTE(BiFunction.class, RunsOn.CALLER),
     COMPUTE_IF_ABSENT(Function.class, RunsOn.CALLER),
     FOR_EACH(BiConsumer.class, RunsOn.CALLER),
@@ -52,7 +52,7 @@ enum CallbackKind {
     enum RunsOn {
         CALLER,
         CALLBACK_THREAD,
-        OWN_THREAD
+        DEDICATED_THREAD
     }
 
     interface Trigger {
@@ -86,7 +86,7 @@ enum CallbackKind {
     }
 
     /** Registers {@code code} as a callback of this kind, on a queue or map with the given name. */
-    Installed install(OneNode grid, boolean service, String name, Path directory, Runnable code) {
+    Installed install(SingleNodeFixture grid, boolean service, String name, Path directory, Runnable code) {
         DistributedQueue<String> queue = service ? grid.queueService(name) : grid.queue(name);
         DistributedMap<String, String> map = service ? grid.mapService(name, "string") : grid.map(name);
         var decodingMap = grid.node().map(name, Codecs.string(), new HookedCodec(() -> {}, code));

@@ -74,7 +74,7 @@ class CallbackMisbehaviourTest {
         System.setErr(new PrintStream(log, true, UTF_8));
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         List<Cell> cells = new ArrayList<>();
-        try (OneNode grid = new OneNode(directory.resolve("data"))) {
+        try (SingleNodeFixture grid = new SingleNodeFixture(directory.resolve("data"))) {
             for (CallbackKind kind : CallbackKind.values()) {
                 cells.add(new Cell(grid, kind, false, misbehaviour));
                 if (kind.existsAsService()) {
@@ -98,7 +98,7 @@ class CallbackMisbehaviourTest {
         assertThat(cells).as("called after close").noneMatch(cell -> cell.calledAfterClose);
     }
 
-    private static void assertOtherCallersContinue(OneNode grid) throws Exception {
+    private static void assertOtherCallersContinue(SingleNodeFixture grid) throws Exception {
         String name = "bystander";
         assertThat(grid.queueService(name).offerAsync("element").get()).isTrue();
         assertThat(grid.queue(name).poll()).isEqualTo("element");
@@ -144,7 +144,7 @@ class CallbackMisbehaviourTest {
 
     /** A callback that misbehaves in its first call. */
     private final class Cell {
-        final OneNode grid;
+        final SingleNodeFixture grid;
         final CallbackKind kind;
         final boolean service;
         final Misbehaviour misbehaviour;
@@ -158,7 +158,7 @@ class CallbackMisbehaviourTest {
         volatile boolean closed;
         volatile boolean calledAfterClose;
 
-        Cell(OneNode grid, CallbackKind kind, boolean service, Misbehaviour misbehaviour) {
+        Cell(SingleNodeFixture grid, CallbackKind kind, boolean service, Misbehaviour misbehaviour) {
             this.grid = grid;
             this.kind = kind;
             this.service = service;
@@ -178,7 +178,7 @@ class CallbackMisbehaviourTest {
                             switch (kind.runsOn) {
                                 case CALLER -> "caller";
                                 case CALLBACK_THREAD -> "ngrid-node-1-callback";
-                                case OWN_THREAD -> "ngrid-.*(listener-node|" + name + ").*";
+                                case DEDICATED_THREAD -> "ngrid-.*(listener-node|" + name + ").*";
                             });
         }
 
@@ -224,14 +224,14 @@ class CallbackMisbehaviourTest {
 
         void close() throws Exception {
             installed.join().registration().close();
-            closed = kind.runsOn == RunsOn.OWN_THREAD;
+            closed = kind.runsOn == RunsOn.DEDICATED_THREAD;
         }
 
         /** A failure is reported to the caller if there is one, and to the log otherwise. */
         void assertReported() throws Exception {
             switch (misbehaviour) {
                 case THROWS_EXCEPTION, THROWS_ERROR, THROWS_INTERRUPTED -> {
-                    if (kind.runsOn == RunsOn.OWN_THREAD) {
+                    if (kind.runsOn == RunsOn.DEDICATED_THREAD) {
                         until("the failure is logged", () -> log.toString(UTF_8).contains("thrown by " + name));
                     } else {
                         assertThat(firstOutcome.get()).contains("thrown by " + name);
@@ -256,7 +256,7 @@ class CallbackMisbehaviourTest {
                 until("it is called again", () -> calls.get() > before);
                 close();
             }
-            if (kind.runsOn == RunsOn.OWN_THREAD) {
+            if (kind.runsOn == RunsOn.DEDICATED_THREAD) {
                 assertThat(foreignLoader)
                         .as("ran with a foreign context class loader")
                         .isFalse();

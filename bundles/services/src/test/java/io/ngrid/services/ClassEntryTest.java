@@ -22,10 +22,10 @@ class ClassEntryTest {
 
     record OldLine(String article) {}
 
-    private final Consumer client = new Consumer("shop [7]", ClassEntryTest.class.getClassLoader());
+    private final ClientBundle client = new ClientBundle("shop [7]", ClassEntryTest.class.getClassLoader());
 
     private static Class<?> find(String entry) throws ClassNotFoundException {
-        return ClassEntry.of(entry).in(ClassEntryTest.class.getClassLoader());
+        return ClassEntry.of(entry).load(ClassEntryTest.class.getClassLoader());
     }
 
     @Test
@@ -53,13 +53,13 @@ class ClassEntryTest {
         String line = Line.class.getName();
         String oldLine = OldLine.class.getName();
         QueueSettings file = QueueSettings.of("lines", "kryo");
-        try (OneNode grid = new OneNode(directory)) {
+        try (SingleNodeFixture grid = new SingleNodeFixture(directory)) {
             grid.node().queue("lines", Codecs.kryo(client.loader(), Line.class)).offer(new Line("bolt"));
 
             DistributedQueue<Object> reordered =
-                    grid.service(Kind.QUEUE, "lines", file.withClasses(List.of(oldLine, line)));
+                    grid.service(ObjectKind.QUEUE, "lines", file.withClasses(List.of(oldLine, line)));
             DistributedQueue<Object> renamed = grid.service(
-                    Kind.QUEUE, "lines", file.withClasses(List.of(line + " = " + oldLine, "Line2 = " + line)));
+                    ObjectKind.QUEUE, "lines", file.withClasses(List.of(line + " = " + oldLine, "Line2 = " + line)));
 
             assertThatThrownBy(reordered::poll).isInstanceOf(ConfigurationException.class);
             assertThat(renamed.poll()).isEqualTo(new OldLine("bolt"));
@@ -77,12 +77,12 @@ class ClassEntryTest {
 
     @Test
     void mergesClassListsByStoredName() {
-        assertThat(Kind.QUEUE.agree(
+        assertThat(ObjectKind.QUEUE.merge(
                         "orders", "classes", List.of("A = x.A", "B.C", "D = x.D"), List.of("A", "B$C"), "a.cfg"))
                 .containsExactly("A", "B$C", "D");
-        assertThat(Kind.QUEUE.agree("orders", "classes", List.of("A = x.A"), List.of("A", "B"), "a.cfg"))
+        assertThat(ObjectKind.QUEUE.merge("orders", "classes", List.of("A = x.A"), List.of("A", "B"), "a.cfg"))
                 .containsExactly("A", "B");
-        assertThatThrownBy(() -> Kind.QUEUE.agree("orders", "classes", List.of("x.A"), List.of("A"), "a.cfg"))
+        assertThatThrownBy(() -> ObjectKind.QUEUE.merge("orders", "classes", List.of("x.A"), List.of("A"), "a.cfg"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("classes has x.A at position 1, where the cluster has A")
                 .hasMessageContaining("renamed or moved: A = x.A;");

@@ -18,9 +18,9 @@ import org.osgi.framework.ServiceRegistration;
 /** Tests declarations as configuration files are created, changed and deleted. */
 class DeclaredFilesTest {
     private final List<String> refused = new ArrayList<>();
-    private final Proposals proposals = new Proposals();
+    private final ProposalExecutor proposals = new ProposalExecutor();
     private final GridObjects<QueueSettings> queues =
-            new GridObjects<>(Kind.QUEUE, proposals, () -> {}, new RefusedFiles(context()));
+            new GridObjects<>(ObjectKind.QUEUE, proposals, () -> {}, new RefusedFiles(context()));
     private final DeclaredFiles<QueueSettings> files =
             new DeclaredFiles<>("io.ngrid.queue", queues, SettingsFile::queue, new RefusedFiles(context())) {};
 

@@ -40,10 +40,10 @@ final class FakeNode implements NGridNode {
     }
 
     /** Returns a target that forwards calls to whichever fake node it is given. */
-    static Target target(Class<?> type) {
-        return new Target() {
+    static CallTarget target(Class<?> type) {
+        return new CallTarget() {
             @Override
-            public Object on(NGridNode node) {
+            public Object resolve(NGridNode node) {
                 return ((FakeNode) node).object(type);
             }
 
@@ -53,7 +53,7 @@ final class FakeNode implements NGridNode {
             }
 
             @Override
-            public boolean learn(NGridNode node) {
+            public boolean refreshFrom(NGridNode node) {
                 return false;
             }
         };

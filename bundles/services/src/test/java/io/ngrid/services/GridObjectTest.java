@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GridObjectTest {
-    private final GridObject<QueueSettings> orders = new GridObject<>(Kind.QUEUE, "orders");
+    private final GridObject<QueueSettings> orders = new GridObject<>(ObjectKind.QUEUE, "orders");
     private final FakeNode node = new FakeNode((method, args) -> 0L);
 
     private static QueueSettings kryo(String... classes) {
@@ -23,55 +23,55 @@ class GridObjectTest {
         QueueSettings cluster = new QueueSettings("orders", "bytes", List.of(), 7, FullPolicy.DROP_OLDEST);
         node.queues.add(cluster);
 
-        assertThat(orders.learn(node)).isTrue();
-        assertThat(orders.agreed().settings()).isEqualTo(cluster);
-        assertThat(orders.toPropose(node)).isNull();
-        assertThat(orders.learn(node)).isFalse();
+        assertThat(orders.refreshFrom(node)).isTrue();
+        assertThat(orders.effective().settings()).isEqualTo(cluster);
+        assertThat(orders.pendingProposal(node)).isNull();
+        assertThat(orders.refreshFrom(node)).isFalse();
     }
 
     @Test
     void longerClassListExtendsClusterList() {
         orders.declare(kryo("A", "B"), "a.cfg");
         node.queues.add(kryo("A"));
-        orders.learn(node);
+        orders.refreshFrom(node);
 
-        assertThat(orders.agreed().settings()).isEqualTo(kryo("A", "B"));
-        assertThat(orders.toPropose(node)).isEqualTo(kryo("A", "B"));
-        assertThat(orders.toPropose(node)).isNull(); // proposed only once
-        orders.notProposed();
-        assertThat(orders.toPropose(node)).isEqualTo(kryo("A", "B"));
+        assertThat(orders.effective().settings()).isEqualTo(kryo("A", "B"));
+        assertThat(orders.pendingProposal(node)).isEqualTo(kryo("A", "B"));
+        assertThat(orders.pendingProposal(node)).isNull(); // proposed only once
+        orders.resetProposal();
+        assertThat(orders.pendingProposal(node)).isEqualTo(kryo("A", "B"));
     }
 
     @Test
     void shorterClassListIsKeptForLocalCodec() {
         orders.declare(kryo("A"), "a.cfg");
         node.queues.add(kryo("A", "B"));
-        orders.learn(node);
+        orders.refreshFrom(node);
 
-        assertThat(orders.agreed().settings()).isEqualTo(kryo("A", "B"));
-        assertThat(orders.agreed().file()).isEqualTo(kryo("A"));
+        assertThat(orders.effective().settings()).isEqualTo(kryo("A", "B"));
+        assertThat(orders.effective().file()).isEqualTo(kryo("A"));
     }
 
     @Test
     void proposesRenamedClassUnderOldName() {
         orders.declare(kryo("A = x.A", "B = x.B"), "a.cfg");
         node.queues.add(kryo("A"));
-        orders.learn(node);
+        orders.refreshFrom(node);
 
-        assertThat(orders.agreed().settings()).isEqualTo(kryo("A", "B"));
-        assertThat(orders.toPropose(node)).isEqualTo(kryo("A", "B"));
+        assertThat(orders.effective().settings()).isEqualTo(kryo("A", "B"));
+        assertThat(orders.pendingProposal(node)).isEqualTo(kryo("A", "B"));
     }
 
     @Test
     void conflictingClassListReportsFirstDifference() {
         orders.declare(kryo("A", "X"), "a.cfg");
         node.queues.add(kryo("A", "B", "C"));
-        orders.learn(node);
+        orders.refreshFrom(node);
 
-        assertThatThrownBy(orders::agreed)
+        assertThatThrownBy(orders::effective)
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("a.cfg: classes has X at position 2, where the cluster has B");
-        assertThat(orders.toPropose(node)).isNull();
+        assertThat(orders.pendingProposal(node)).isNull();
     }
 
     /** A provisional single-node cluster is dropped when the node joins its configured cluster. */
@@ -79,15 +79,15 @@ class GridObjectTest {
     void isProposedAgainInNewCluster() {
         orders.declare(kryo("A"), "a.cfg");
         node.queues.add(kryo("A"));
-        orders.learn(node);
-        assertThat(orders.toPropose(node)).isNull();
+        orders.refreshFrom(node);
+        assertThat(orders.pendingProposal(node)).isNull();
 
         FakeNode restarted = new FakeNode((method, args) -> 0L);
-        assertThat(orders.toPropose(restarted)).isEqualTo(kryo("A"));
+        assertThat(orders.pendingProposal(restarted)).isEqualTo(kryo("A"));
 
         node.queues.clear(); // dropped while the node is running
-        assertThat(orders.toPropose(node)).isEqualTo(kryo("A"));
-        assertThat(orders.toPropose(node)).isNull();
+        assertThat(orders.pendingProposal(node)).isEqualTo(kryo("A"));
+        assertThat(orders.pendingProposal(node)).isNull();
     }
 
     @Test
@@ -106,26 +106,26 @@ class GridObjectTest {
         orders.declare(settings, "a.cfg");
         assertThat(orders.isInCluster()).isFalse();
         node.queues.add(kryo("A"));
-        orders.learn(node);
+        orders.refreshFrom(node);
         orders.retract(settings);
 
         assertThat(orders.isDeclared()).isFalse();
         assertThat(orders.isInCluster()).isTrue();
-        assertThat(orders.agreed().settings()).isEqualTo(kryo("A"));
+        assertThat(orders.effective().settings()).isEqualTo(kryo("A"));
     }
 
     @Test
     void onlyTheReportingNodeCanReportDeletion() {
         node.queues.add(kryo("A"));
-        orders.learn(node);
-        orders.learn(new FakeNode((method, args) -> 0L));
+        orders.refreshFrom(node);
+        orders.refreshFrom(new FakeNode((method, args) -> 0L));
         assertThat(orders.isInCluster())
                 .as("after refreshing from a starting node")
                 .isTrue();
         node.queues.clear();
-        orders.learn(node);
+        orders.refreshFrom(node);
         assertThat(orders.isInCluster()).isFalse();
-        assertThatThrownBy(orders::agreed)
+        assertThatThrownBy(orders::effective)
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("queue orders was deleted");
     }

@@ -44,11 +44,11 @@ class JavaUtilContractsTest {
 
     private static final List<Method> MAP_TO_STRING = testsOf(MapToStringTester.class);
 
-    private static OneNode grid;
+    private static SingleNodeFixture grid;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        grid = new OneNode(directory);
+        grid = new SingleNodeFixture(directory);
     }
 
     @AfterAll

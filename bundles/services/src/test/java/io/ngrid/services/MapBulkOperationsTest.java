@@ -37,7 +37,7 @@ class MapBulkOperationsTest {
         for (int i = 0; i < count; i++) {
             original.put(String.valueOf(1_000 + i), "v".repeat(valueLength));
         }
-        try (OneNode node = new OneNode(directory)) {
+        try (SingleNodeFixture node = new SingleNodeFixture(directory)) {
             Map<String, String> map = node.mapService("m", "string");
             for (var operation : OPERATIONS) {
                 map.clear();
@@ -75,7 +75,7 @@ class MapBulkOperationsTest {
                 map -> map.entrySet().contains(null),
                 map -> map.entrySet().remove(null));
         Map<String, String> reference = new ConcurrentHashMap<>(Map.of("a", "1"));
-        try (OneNode node = new OneNode(directory)) {
+        try (SingleNodeFixture node = new SingleNodeFixture(directory)) {
             Map<String, String> map = node.mapService("m", "string");
             map.putAll(reference);
             assertThat(calls.stream().map(call -> outcome(call, map)).toList())

@@ -42,8 +42,8 @@ class ServiceCallbacksTest {
     Path directory;
 
     private final CurrentNode nodes = new CurrentNode();
-    private final Consumer client = new Consumer("consumer", getClass().getClassLoader());
-    private final ConsumerServices maps = factory(Kind.MAP, MapSettings.of("m", "string", "string"));
+    private final ClientBundle client = new ClientBundle("consumer", getClass().getClassLoader());
+    private final GridServiceFactory maps = factory(ObjectKind.MAP, MapSettings.of("m", "string", "string"));
     private final DistributedMap<String, String> map = (DistributedMap<String, String>) maps.serviceFor(client);
     private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
@@ -64,10 +64,10 @@ class ServiceCallbacksTest {
         }
     };
 
-    private <S> ConsumerServices factory(Kind<S> kind, S settings) {
+    private <S> GridServiceFactory factory(ObjectKind<S> kind, S settings) {
         GridObject<S> object = new GridObject<>(kind, kind.name(settings));
         object.declare(settings, "test.cfg");
-        return new ConsumerServices(object, nodes);
+        return new GridServiceFactory(object, nodes);
     }
 
     private static <T> T implement(Class<T> type, InvocationHandler handler) {
@@ -88,13 +88,13 @@ class ServiceCallbacksTest {
 
     @Test
     void restartDuringReplayLosesNothingAndCallsDoNotOverlap() throws Exception {
-        try (OneNode first = new OneNode(directory)) {
+        try (SingleNodeFixture first = new SingleNodeFixture(directory)) {
             nodes.bind(first.node(), LONG);
             map.putAll(Map.of("a", "hang", "b", "1"));
             map.addListener(listener, 0);
             expect("a");
         }
-        try (OneNode second = new OneNode(directory)) {
+        try (SingleNodeFixture second = new SingleNodeFixture(directory)) {
             nodes.bind(second.node(), LONG);
             map.put("c", "1");
             gate.complete(true);
@@ -104,8 +104,8 @@ class ServiceCallbacksTest {
 
     @Test
     void resetsListenerWhenNextNodeBelongsToAnotherCluster() throws Exception {
-        try (OneNode first = new OneNode(directory.resolve("1"));
-                OneNode second = new OneNode(directory.resolve("2"))) {
+        try (SingleNodeFixture first = new SingleNodeFixture(directory.resolve("1"));
+                SingleNodeFixture second = new SingleNodeFixture(directory.resolve("2"))) {
             nodes.bind(first.node(), LONG);
             MapSubscription subscription = map.addListener(listener);
             second.map("m").put("early", "1");
@@ -119,7 +119,7 @@ class ServiceCallbacksTest {
 
     @Test
     void releasingAServiceClosesItsListenersAndWorkers() throws Exception {
-        try (OneNode node = new OneNode(directory)) {
+        try (SingleNodeFixture node = new SingleNodeFixture(directory)) {
             nodes.bind(node.node(), LONG);
             MapSubscription subscription = map.addListener(listener);
             maps.ungetService(null, null, map);
@@ -128,7 +128,7 @@ class ServiceCallbacksTest {
             assertThat(events).isEmpty();
             assertThatIllegalStateException().isThrownBy(() -> map.addListener(listener));
 
-            ConsumerServices queues = factory(Kind.QUEUE, QueueSettings.of("q", "string"));
+            GridServiceFactory queues = factory(ObjectKind.QUEUE, QueueSettings.of("q", "string"));
             DistributedQueue<String> queue = (DistributedQueue<String>) queues.serviceFor(client);
             CompletableFuture<Thread> worker = new CompletableFuture<>();
             QueueConsumer.start(queue, ConsumerSettings.DEFAULT, element -> worker.complete(Thread.currentThread()));
@@ -151,12 +151,12 @@ class ServiceCallbacksTest {
             case "getState" -> Bundle.ACTIVE;
             default -> proxy == args[0];
         });
-        try (OneNode node = new OneNode(directory)) {
+        try (SingleNodeFixture node = new SingleNodeFixture(directory)) {
             nodes.bind(node.node(), LONG);
             MapSubscription subscription = map.addListener(listener);
             map.put("a", "hang");
             node.node().deleteMap("m", true);
-            new ConsumerServices(new GridObject<>(Kind.MAP, "m"), nodes).ungetService(bundle, null, map);
+            new GridServiceFactory(new GridObject<>(ObjectKind.MAP, "m"), nodes).ungetService(bundle, null, map);
             expect("a");
             gate.complete(true);
             expect("returned", "clear");

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Covers what Guava's suites do not: the methods of BlockingQueue, and passing a queue to itself. */
 class ServiceContractsTest {
-    private static OneNode grid;
+    private static SingleNodeFixture grid;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        grid = new OneNode(directory);
+        grid = new SingleNodeFixture(directory);
     }
 
     @AfterAll

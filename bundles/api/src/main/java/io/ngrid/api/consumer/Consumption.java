@@ -32,13 +32,13 @@ public final class Consumption<E> implements QueueConsumer {
      * @param grace the time for running listeners to finish
      * @param cleanup the additional time for interrupted listeners to return and for releases to complete
      */
-    record Patience(Duration work, Duration rest) {
-        static final Patience USUAL = new Patience(Duration.ofSeconds(10), Duration.ofSeconds(2));
+    record CloseTimeouts(Duration grace, Duration cleanup) {
+        static final CloseTimeouts DEFAULT = new CloseTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(2));
     }
 
     private final String queue;
-    private final Patience timeouts;
-    private final WaitingRoom<Held<E>> buffer;
+    private final CloseTimeouts timeouts;
+    private final PrefetchBuffer<HeldDelivery<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch stopRetrying = new CountDownLatch(1);
@@ -53,13 +53,13 @@ public final class Consumption<E> implements QueueConsumer {
     private volatile long graceEndNanos;
 
     private Consumption(
-            DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<E> listener, Patience timeouts) {
+            DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<E> listener, CloseTimeouts timeouts) {
         this.queue = queue.name();
         this.timeouts = timeouts;
-        this.buffer = new WaitingRoom<>(settings.prefetch(), DistributedQueue.MAX_RECEIVE);
+        this.buffer = new PrefetchBuffer<>(settings.prefetch(), DistributedQueue.MAX_RECEIVE);
         this.leases = new LeaseKeeper<>(this.queue, settings);
-        Trouble outageLog = new Trouble(this.queue);
-        Settlement settlement = new Settlement(this.queue, outageLog, stopRetrying);
+        OutageLog outageLog = new OutageLog(this.queue);
+        DeliverySettler settlement = new DeliverySettler(this.queue, outageLog, stopRetrying);
         FailureLog failures = new FailureLog(this.queue, listener.getClass().getName());
         QueueOrder order = new QueueOrder(queue);
         this.supervisor = new Supervisor<>(
@@ -83,7 +83,7 @@ public final class Consumption<E> implements QueueConsumer {
      */
     public static <E> QueueConsumer start(
             DistributedQueue<E> queue, ConsumerSettings settings, QueueListener<? super E> listener) {
-        return start(queue, settings, listener, Patience.USUAL);
+        return start(queue, settings, listener, CloseTimeouts.DEFAULT);
     }
 
     @SuppressWarnings("unchecked") // safe: a Delivery only produces elements
@@ -91,7 +91,7 @@ public final class Consumption<E> implements QueueConsumer {
             DistributedQueue<E> queue,
             ConsumerSettings settings,
             QueueListener<? super E> listener,
-            Patience timeouts) {
+            CloseTimeouts timeouts) {
         Consumption<E> consumer = new Consumption<>(queue, settings, (QueueListener<E>) listener, timeouts);
         Thread timer = new Thread(consumer::supervise, "ngrid-consumer-" + consumer.queue + "-lease");
         timer.setDaemon(true);
@@ -155,7 +155,7 @@ public final class Consumption<E> implements QueueConsumer {
             if (buffer.isStopped()) {
                 return;
             }
-            graceEndNanos = System.nanoTime() + timeouts.work().toNanos();
+            graceEndNanos = System.nanoTime() + timeouts.grace().toNanos();
             buffer.pause();
         }
         supervisor.interruptReceive();
@@ -178,7 +178,7 @@ public final class Consumption<E> implements QueueConsumer {
         }
         long start = System.nanoTime();
         for (Consumption<?> consumer : consumers) {
-            long end = start + consumer.timeouts.rest().toNanos();
+            long end = start + consumer.timeouts.cleanup().toNanos();
             for (ConsumerThread receiver : consumer.supervisor.receivers()) {
                 receiver.awaitIdle(end);
             }
@@ -226,7 +226,7 @@ public final class Consumption<E> implements QueueConsumer {
             return false;
         }
         if (!buffer.isStopped()) {
-            graceEndNanos = System.nanoTime() + timeouts.work().toNanos();
+            graceEndNanos = System.nanoTime() + timeouts.grace().toNanos();
         }
         closingThread = currentThread();
         closing.countDown();
@@ -247,7 +247,7 @@ public final class Consumption<E> implements QueueConsumer {
         long start = System.nanoTime();
         for (Consumption<?> consumer : consumers) {
             uninterrupted &= consumer.finishClose(
-                    aborted, start + consumer.timeouts.rest().toNanos());
+                    aborted, start + consumer.timeouts.cleanup().toNanos());
         }
         return uninterrupted;
     }
@@ -306,7 +306,7 @@ public final class Consumption<E> implements QueueConsumer {
         } else if (otherThreads().stream().anyMatch(thread -> thread.thread().isAlive())) {
             awaitClosed();
         } else if (closed.getCount() > 0) {
-            awaitReleases(System.nanoTime() + timeouts.rest().toNanos());
+            awaitReleases(System.nanoTime() + timeouts.cleanup().toNanos());
         }
     }
 

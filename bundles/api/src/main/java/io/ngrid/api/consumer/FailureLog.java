@@ -25,7 +25,7 @@ final class FailureLog {
         this.listener = listener;
     }
 
-    synchronized void failed(Held<?> held, Duration pause, Throwable error, long nowNanos) {
+    synchronized void failed(HeldDelivery<?> held, Duration pause, Throwable error, long nowNanos) {
         if (logged && nowNanos - loggedNanos < INTERVAL_NANOS) {
             suppressed++;
             LOG.debug("queue={} {} pause={}: its listener failed", queue, held, pause, error);

@@ -22,8 +22,8 @@ final class LeaseKeeper<E> {
 
     private final String queue;
     private final ConsumerSettings settings;
-    private final Set<Held<E>> held = ConcurrentHashMap.newKeySet();
-    private final Map<Held<E>, CompletableFuture<Void>> releasing = new ConcurrentHashMap<>();
+    private final Set<HeldDelivery<E>> held = ConcurrentHashMap.newKeySet();
+    private final Map<HeldDelivery<E>, CompletableFuture<Void>> releasing = new ConcurrentHashMap<>();
 
     LeaseKeeper(String queue, ConsumerSettings settings) {
         this.queue = queue;
@@ -35,15 +35,15 @@ final class LeaseKeeper<E> {
         return settings.lease().toNanos() / 3;
     }
 
-    void add(Collection<Held<E>> received) {
+    void add(Collection<HeldDelivery<E>> received) {
         held.addAll(received);
     }
 
-    void remove(Held<E> settled) {
+    void remove(HeldDelivery<E> settled) {
         held.remove(settled);
     }
 
-    List<Held<E>> all() {
+    List<HeldDelivery<E>> all() {
         return List.copyOf(held);
     }
 
@@ -51,11 +51,12 @@ final class LeaseKeeper<E> {
      * Releases the deliveries that no listener has started. If a release fails, the element returns when its lease
      * expires.
      */
-    void release(List<Held<E>> candidates) {
+    void release(List<HeldDelivery<E>> candidates) {
         // Drop all of them first, so that no worker starts a later element after an earlier one has been released.
-        List<Held<E>> dropped = candidates.stream().filter(Held::dropWaiting).toList();
+        List<HeldDelivery<E>> dropped =
+                candidates.stream().filter(HeldDelivery::dropWaiting).toList();
         dropped.forEach(held::remove);
-        for (Held<E> entry : dropped) {
+        for (HeldDelivery<E> entry : dropped) {
             CompletableFuture<Void> release = entry.delivery().releaseAsync();
             releasing.put(entry, release);
             var unused = release.whenComplete((done, error) -> releasing.remove(entry));
@@ -68,23 +69,23 @@ final class LeaseKeeper<E> {
     }
 
     void tick(long nowNanos) {
-        for (Held<E> entry : held) {
+        for (HeldDelivery<E> entry : held) {
             boolean hung =
-                    entry.workedOnNanos(nowNanos) > settings.handlingMax().toNanos();
+                    entry.processingNanos(nowNanos) > settings.handlingMax().toNanos();
             if (!hung && nowNanos - entry.leasedNanos() >= periodNanos() / 2) { // newer leases last until the next tick
                 extend(entry, nowNanos);
             }
         }
     }
 
-    private void extend(Held<E> entry, long nowNanos) {
+    private void extend(HeldDelivery<E> entry, long nowNanos) {
         entry.delivery().extendAsync(settings.lease()).whenComplete((done, error) -> {
             if (error == null) {
                 entry.extended(nowNanos);
             } else if (cause(error) instanceof StaleDeliveryException && held.remove(entry)) {
                 if (entry.dropWaiting()) {
                     LOG.info("queue={} {}: the lease expired before a worker was available", queue, entry);
-                } else if (entry.isWorkedOn()) {
+                } else if (entry.isProcessing()) {
                     LOG.warn(
                             "queue={} {}: the lease expired during processing; the element will be redelivered",
                             queue,

@@ -14,19 +14,19 @@ final class Receiver<E> {
 
     private final DistributedQueue<E> queue;
     private final ConsumerSettings settings;
-    private final WaitingRoom<Held<E>> buffer;
+    private final PrefetchBuffer<HeldDelivery<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final QueueOrder order;
-    private final Trouble outageLog;
+    private final OutageLog outageLog;
     private final CountDownLatch closing;
 
     Receiver(
             DistributedQueue<E> queue,
             ConsumerSettings settings,
-            WaitingRoom<Held<E>> buffer,
+            PrefetchBuffer<HeldDelivery<E>> buffer,
             LeaseKeeper<E> leases,
             QueueOrder order,
-            Trouble outageLog,
+            OutageLog outageLog,
             CountDownLatch closing) {
         this.queue = queue;
         this.settings = settings;
@@ -41,7 +41,8 @@ final class Receiver<E> {
         int failures = 0;
         while (!thread.isRetired()) {
             try {
-                if (failures > 0 && closing.await(Pauses.millisAfterCalls(failures), TimeUnit.MILLISECONDS)) {
+                if (failures > 0
+                        && closing.await(RetryDelays.millisAfterFailedCalls(failures), TimeUnit.MILLISECONDS)) {
                     return;
                 }
                 int wanted = buffer.awaitDemand();
@@ -54,12 +55,12 @@ final class Receiver<E> {
                 } finally {
                     thread.setBusy(false);
                 }
-                outageLog.isOver();
+                outageLog.recovered();
                 failures = 0;
             } catch (InterruptedException e) {
                 // A codec can also throw this, so only a closed buffer ends the loop.
             } catch (RuntimeException | Error e) { // no error is fatal: even a deleted queue can be recreated
-                outageLog.with("receive", e);
+                outageLog.failed("receive", e);
                 failures++;
             }
         }
@@ -77,8 +78,9 @@ final class Receiver<E> {
             aborted = thread.exit() != ConsumerThread.Abort.NONE;
         }
         long now = System.nanoTime();
-        List<Held<E>> held =
-                received.stream().map(delivery -> new Held<>(delivery, now)).toList();
+        List<HeldDelivery<E>> held = received.stream()
+                .map(delivery -> new HeldDelivery<>(delivery, now))
+                .toList();
         leases.add(held);
         int usable = aborted ? 0 : order.usable(held.size(), wanted);
         int kept = buffer.add(held.subList(0, usable)) ? usable : 0;

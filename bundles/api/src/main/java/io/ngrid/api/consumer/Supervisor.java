@@ -19,7 +19,7 @@ final class Supervisor<E> {
     private final String queue;
     private final Class<?> listener;
     private final ConsumerSettings settings;
-    private final WaitingRoom<Held<E>> buffer;
+    private final PrefetchBuffer<HeldDelivery<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final Worker<E> worker;
     private final Receiver<E> receiver;
@@ -32,7 +32,7 @@ final class Supervisor<E> {
             String queue,
             Class<?> listener,
             ConsumerSettings settings,
-            WaitingRoom<Held<E>> buffer,
+            PrefetchBuffer<HeldDelivery<E>> buffer,
             LeaseKeeper<E> leases,
             Worker<E> worker,
             Receiver<E> receiver) {

@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
  * The loop of a worker thread: passes one element at a time to the listener and settles it according to the outcome.
  */
 final class Worker<E> {
-    private final WaitingRoom<Held<E>> buffer;
+    private final PrefetchBuffer<HeldDelivery<E>> buffer;
     private final LeaseKeeper<E> leases;
     private final QueueOrder order;
-    private final Settlement settler;
+    private final DeliverySettler settler;
     private final FailureLog failures;
     private final QueueListener<E> listener;
 
     Worker(
-            WaitingRoom<Held<E>> buffer,
+            PrefetchBuffer<HeldDelivery<E>> buffer,
             LeaseKeeper<E> leases,
             QueueOrder order,
-            Settlement settler,
+            DeliverySettler settler,
             FailureLog failures,
             QueueListener<E> listener) {
         this.buffer = buffer;
@@ -35,7 +35,7 @@ final class Worker<E> {
 
     void run(ConsumerThread thread) {
         while (!thread.isRetired()) {
-            Held<E> next = next();
+            HeldDelivery<E> next = next();
             if (next == null) {
                 return;
             }
@@ -49,7 +49,7 @@ final class Worker<E> {
         }
     }
 
-    private @Nullable Held<E> next() {
+    private @Nullable HeldDelivery<E> next() {
         while (true) {
             try {
                 return buffer.take();
@@ -59,14 +59,14 @@ final class Worker<E> {
         }
     }
 
-    private void handle(ConsumerThread thread, Held<E> held) {
+    private void handle(ConsumerThread thread, HeldDelivery<E> held) {
         long now = System.nanoTime();
         thread.enter(held, now); // first, so that close() can interrupt any call that it cannot prevent
         if (!held.begin(now)) {
             thread.exit();
             return;
         }
-        HandedDelivery<E> tracking = new HandedDelivery<>(held.delivery());
+        TrackingDelivery<E> tracking = new TrackingDelivery<>(held.delivery());
         Failure failure = null;
         try {
             listener.onDelivery(tracking);
@@ -83,28 +83,29 @@ final class Worker<E> {
         }
     }
 
-    private void settle(Held<E> held, HandedDelivery<E> tracking, @Nullable Failure failure) {
+    private void settle(HeldDelivery<E> held, TrackingDelivery<E> tracking, @Nullable Failure failure) {
         Delivery<E> delivery = held.delivery();
         if (failure != null) {
             Duration pause = pause(held);
             failures.failed(held, pause, failure.trace(), System.nanoTime());
             retry(held, tracking, pause, failure.reason());
-        } else if (tracking.isInStep()) { // a no-op if the atomic operation was applied
-            returnToQueue(held, tracking, () -> delivery.release(Pauses.afterStep(ThreadLocalRandom.current())));
+        } else if (tracking.isInAtomicOperation()) { // a no-op if the atomic operation was applied
+            returnToQueue(
+                    held, tracking, () -> delivery.release(RetryDelays.afterConflict(ThreadLocalRandom.current())));
         } else if (!tracking.isSettled()) {
             settler.settle(held, "acknowledge", delivery::ack);
         }
     }
 
-    private static Duration pause(Held<?> held) {
-        return Pauses.afterAttempt(held.delivery().attempt(), ThreadLocalRandom.current());
+    private static Duration pause(HeldDelivery<?> held) {
+        return RetryDelays.afterAttempt(held.delivery().attempt(), ThreadLocalRandom.current());
     }
 
-    private void retry(Held<E> held, HandedDelivery<E> tracking, Duration pause, String reason) {
+    private void retry(HeldDelivery<E> held, TrackingDelivery<E> tracking, Duration pause, String reason) {
         returnToQueue(held, tracking, () -> held.delivery().nack(pause, reason));
     }
 
-    private void returnToQueue(Held<E> held, HandedDelivery<E> tracking, Runnable call) {
+    private void returnToQueue(HeldDelivery<E> held, TrackingDelivery<E> tracking, Runnable call) {
         if (tracking.isSettled()) {
             return;
         }

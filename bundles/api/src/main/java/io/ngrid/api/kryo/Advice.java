@@ -33,7 +33,7 @@ final class Advice {
 
     private Advice() {}
 
-    static String on(Class<?> found) {
+    static String forClass(Class<?> found) {
         boolean isConstant = !found.isEnum() && Enum.class.isAssignableFrom(found) && found != Enum.class;
         Class<?> type = isConstant ? found.getSuperclass() : found; // an enum constant with a body has its own class
         String name = type.getTypeName();
@@ -49,7 +49,7 @@ final class Advice {
         if (PlainForm.isJdk(type) && !type.isEnum() && !Modifier.isAbstract(type.getModifiers())) {
             return "class " + name + " is an unsupported JDK class; use " + replacement(name);
         }
-        String problem = InstanceMaker.stateOfTheJdk(type);
+        String problem = ClassInstantiator.inheritedStateProblem(type);
         return problem != null ? problem : register(name(type));
     }
 
@@ -69,7 +69,7 @@ final class Advice {
     }
 
     /** The remedy for an object that the level 0 format rejects but the level 1 format accepts. */
-    static String untilLevel1(String reason) {
+    static String forLevel0(String reason) {
         String unknown = "Class is not registered: ";
         int at = reason.indexOf(unknown);
         String name = at < 0 ? "" : reason.substring(at + unknown.length());

@@ -10,7 +10,7 @@ final class BoundedInput extends Input {
         super(bytes);
     }
 
-    int left() {
+    int remaining() {
         return limit - position;
     }
 
@@ -25,7 +25,7 @@ final class BoundedInput extends Input {
     }
 
     /** Skips the given bytes if they come next. */
-    boolean take(byte[] expected) {
+    boolean skipIfNext(byte[] expected) {
         int end = position + expected.length;
         if (end > limit || !Arrays.equals(buffer, position, end, expected, 0, expected.length)) {
             return false;
@@ -35,8 +35,8 @@ final class BoundedInput extends Input {
     }
 
     private int check(int count) {
-        if (count < 0 || count > left()) {
-            throw new KryoException("invalid length " + count + " with " + left() + " bytes remaining");
+        if (count < 0 || count > remaining()) {
+            throw new KryoException("invalid length " + count + " with " + remaining() + " bytes remaining");
         }
         return count;
     }

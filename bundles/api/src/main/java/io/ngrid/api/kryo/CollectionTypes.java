@@ -42,9 +42,9 @@ import java.util.function.Function;
  * the format: only append.
  */
 final class CollectionTypes {
-    private final JdkTypes types;
+    private final Level1Types types;
 
-    private CollectionTypes(JdkTypes types) {
+    private CollectionTypes(Level1Types types) {
         this.types = types;
     }
 
@@ -53,7 +53,7 @@ final class CollectionTypes {
      *
      * @param keys whether equal collections must encode to identical bytes
      */
-    static void register(JdkTypes types, boolean keys) {
+    static void register(Level1Types types, boolean keys) {
         CollectionTypes all = new CollectionTypes(types);
         all.collection(java.util.ArrayList.class, list -> list);
         all.collection(LinkedList.class, LinkedList::new);
@@ -72,34 +72,36 @@ final class CollectionTypes {
         all.collection(SynchronousQueue.class, list -> new SynchronousQueue<>()); // always empty
         all.collection(DelayQueue.class, CollectionTypes::delayed);
         all.collection(HashSet.class, HashSet::new);
-        types.add(LinkedHashSet.class, new Elements(LinkedHashSet::new, keys));
+        types.add(LinkedHashSet.class, new ElementsSerializer(LinkedHashSet::new, keys));
         all.collection(ConcurrentHashMap.KeySetView.class, list -> {
             Collection<Object> set = ConcurrentHashMap.newKeySet();
             set.addAll(list);
             return set;
         });
-        types.add(EnumSet.class, new EnumKeyed.Sets());
-        types.add(TreeSet.class, new Sorted(TreeSet::new));
-        types.add(ConcurrentSkipListSet.class, new Sorted(ConcurrentSkipListSet::new));
-        types.add(PriorityQueue.class, new Sorted(PriorityQueue::new));
-        types.add(PriorityBlockingQueue.class, new Sorted(comparator -> new PriorityBlockingQueue<>(11, comparator)));
-        types.add(ArrayBlockingQueue.class, Bounded.array(ArrayBlockingQueue::new));
-        types.add(LinkedBlockingQueue.class, Bounded.linked(LinkedBlockingQueue::new));
-        types.add(LinkedBlockingDeque.class, Bounded.linked(LinkedBlockingDeque::new));
-        types.add(HashMap.class, new Entries(HashMap::new, false));
-        types.add(LinkedHashMap.class, new Entries(LinkedHashMap::new, keys));
-        types.add(Hashtable.class, new Entries(Hashtable::new, false));
+        types.add(EnumSet.class, new EnumSerializers.EnumSetSerializer());
+        types.add(TreeSet.class, new SortedSerializer(TreeSet::new));
+        types.add(ConcurrentSkipListSet.class, new SortedSerializer(ConcurrentSkipListSet::new));
+        types.add(PriorityQueue.class, new SortedSerializer(PriorityQueue::new));
+        types.add(
+                PriorityBlockingQueue.class,
+                new SortedSerializer(comparator -> new PriorityBlockingQueue<>(11, comparator)));
+        types.add(ArrayBlockingQueue.class, BoundedQueueSerializer.array(ArrayBlockingQueue::new));
+        types.add(LinkedBlockingQueue.class, BoundedQueueSerializer.linked(LinkedBlockingQueue::new));
+        types.add(LinkedBlockingDeque.class, BoundedQueueSerializer.linked(LinkedBlockingDeque::new));
+        types.add(HashMap.class, new EntriesSerializer(HashMap::new, false));
+        types.add(LinkedHashMap.class, new EntriesSerializer(LinkedHashMap::new, keys));
+        types.add(Hashtable.class, new EntriesSerializer(Hashtable::new, false));
         types.add(Properties.class, new PropertiesSerializer());
-        types.add(ConcurrentHashMap.class, new Entries(ConcurrentHashMap::new, false));
-        types.add(EnumMap.class, new EnumKeyed.Maps());
-        types.add(TreeMap.class, new Sorted((Comparator<Object> comparator) -> new TreeMap<>(comparator)));
+        types.add(ConcurrentHashMap.class, new EntriesSerializer(ConcurrentHashMap::new, false));
+        types.add(EnumMap.class, new EnumSerializers.EnumMapSerializer());
+        types.add(TreeMap.class, new SortedSerializer((Comparator<Object> comparator) -> new TreeMap<>(comparator)));
         types.add(
                 ConcurrentSkipListMap.class,
-                new Sorted((Comparator<Object> comparator) -> new ConcurrentSkipListMap<>(comparator)));
+                new SortedSerializer((Comparator<Object> comparator) -> new ConcurrentSkipListMap<>(comparator)));
     }
 
     private void collection(Class<?> type, Function<List<Object>, Collection<Object>> factory) {
-        types.add(type, new Elements(factory, false));
+        types.add(type, new ElementsSerializer(factory, false));
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // the elements came from a DelayQueue
@@ -115,17 +117,17 @@ final class CollectionTypes {
         public void write(Kryo kryo, Output output, Properties properties) {
             for (String name : properties.stringPropertyNames()) {
                 if (!properties.containsKey(name)) {
-                    throw new Refusal("java.util.Properties with defaults, such as " + name
+                    throw new UnsupportedValueException("java.util.Properties with defaults, such as " + name
                             + "; copy all entries into one object");
                 }
             }
-            Entries.write(kryo, output, properties, false);
+            EntriesSerializer.write(kryo, output, properties, false);
         }
 
         @Override
         @SuppressWarnings("rawtypes") // inherited signature
         public Properties read(Kryo kryo, com.esotericsoftware.kryo.io.Input input, Class type) {
-            return Entries.read(kryo, input, new Properties());
+            return EntriesSerializer.read(kryo, input, new Properties());
         }
     }
 }

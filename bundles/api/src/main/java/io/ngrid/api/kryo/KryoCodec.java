@@ -38,7 +38,7 @@ public final class KryoCodec<T> implements Codec<T> {
 
     private final List<Class<?>> classes;
     private final boolean keys;
-    private final Faithful losslessTypes;
+    private final LosslessTypes losslessTypes;
     private final Map<Class<?>, RoundTripCheck> checks;
     private final Pool<Kryo> level0;
     private final Pool<Kryo> level1;
@@ -54,7 +54,7 @@ public final class KryoCodec<T> implements Codec<T> {
         this.classes = List.of(classes);
         UnsafeProbe.skipFor(this.classes);
         this.keys = false;
-        this.losslessTypes = new Faithful();
+        this.losslessTypes = new LosslessTypes();
         Set<Class<?>> seen = new HashSet<>();
         for (Class<?> type : this.classes) {
             if (!seen.add(type)) {
@@ -112,7 +112,7 @@ public final class KryoCodec<T> implements Codec<T> {
 
     @Override
     public byte[] encode(T object) {
-        return encode(object, ReaderLevel.present());
+        return encode(object, ReaderLevel.current());
     }
 
     @Override
@@ -152,7 +152,7 @@ public final class KryoCodec<T> implements Codec<T> {
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             throw rejection(object, explain(e));
         }
-        if (!losslessTypes.is(object.getClass())) {
+        if (!losslessTypes.contains(object.getClass())) {
             verifyRoundTrip(object, bytes, withHooks);
         }
         return bytes;
@@ -169,7 +169,7 @@ public final class KryoCodec<T> implements Codec<T> {
         try {
             expected = write(level1Keys, object, withHooks);
         } catch (RuntimeException e) {
-            if (e instanceof Refusal unsupported && unsupported.isLoss()) {
+            if (e instanceof UnsupportedValueException unsupported && unsupported.isLossy()) {
                 throw e;
             }
             return; // it decodes, and there is no canonical form to compare
@@ -184,9 +184,9 @@ public final class KryoCodec<T> implements Codec<T> {
     }
 
     /** Prefers the error of the level 1 format, which is more specific, if that format also rejects the object. */
-    private Refusal rejection(T object, String reason) {
+    private UnsupportedValueException rejection(T object, String reason) {
         write(level1, object);
-        return new Refusal(Advice.untilLevel1(reason));
+        return new UnsupportedValueException(Advice.forLevel0(reason));
     }
 
     private static byte[] write(Pool<Kryo> pool, Object object) {
@@ -201,7 +201,7 @@ public final class KryoCodec<T> implements Codec<T> {
             level1.collectInto(withHooks);
             level1.writeClassAndObject(output, object);
             level1.collectInto(null);
-            level1.forgetFrom(0);
+            level1.forgetLayoutsSince(0);
         } else {
             kryo.writeClassAndObject(output, object);
         }
@@ -219,7 +219,7 @@ public final class KryoCodec<T> implements Codec<T> {
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             throw new CodecException(bytes.length + " bytes cannot be decoded: " + explain(e), e);
         }
-        if (object == null || input.left() != 0) {
+        if (object == null || input.remaining() != 0) {
             throw new CodecException(bytes.length + " bytes cannot be decoded: the object ends at byte "
                     + input.position() + ", or is null");
         }
@@ -227,7 +227,7 @@ public final class KryoCodec<T> implements Codec<T> {
     }
 
     private Object read(BoundedInput input) {
-        boolean isLevel0 = input.left() == 0 || input.getBuffer()[0] != LEVEL_1;
+        boolean isLevel0 = input.remaining() == 0 || input.getBuffer()[0] != LEVEL_1;
         Pool<Kryo> pool = isLevel0 ? level0 : level1;
         Kryo kryo = pool.obtain();
         if (!isLevel0) {
@@ -235,7 +235,7 @@ public final class KryoCodec<T> implements Codec<T> {
         }
         Object object = kryo.readClassAndObject(input);
         if (kryo instanceof Level1Kryo level1) {
-            level1.forgetFrom(0);
+            level1.forgetLayoutsSince(0);
         }
         pool.free(kryo);
         return object;

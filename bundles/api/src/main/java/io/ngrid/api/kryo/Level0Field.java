@@ -84,7 +84,7 @@ final class Level0Field {
         }
         Class<?> stored = registration.getType();
         if (!Util.isAssignableTo(stored, field.type())) {
-            throw ObjectMaker.wrongClass(field, stored.getName(), null);
+            throw Instantiator.wrongClass(field, stored.getName(), null);
         }
         try {
             enter(kryo);

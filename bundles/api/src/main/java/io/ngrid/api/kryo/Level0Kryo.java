@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * Configures Kryo for the level 0 format, which every NGrid release can read. These settings define the format and must
- * not change. {@link KryoTypes} uses the IDs 10 to 99, and application classes start at 100.
+ * not change. {@link Level0Types} uses the IDs 10 to 99, and application classes start at 100.
  */
 final class Level0Kryo {
     private Level0Kryo() {}
@@ -23,15 +23,15 @@ final class Level0Kryo {
         kryo.setClassLoader(loader);
         kryo.setRegistrationRequired(true);
         KryoLinkage.allowAnyConstructor(kryo);
-        kryo.setDefaultSerializer(new SerializerFactory.BaseSerializerFactory<Level0Fields>() {
+        kryo.setDefaultSerializer(new SerializerFactory.BaseSerializerFactory<Level0FieldSerializer>() {
             @Override
             @SuppressWarnings("rawtypes") // inherited signature
-            public Level0Fields newSerializer(Kryo owner, Class type) {
-                return new Level0Fields(owner, type);
+            public Level0FieldSerializer newSerializer(Kryo owner, Class type) {
+                return new Level0FieldSerializer(owner, type);
             }
         });
         kryo.addDefaultSerializer(Enum.class, EnumNameSerializer.class);
-        KryoTypes.register(kryo);
+        Level0Types.register(kryo);
         for (int i = 0; i < classes.size(); i++) {
             register(kryo, classes.get(i), KryoCodec.FIRST_CLASS + i);
         }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Kryo configured for the level 1 format. Each value starts with its class ID, and application objects are written by
- * {@link Fields}. Class IDs are part of the format: 0 to 9 belong to Kryo, 10 to 99 to {@link JdkTypes}, and
+ * {@link Level1FieldSerializer}. Class IDs are part of the format: 0 to 9 belong to Kryo, 10 to 99 to {@link Level1Types}, and
  * application classes start at 100.
  */
 final class Level1Kryo extends Kryo {
@@ -26,7 +26,7 @@ final class Level1Kryo extends Kryo {
     static final int MAX_DEPTH = 500;
 
     private final boolean keys;
-    private final List<Fields> declaredLayouts = new ArrayList<>();
+    private final List<Level1FieldSerializer> declaredLayouts = new ArrayList<>();
     private @Nullable List<Object> withHooks;
     private boolean noFieldSerializer;
 
@@ -36,34 +36,36 @@ final class Level1Kryo extends Kryo {
      * @param keys whether it writes keys, so that equal objects must encode to identical bytes
      */
     Level1Kryo(ClassLoader loader, List<Class<?>> classes, boolean keys) {
-        super(new KnownClasses(), null);
+        super(new Level1ClassResolver(), null);
         this.keys = keys;
         setClassLoader(loader);
         setRegistrationRequired(true);
         setOptimizedGenerics(false);
         setMaxDepth(MAX_DEPTH);
         KryoLinkage.allowAnyConstructor(this);
-        JdkTypes.register(this);
-        KnownClasses resolver = (KnownClasses) getClassResolver();
+        Level1Types.register(this);
+        Level1ClassResolver resolver = (Level1ClassResolver) getClassResolver();
         for (int i = 0; i < classes.size(); i++) {
             Class<?> type = classes.get(i);
-            Serializer<?> serializer = resolver.own(type) == null ? serializer(resolver, type) : null;
+            Serializer<?> serializer = resolver.exactRegistration(type) == null ? serializer(resolver, type) : null;
             if (serializer != null) {
                 register(new Registration(type, serializer, KryoCodec.FIRST_CLASS + i));
             }
         }
-        resolver.store(AbstractMap.SimpleImmutableEntry.class, AbstractMap.SimpleEntry.class);
+        resolver.alias(AbstractMap.SimpleImmutableEntry.class, AbstractMap.SimpleEntry.class);
         if (keys) {
-            resolver.store(HashSet.class, LinkedHashSet.class);
-            resolver.store(HashMap.class, LinkedHashMap.class);
+            resolver.alias(HashSet.class, LinkedHashSet.class);
+            resolver.alias(HashMap.class, LinkedHashMap.class);
         }
         resolver.complete();
     }
 
     /** Returns the serializer for an application class, or null if the class is stored as another one. */
-    private @Nullable Serializer<?> serializer(KnownClasses resolver, Class<?> type) {
+    private @Nullable Serializer<?> serializer(Level1ClassResolver resolver, Class<?> type) {
         if (type.isArray()) {
-            return ObjectArrays.knows(resolver, type.getComponentType()) ? null : new ObjectArrays.Registered();
+            return ObjectArraySerializer.supports(resolver, type.getComponentType())
+                    ? null
+                    : new ObjectArraySerializer.Registered();
         }
         if (KryoSerializable.class.isAssignableFrom(type)
                 || type.isAnnotationPresent(DefaultSerializer.class)
@@ -71,7 +73,7 @@ final class Level1Kryo extends Kryo {
             return getDefaultSerializer(type);
         }
         if (!PlainForm.isJdk(type)) {
-            return new Fields(type);
+            return new Level1FieldSerializer(type);
         }
         if (type.isInterface() || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
             return null;
@@ -79,7 +81,7 @@ final class Level1Kryo extends Kryo {
         noFieldSerializer = true;
         Serializer<?> serializer = getDefaultSerializer(type);
         noFieldSerializer = false;
-        return serializer == null ? null : new Proved(serializer);
+        return serializer == null ? null : new VerifyingSerializer(serializer);
     }
 
     /**
@@ -109,12 +111,12 @@ final class Level1Kryo extends Kryo {
         return keys;
     }
 
-    /** Returns the number of layouts declared so far, for {@link #forgetFrom}. */
+    /** Returns the number of layouts declared so far, for {@link #forgetLayoutsSince}. */
     int layoutMark() {
         return declaredLayouts.size();
     }
 
-    void layoutDeclared(Fields type) {
+    void layoutDeclared(Level1FieldSerializer type) {
         declaredLayouts.add(type);
     }
 
@@ -122,9 +124,9 @@ final class Level1Kryo extends Kryo {
      * Discards the layouts declared since a mark. A layout declared inside a field's value is valid only there, because
      * another version of the class may skip that value.
      */
-    void forgetFrom(int mark) {
+    void forgetLayoutsSince(int mark) {
         while (declaredLayouts.size() > mark) {
-            declaredLayouts.remove(declaredLayouts.size() - 1).forget();
+            declaredLayouts.remove(declaredLayouts.size() - 1).forgetLayout();
         }
     }
 }

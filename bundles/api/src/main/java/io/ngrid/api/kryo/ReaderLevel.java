@@ -36,7 +36,7 @@ public final class ReaderLevel {
     }
 
     /** Returns the level set for this thread, or the latest level if none is set. */
-    static int present() {
+    static int current() {
         Integer level = CURRENT.get();
         return level == null ? LATEST : level;
     }

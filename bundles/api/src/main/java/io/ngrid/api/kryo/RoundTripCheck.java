@@ -31,7 +31,7 @@ final class RoundTripCheck {
     }
 
     /**
-     * Throws {@link Refusal} if the object would not survive a round trip.
+     * Throws {@link UnsupportedValueException} if the object would not survive a round trip.
      *
      * @param codec encodes and then decodes an object
      */
@@ -113,12 +113,12 @@ final class RoundTripCheck {
         return type.isInstance(copy) ? copy : null;
     }
 
-    private Refusal fieldLost(StoredField field) {
+    private UnsupportedValueException fieldLost(StoredField field) {
         return rejection("its field " + field.name() + " would not be preserved");
     }
 
-    private Refusal rejection(String consequence) {
-        return Refusal.ofLoss("class " + type.getName()
+    private UnsupportedValueException rejection(String consequence) {
+        return UnsupportedValueException.lossy("class " + type.getName()
                 + " relies on Java serialization, which the codec does not use, so " + consequence
                 + "; copy its content into a record or a collection of java.util, or implement KryoSerializable");
     }

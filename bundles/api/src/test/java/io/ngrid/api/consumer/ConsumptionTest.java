@@ -21,18 +21,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ConsumptionTest {
-    private static final Consumption.Patience SHORT =
-            new Consumption.Patience(Duration.ofMillis(20), Duration.ofMinutes(2));
+    private static final Consumption.CloseTimeouts SHORT =
+            new Consumption.CloseTimeouts(Duration.ofMillis(20), Duration.ofMinutes(2));
 
     private final FakeQueue orders = new FakeQueue();
     private final List<QueueConsumer> consumers = new ArrayList<>();
 
     private QueueConsumer consume(ConsumerSettings settings, QueueListener<String> listener) {
-        return consume(settings, listener, Consumption.Patience.USUAL);
+        return consume(settings, listener, Consumption.CloseTimeouts.DEFAULT);
     }
 
     private QueueConsumer consume(
-            ConsumerSettings settings, QueueListener<String> listener, Consumption.Patience timeouts) {
+            ConsumerSettings settings, QueueListener<String> listener, Consumption.CloseTimeouts timeouts) {
         QueueConsumer consumer = Consumption.start(orders.queue(), settings, listener, timeouts);
         consumers.add(consumer);
         return consumer;
@@ -66,7 +66,7 @@ class ConsumptionTest {
         });
         orders.offer("a");
         awaitLog("nack a java.lang.AssertionError: no a");
-        orders.endPauses();
+        orders.expireDelays();
         awaitLog("nack a java.lang.AssertionError: no a", "nack a java.lang.AssertionError: no a");
     }
 
@@ -83,11 +83,11 @@ class ConsumptionTest {
         CountDownLatch proceed = new CountDownLatch(1);
         consume(ConsumerSettings.DEFAULT, element -> proceed.await());
         orders.offer("a", "b", "c", "d");
-        await().forever().until(() -> orders.lent().equals(List.of("a")));
+        await().forever().until(() -> orders.leased().equals(List.of("a")));
         assertThat(orders.ready()).containsExactly("b", "c", "d");
 
         consume(ConsumerSettings.DEFAULT.withPrefetch(2), element -> proceed.await());
-        await().forever().until(() -> orders.lent().equals(List.of("a", "b", "c", "d")));
+        await().forever().until(() -> orders.leased().equals(List.of("a", "b", "c", "d")));
         proceed.countDown();
     }
 
@@ -101,7 +101,7 @@ class ConsumptionTest {
         });
         orders.offer("a", "b");
         started.await();
-        await().forever().until(() -> orders.lent().size() == 2);
+        await().forever().until(() -> orders.leased().size() == 2);
         Thread closing = new Thread(consumer::close);
         closing.start();
         awaitLog("release b");
@@ -142,11 +142,11 @@ class ConsumptionTest {
                     started.countDown();
                     awaitUninterruptibly(proceed);
                 },
-                new Consumption.Patience(Duration.ofMillis(20), Duration.ofMillis(20)));
+                new Consumption.CloseTimeouts(Duration.ofMillis(20), Duration.ofMillis(20)));
         orders.offer("a");
         await().forever().until(() -> started.getCount() == 0);
         consumer.close();
-        List<String> lentAfterClose = orders.lent();
+        List<String> lentAfterClose = orders.leased();
         proceed.countDown();
         assertThat(lentAfterClose).containsExactly("a");
         await().forever()
@@ -205,7 +205,7 @@ class ConsumptionTest {
         List<String> received = Collections.synchronizedList(new ArrayList<>());
         consume(ConsumerSettings.DEFAULT, element -> {
             if (received.isEmpty()) {
-                orders.endLeases();
+                orders.expireLeases();
             }
             received.add(element);
         });
@@ -225,21 +225,21 @@ class ConsumptionTest {
         await().forever()
                 .untilAsserted(() -> assertThat(orders.log())
                         .containsExactlyInAnyOrder("reject a unreadable", "reject b unreadable"));
-        assertThat(orders.lent()).isEmpty();
+        assertThat(orders.leased()).isEmpty();
     }
 
     @Test
     void redeliversWithoutCountingAttemptAfterAtomicConflict() {
         List<Integer> attempts = Collections.synchronizedList(new ArrayList<>());
-        orders.letSteps(false);
+        orders.allowAtomicOperations(false);
         consume(ConsumerSettings.DEFAULT, (DeliveryListener<String>) delivery -> {
             attempts.add(delivery.attempt());
             delivery.ackWith();
         });
         orders.offer("a");
         awaitLog("release a");
-        orders.letSteps(true);
-        orders.endPauses();
+        orders.allowAtomicOperations(true);
+        orders.expireDelays();
         awaitLog("release a", "ack a");
         assertThat(attempts).containsExactly(1, 1);
     }
@@ -249,7 +249,7 @@ class ConsumptionTest {
         List<Throwable> errors = Collections.synchronizedList(new ArrayList<>());
         consume(ConsumerSettings.DEFAULT, (DeliveryListener<String>) delivery -> {
             if (delivery.attempt() == 1) {
-                orders.endLeases();
+                orders.expireLeases();
             }
             try {
                 delivery.ack();

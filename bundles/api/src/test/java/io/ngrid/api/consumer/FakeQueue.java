@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 public final class FakeQueue {
     private final TreeMap<Long, String> ready = new TreeMap<>();
     private final TreeMap<Long, String> delayed = new TreeMap<>();
-    private final TreeMap<Long, FakeDelivery> lent = new TreeMap<>();
+    private final TreeMap<Long, FakeDelivery> leased = new TreeMap<>();
     private final TreeMap<Long, Integer> attempts = new TreeMap<>();
     private final List<String> log = new ArrayList<>();
     private final List<RuntimeException> injectedFailures = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class FakeQueue {
         injectedFailures.add(error);
     }
 
-    public synchronized void letSteps(boolean allowed) {
+    public synchronized void allowAtomicOperations(boolean allowed) {
         conflicting = !allowed;
     }
 
@@ -72,21 +72,21 @@ public final class FakeQueue {
         return List.copyOf(ready.values());
     }
 
-    public synchronized List<String> lent() {
-        return lent.values().stream().map(FakeDelivery::element).toList();
+    public synchronized List<String> leased() {
+        return leased.values().stream().map(FakeDelivery::element).toList();
     }
 
     /** Makes all delayed elements available. */
-    public synchronized void endPauses() {
+    public synchronized void expireDelays() {
         ready.putAll(delayed);
         delayed.clear();
         notifyAll();
     }
 
     /** Expires all leases. */
-    public synchronized void endLeases() {
-        lent.forEach((sequence, delivery) -> ready.put(sequence, delivery.element()));
-        lent.clear();
+    public synchronized void expireLeases() {
+        leased.forEach((sequence, delivery) -> ready.put(sequence, delivery.element()));
+        leased.clear();
         notifyAll();
     }
 
@@ -105,7 +105,7 @@ public final class FakeQueue {
             var first = ready.pollFirstEntry();
             int attempt = attempts.merge(first.getKey(), 1, Integer::sum);
             FakeDelivery delivery = new FakeDelivery(first.getKey(), ++receipts, attempt, first.getValue());
-            lent.put(first.getKey(), delivery);
+            leased.put(first.getKey(), delivery);
             received.add(delivery);
         }
         return received;
@@ -155,7 +155,7 @@ public final class FakeQueue {
             synchronized (FakeQueue.this) {
                 throwInjectedFailure();
                 requireValid();
-                lent.remove(sequence);
+                leased.remove(sequence);
                 log.add("ack " + element);
                 FakeQueue.this.notifyAll();
             }
@@ -165,8 +165,8 @@ public final class FakeQueue {
         public void nack(Duration delay, String reason) {
             synchronized (FakeQueue.this) {
                 throwInjectedFailure();
-                if (lent.get(sequence) == this) {
-                    lent.remove(sequence);
+                if (leased.get(sequence) == this) {
+                    leased.remove(sequence);
                     log.add("nack " + element + " " + reason);
                     (delay.isZero() ? ready : delayed).put(sequence, element);
                     FakeQueue.this.notifyAll();
@@ -178,8 +178,8 @@ public final class FakeQueue {
         public void release(Duration delay) {
             synchronized (FakeQueue.this) {
                 throwInjectedFailure();
-                if (lent.get(sequence) == this) {
-                    lent.remove(sequence);
+                if (leased.get(sequence) == this) {
+                    leased.remove(sequence);
                     attempts.merge(sequence, -1, Integer::sum);
                     log.add("release " + element);
                     (delay.isZero() ? ready : delayed).put(sequence, element);
@@ -202,13 +202,13 @@ public final class FakeQueue {
             synchronized (FakeQueue.this) {
                 throwInjectedFailure();
                 requireValid();
-                lent.remove(sequence);
+                leased.remove(sequence);
                 log.add("reject " + element + " " + reason);
             }
         }
 
         private void requireValid() {
-            if (lent.get(sequence) != this) {
+            if (leased.get(sequence) != this) {
                 throw new StaleDeliveryException("delivery of " + element + " is not valid any more");
             }
         }

@@ -15,10 +15,11 @@ class LeaseKeeperTest {
     private final FakeQueue orders = new FakeQueue();
     private final LeaseKeeper<String> keeper = new LeaseKeeper<>("orders", ConsumerSettings.DEFAULT);
 
-    private List<Held<String>> receive(int count, long now) throws InterruptedException {
+    private List<HeldDelivery<String>> receive(int count, long now) throws InterruptedException {
         List<Delivery<String>> received = orders.queue().receive(count, Duration.ZERO, Duration.ofSeconds(30));
-        List<Held<String>> held =
-                received.stream().map(delivery -> new Held<>(delivery, now)).toList();
+        List<HeldDelivery<String>> held = received.stream()
+                .map(delivery -> new HeldDelivery<>(delivery, now))
+                .toList();
         keeper.add(held);
         return held;
     }
@@ -63,11 +64,11 @@ class LeaseKeeperTest {
     @Test
     void dropsPrefetchedElementWhoseLeaseExpired() throws Exception {
         orders.offer("a", "b");
-        List<Held<String>> held = receive(2, 0);
+        List<HeldDelivery<String>> held = receive(2, 0);
         held.get(0).begin(0);
-        orders.endLeases();
+        orders.expireLeases();
         keeper.tick(10 * SECOND);
-        assertThat(held.get(0).isWorkedOn()).isTrue();
+        assertThat(held.get(0).isProcessing()).isTrue();
         assertThat(held.get(1).begin(10 * SECOND)).isFalse();
         assertThat(keeper.all()).isEmpty();
     }

@@ -40,7 +40,7 @@ class WorkersTest {
                 queue.queue(),
                 ConsumerSettings.DEFAULT.withPrefetch(prefetch),
                 listener,
-                new Consumption.Patience(grace, NEVER));
+                new Consumption.CloseTimeouts(grace, NEVER));
         workers.add(consumer, "owner");
         return consumer;
     }
@@ -59,7 +59,7 @@ class WorkersTest {
         orders.offer("a", "b");
         consume(orders, 1, NEVER, this::block);
         started.await();
-        await().atMost(LONG).until(() -> orders.lent().size() == 2);
+        await().atMost(LONG).until(() -> orders.leased().size() == 2);
 
         Thread draining = new Thread(workers::drain);
         draining.start();
@@ -80,7 +80,7 @@ class WorkersTest {
         consume(orders, 0, SHORT, this::block);
         started.await();
         workers.drain();
-        assertThat(orders.lent()).containsExactly("a");
+        assertThat(orders.leased()).containsExactly("a");
 
         workers.resume();
         gate.complete(true);
@@ -127,7 +127,7 @@ class WorkersTest {
             other.close();
         });
         started.await();
-        await().atMost(LONG).until(() -> orders.lent().size() == 2);
+        await().atMost(LONG).until(() -> orders.leased().size() == 2);
 
         Thread closing = new Thread(workers::closeAll);
         closing.start();

@@ -46,8 +46,8 @@ class Level0FormatTest {
     private final Codec<Object> codec = Codecs.kryo(LOADER, Samples.CLASSES);
 
     @Test
-    void whatTheFirstVersionWroteIsReadAndWrittenTheSame() throws IOException {
-        Map<String, byte[]> golden = Samples.kept("level0.txt").stream()
+    void matchesGoldenBytesOfFirstRelease() throws IOException {
+        Map<String, byte[]> golden = Samples.readGoldenFile("level0.txt").stream()
                 .collect(
                         Collectors.toMap(part -> part[0], part -> HexFormat.of().parseHex(part[1])));
         Map<String, Object> samples = Samples.all();

@@ -149,49 +149,52 @@ final class RandomObjects {
     }
 
     /** Converts an object to nested maps of its fields, so that different versions of a class can be compared. */
-    static Object parts(Object value) {
+    static Object flatten(Object value) {
         if (value == null || value instanceof Enum) {
             return String.valueOf(value);
         }
         if (value.getClass().isArray()) {
             List<Object> parts = new ArrayList<>();
             for (int i = 0; i < Array.getLength(value); i++) {
-                parts.add(parts(Array.get(value, i)));
+                parts.add(flatten(Array.get(value, i)));
             }
             return parts;
         }
         Map<String, Object> parts = new LinkedHashMap<>();
         if (value instanceof Optional<?> optional) {
-            return List.of(parts(optional.orElse(null)));
+            return List.of(flatten(optional.orElse(null)));
         }
         if (value instanceof Map<?, ?> map) {
-            map.forEach((key, one) -> parts.put("key " + parts(key), parts(one)));
+            map.forEach((key, one) -> parts.put("key " + flatten(key), flatten(one)));
             return new TreeMap<>(parts);
         }
         if (value instanceof Set<?> set) {
             return set.stream()
-                    .map(RandomObjects::parts)
+                    .map(RandomObjects::flatten)
                     .map(String::valueOf)
                     .sorted()
                     .toList();
         }
         if (value instanceof Collection<?> collection) {
-            parts.put("elements", collection.stream().map(RandomObjects::parts).toList());
+            parts.put(
+                    "elements", collection.stream().map(RandomObjects::flatten).toList());
         }
         if (PlainForm.isJdk(value.getClass())) {
             return parts.isEmpty() ? value : parts.get("elements");
         }
-        StoredField.of(value.getClass()).forEach(field -> parts.put(field.name(), parts(field.get(value))));
+        StoredField.of(value.getClass()).forEach(field -> parts.put(field.name(), flatten(field.get(value))));
         return parts;
     }
 
     /** Whether two flattened objects are equal in all fields that both versions have. */
-    static boolean agree(Object one, Object other) {
+    static boolean commonFieldsEqual(Object one, Object other) {
         if (one instanceof Map<?, ?> a && other instanceof Map<?, ?> b) {
-            return a.keySet().stream().allMatch(key -> !b.containsKey(key) || agree(a.get(key), b.get(key)));
+            return a.keySet().stream()
+                    .allMatch(key -> !b.containsKey(key) || commonFieldsEqual(a.get(key), b.get(key)));
         }
         if (one instanceof List<?> a && other instanceof List<?> b) {
-            return a.size() == b.size() && Arrays.equals(a.toArray(), b.toArray(), (x, y) -> agree(x, y) ? 0 : 1);
+            return a.size() == b.size()
+                    && Arrays.equals(a.toArray(), b.toArray(), (x, y) -> commonFieldsEqual(x, y) ? 0 : 1);
         }
         return one.equals(other);
     }

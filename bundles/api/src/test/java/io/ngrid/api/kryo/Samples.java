@@ -132,7 +132,7 @@ final class Samples {
     private Samples() {}
 
     /** Reads a golden file and splits each line into its columns. */
-    static List<String[]> kept(String file) throws IOException {
+    static List<String[]> readGoldenFile(String file) throws IOException {
         try (InputStream lines = Samples.class.getResourceAsStream(file)) {
             return new String(lines.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

@@ -42,9 +42,9 @@ class VersionsTest {
             Object object = objects.of(writer[i % 2 == 0 ? 0 : 3]);
             byte[] bytes = codecs.get(i % 3).encode(object, 1);
             Object decoded = codecs.get(i / 3 % 3).decode(bytes);
-            Object written = RandomObjects.parts(object);
-            Object read = RandomObjects.parts(decoded);
-            assertThat(i % 3 == i / 3 % 3 ? written.equals(read) : RandomObjects.agree(written, read))
+            Object written = RandomObjects.flatten(object);
+            Object read = RandomObjects.flatten(decoded);
+            assertThat(i % 3 == i / 3 % 3 ? written.equals(read) : RandomObjects.commonFieldsEqual(written, read))
                     .as("seed %d, object %d:%n%s%n%s", seed, i, written, read)
                     .isTrue();
         }

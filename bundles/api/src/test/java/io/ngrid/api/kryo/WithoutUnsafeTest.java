@@ -34,10 +34,10 @@ class WithoutUnsafeTest {
     Path directory;
 
     @Test
-    void theStoredBytesNeverChange() throws IOException {
+    void matchesGoldenBytes() throws IOException {
         Codec<Object> codec = Codecs.kryo(LOADER, FieldSamples.CLASSES);
         Map<String, Object> samples = FieldSamples.all();
-        List<String[]> golden = Samples.kept("fields.txt");
+        List<String[]> golden = Samples.readGoldenFile("fields.txt");
         assertThat(golden).hasSameSizeAs(samples.keySet());
         for (String[] line : golden) {
             Object sample = samples.get(line[0]);
@@ -125,9 +125,9 @@ class WithoutUnsafeTest {
 
     static final class SameBytes {
         public static void main(String[] arguments) throws IOException {
-            new WithoutUnsafeTest().theStoredBytesNeverChange();
-            new Level0FormatTest().whatTheFirstVersionWroteIsReadAndWrittenTheSame();
-            new PayloadTest().theStoredBytesNeverChange();
+            new WithoutUnsafeTest().matchesGoldenBytes();
+            new Level0FormatTest().matchesGoldenBytesOfFirstRelease();
+            new Level1FormatTest().matchesGoldenBytes();
         }
     }
 

@@ -29,7 +29,9 @@ public final class Demo {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private record Options(
-            long messages, List<Plant> plants, @Nullable Path keep) {}
+            long messages,
+            List<LedgerFault> plants,
+            @Nullable Path keep) {}
 
     private final Options options;
     private final Path directory;
@@ -84,7 +86,7 @@ public final class Demo {
 
     private static Options options(String[] args) {
         long messages = 5_000;
-        List<Plant> plants = new ArrayList<>();
+        List<LedgerFault> plants = new ArrayList<>();
         Path keep = null;
         for (int i = 0; i < args.length; i += 2) {
             if (i + 1 == args.length) {
@@ -113,8 +115,8 @@ public final class Demo {
         throw new IllegalArgumentException("--messages " + value + " is not allowed: a number from 100");
     }
 
-    private static Plant plant(String value) {
-        return Arrays.stream(Plant.values())
+    private static LedgerFault plant(String value) {
+        return Arrays.stream(LedgerFault.values())
                 .filter(plant -> plant.name().equals(value.toUpperCase(Locale.ROOT)))
                 .findFirst()
                 .orElseThrow(() ->
@@ -253,8 +255,8 @@ public final class Demo {
     }
 
     private int compare(Path offered, Path received) throws IOException, InterruptedException {
-        for (Plant plant : options.plants()) {
-            plant.spoil(received);
+        for (LedgerFault plant : options.plants()) {
+            plant.inject(received);
         }
         Process comparison = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

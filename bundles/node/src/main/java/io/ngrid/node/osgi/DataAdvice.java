@@ -39,7 +39,7 @@ final class DataAdvice {
      * @return a warning with commands, or null if there is no problem
      */
     @Nullable
-    String about(@Nullable Path configured, Path used) {
+    String check(@Nullable Path configured, Path used) {
         Path directory = used.toAbsolutePath().normalize();
         if (directory.startsWith(karaf.data())) {
             return "`bin/karaf clean` deletes the data of this node. These commands move it: "

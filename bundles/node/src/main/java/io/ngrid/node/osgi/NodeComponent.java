@@ -52,21 +52,21 @@ public final class NodeComponent implements ManagedService {
     @Override
     public void updated(@Nullable Dictionary<String, ?> properties) {
         if (properties == null) {
-            executor.execute(node::forget);
+            executor.execute(node::unconfigure);
         } else {
-            Map<String, Object> settings = map(properties);
-            executor.execute(() -> node.follow(settings));
+            Map<String, Object> settings = toMap(properties);
+            executor.execute(() -> node.configure(settings));
         }
     }
 
     @Deactivate
     void deactivate() {
         executor.getQueue().clear();
-        executor.execute(node::forget);
+        executor.execute(node::unconfigure);
         executor.shutdown();
     }
 
-    static Map<String, Object> map(Dictionary<String, ?> properties) {
+    static Map<String, Object> toMap(Dictionary<String, ?> properties) {
         Map<String, Object> map = new TreeMap<>();
         Collections.list(properties.keys()).forEach(key -> map.put(key, properties.get(key)));
         return map;

@@ -31,7 +31,7 @@ public final class NodeCopies implements ManagedServiceFactory {
         LOG.warn(
                 "{} is ignored: only {}.cfg configures the node. Move the copy out of this directory, or change its"
                         + " extension, as in {}.cfg.old",
-                new ConfigFile(NodeComponent.map(properties)).source(),
+                new ConfigFile(NodeComponent.toMap(properties)).source(),
                 NodeComponent.PID,
                 NodeComponent.PID);
     }

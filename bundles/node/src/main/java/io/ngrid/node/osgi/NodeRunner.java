@@ -43,7 +43,7 @@ public final class NodeRunner {
     private final ReplicationFactory replication;
     private final StorageFactory storage;
     private final RefusedFiles refused;
-    private final Attempts scheduler = new Attempts();
+    private final RetryScheduler scheduler = new RetryScheduler();
     private @Nullable Running running;
     private @Nullable ConfigFile desired;
     private @Nullable String lastFailure;
@@ -71,11 +71,11 @@ public final class NodeRunner {
      * a running node untouched, and a node that fails to start with new settings is restarted with its previous ones.
      * If no node is left running, the start is retried until the settings change.
      */
-    synchronized void follow(Map<String, ?> properties) {
+    synchronized void configure(Map<String, ?> properties) {
         if (stopped) {
             return;
         }
-        scheduler.end();
+        scheduler.reset();
         ConfigFile file = new ConfigFile(properties);
         desired = file;
         lastFailure = null;
@@ -94,7 +94,7 @@ public final class NodeRunner {
             fail(file, e);
             return;
         }
-        scheduler.end();
+        scheduler.reset();
         refused.accept(NodeComponent.PID);
         warnAboutDataDirectory(running, file);
     }
@@ -107,7 +107,7 @@ public final class NodeRunner {
             lastFailure = reason;
         }
         if (!(e.getCause() instanceof CorruptionException)) { // retrying does not fix corruption
-            scheduler.again(() -> retry(file));
+            scheduler.scheduleRetry(() -> retry(file));
         }
     }
 
@@ -155,13 +155,13 @@ public final class NodeRunner {
     }
 
     /** Handles a configuration that was deleted or has not arrived yet. */
-    synchronized void forget() {
-        scheduler.end();
+    synchronized void unconfigure() {
+        scheduler.reset();
         desired = null;
         refused.accept(NodeComponent.PID);
         close();
         if (!stopped) {
-            scheduler.later(this::reportMissingConfiguration);
+            scheduler.scheduleAfterGracePeriod(this::reportMissingConfiguration);
         }
     }
 
@@ -176,7 +176,7 @@ public final class NodeRunner {
         if (karaf != null) {
             String advice = new DataAdvice(
                             karaf, file.source(), ProcessHandle.current().pid())
-                    .about(NodeSettings.dataDirectory(file), started.config().dataDirectory());
+                    .check(NodeSettings.dataDirectory(file), started.config().dataDirectory());
             if (advice != null) {
                 LOG.warn(Printable.of(advice));
             }
@@ -208,7 +208,7 @@ public final class NodeRunner {
     @Deactivate
     synchronized void stop() {
         stopped = true;
-        scheduler.end();
+        scheduler.reset();
         close();
         refused.accept(NodeComponent.PID);
     }

@@ -31,7 +31,7 @@ class DataAdviceTest {
     private String advice(String configured, String used) {
         KarafPaths karaf = KarafPaths.from(properties::get);
         return new DataAdvice(karaf, home + "/etc/io.ngrid.node.cfg", 4711)
-                .about(configured == null ? null : Path.of(configured), Path.of(used));
+                .check(configured == null ? null : Path.of(configured), Path.of(used));
     }
 
     @Test

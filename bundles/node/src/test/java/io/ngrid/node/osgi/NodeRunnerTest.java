@@ -96,7 +96,7 @@ class NodeRunnerTest {
 
     @Test
     void registersARunningNode() {
-        runner.follow(settings("operation.timeout", "150s"));
+        runner.configure(settings("operation.timeout", "150s"));
 
         assertThat(registered).hasSize(1);
         assertThat(properties.get("ngrid.node")).isEqualTo("node-1");
@@ -108,7 +108,7 @@ class NodeRunnerTest {
     @Test
     void retriesStartUntilPortIsFree() throws Exception {
         try (ServerSocket occupied = new ServerSocket(Ports.free(1)[0], 1, InetAddress.getLoopbackAddress())) {
-            runner.follow(settings("port", "" + occupied.getLocalPort()));
+            runner.configure(settings("port", "" + occupied.getLocalPort()));
 
             assertThat(registered).isEmpty();
             assertThat(refused)
@@ -127,8 +127,8 @@ class NodeRunnerTest {
     @Test
     void correctedFileCancelsRetries() throws Exception {
         try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            runner.follow(settings("port", "" + occupied.getLocalPort()));
-            runner.follow(settings());
+            runner.configure(settings("port", "" + occupied.getLocalPort()));
+            runner.configure(settings());
 
             assertThat(registered).hasSize(1);
             assertThat(refused).isEmpty();
@@ -137,8 +137,8 @@ class NodeRunnerTest {
 
     @Test
     void stopsNodeWhenFileIsDeleted() {
-        runner.follow(settings());
-        runner.forget();
+        runner.configure(settings());
+        runner.unconfigure();
 
         assertThat(registered).isEmpty();
     }
@@ -148,7 +148,7 @@ class NodeRunnerTest {
         Path file = Files.writeString(directory.resolve("file"), "");
         String path = file.resolve("data").toString();
 
-        runner.follow(settings("data.directory", path));
+        runner.configure(settings("data.directory", path));
 
         assertThat(registered).isEmpty();
         assertThat(refused).singleElement().asString().startsWith("/etc/io.ngrid.node.cfg: data.directory = " + path);
@@ -156,10 +156,10 @@ class NodeRunnerTest {
 
     @Test
     void doesNotStartOnDataOfAnotherNode() {
-        runner.follow(settings());
+        runner.configure(settings());
         registered.get(0).queue("q", Codecs.string()).offer("a");
-        runner.forget();
-        runner.follow(settings("node.id", "node-2"));
+        runner.unconfigure();
+        runner.configure(settings("node.id", "node-2"));
 
         assertThat(registered).isEmpty();
         assertThat(refused)
@@ -172,9 +172,9 @@ class NodeRunnerTest {
 
     @Test
     void invalidChangeLeavesNodeRunning() {
-        runner.follow(settings());
+        runner.configure(settings());
         NGridNode before = registered.get(0);
-        runner.follow(settings("heartbeat", "fast"));
+        runner.configure(settings("heartbeat", "fast"));
 
         assertThat(registered).containsExactly(before);
         assertThat(refused)
@@ -183,7 +183,7 @@ class NodeRunnerTest {
                 .startsWith("/etc/io.ngrid.node.cfg: heartbeat = fast is not allowed")
                 .endsWith("; the node keeps its current settings");
 
-        runner.follow(settings());
+        runner.configure(settings());
 
         assertThat(registered).containsExactly(before);
         assertThat(refused).isEmpty();
@@ -191,10 +191,10 @@ class NodeRunnerTest {
 
     @Test
     void changeRestartsNodeAndKeepsData() throws Exception {
-        runner.follow(settings());
+        runner.configure(settings());
         NGridNode before = registered.get(0);
         before.queue("q", Codecs.string()).offer("a");
-        runner.follow(settings("heartbeat", "50ms"));
+        runner.configure(settings("heartbeat", "50ms"));
 
         assertThat(registered).hasSize(1).doesNotContain(before);
         assertThat(registered.get(0).queue("q", Codecs.string()).poll()).isEqualTo("a");
@@ -202,9 +202,9 @@ class NodeRunnerTest {
 
     @Test
     void revertsChangeWhenNodeCannotStart() throws Exception {
-        runner.follow(settings());
+        runner.configure(settings());
         try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            runner.follow(settings("port", "" + occupied.getLocalPort()));
+            runner.configure(settings("port", "" + occupied.getLocalPort()));
         }
 
         assertThat(registered).hasSize(1);
@@ -214,7 +214,7 @@ class NodeRunnerTest {
 
     @Test
     void warnsOnceAboutDifferentQuorum() {
-        runner.follow(settings());
+        runner.configure(settings());
         NGridNode node = registered.get(0);
         List<String> warnings = new CopyOnWriteArrayList<>();
         node.addListener(new QuorumCheck("a.cfg", 1, warnings::add));

@@ -28,7 +28,7 @@ final class Ledger implements AutoCloseable {
     }
 
     /** Returns the number of a thread's last message: 0 if it has none, or -1 if the thread has finished. */
-    long lastOf(String thread) throws IOException {
+    long lastMessageNumber(String thread) throws IOException {
         long last = 0;
         List<String> lines = Files.readAllLines(file);
         for (String line : lines) {

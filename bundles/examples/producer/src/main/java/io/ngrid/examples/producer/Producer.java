@@ -81,7 +81,7 @@ public final class Producer {
     public void start() throws IOException {
         for (int i = 1; i <= config.threads(); i++) {
             String name = config.producer() + "-" + i;
-            long last = ledger.lastOf(name);
+            long last = ledger.lastMessageNumber(name);
             if (last >= 0) {
                 threads.add(new Thread(() -> run(name, last), "ngrid-example-" + name));
             }

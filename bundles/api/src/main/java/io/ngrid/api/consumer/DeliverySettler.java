@@ -1,0 +1,77 @@
+package io.ngrid.api.consumer;
+
+import io.ngrid.api.NotExecutedException;
+import io.ngrid.api.OutcomeUnknownException;
+import io.ngrid.api.Printable;
+import io.ngrid.api.StaleDeliveryException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Settles deliveries, retrying until the cluster responds, so that work finished during a leader election is not lost.
+ * Retries are safe because a repeated call finds the delivery already settled.
+ */
+final class DeliverySettler {
+    private static final Logger LOG = LoggerFactory.getLogger(DeliverySettler.class);
+
+    private final String queue;
+    private final OutageLog outageLog;
+    private final CountDownLatch stopRetrying;
+
+    /** Creates a settler that retries until {@code stopRetrying} opens. */
+    DeliverySettler(String queue, OutageLog outageLog, CountDownLatch stopRetrying) {
+        this.queue = queue;
+        this.outageLog = outageLog;
+        this.stopRetrying = stopRetrying;
+    }
+
+    /** Runs {@code call} until it has a definite result. */
+    void settle(HeldDelivery<?> held, String action, Runnable call) {
+        boolean maybeExecuted = false;
+        for (int failures = 1; ; failures++) {
+            try {
+                call.run();
+                outageLog.recovered();
+                return;
+            } catch (StaleDeliveryException e) {
+                if (!maybeExecuted) {
+                    LOG.warn(
+                            "queue={} {}: cannot {} the element because its lease has expired; it will be redelivered",
+                            queue,
+                            held,
+                            action);
+                }
+                return;
+            } catch (NotExecutedException | OutcomeUnknownException e) {
+                maybeExecuted |= e instanceof OutcomeUnknownException;
+                outageLog.failed(action + " an element", e);
+            } catch (RuntimeException e) {
+                LOG.error(
+                        "queue={} {}: cannot {} the element; it will be redelivered when its lease expires",
+                        queue,
+                        held,
+                        action,
+                        Printable.trace(e));
+                return;
+            }
+            if (!awaitRetry(failures)) {
+                LOG.warn(
+                        "queue={} {}: closed before the cluster could {} the element; its lease will expire",
+                        queue,
+                        held,
+                        action);
+                return;
+            }
+        }
+    }
+
+    private boolean awaitRetry(int failures) {
+        try {
+            return !stopRetrying.await(RetryDelays.millisAfterFailedCalls(failures), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            return stopRetrying.getCount() > 0; // a late interrupt by the application must not discard finished work
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.ngrid.api.consumer;
+
+import io.ngrid.api.Delivery;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * A delivery that this consumer holds. Its stages are WAITING -> WORKING -> SETTLING, or WAITING -> DROPPED. A delivery
+ * is never dropped while its listener runs, because another worker would then process the element concurrently.
+ */
+final class HeldDelivery<E> {
+    private enum Stage {
+        WAITING,
+        WORKING,
+        SETTLING,
+        DROPPED
+    }
+
+    private final Delivery<E> delivery;
+    private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
+    private volatile long leasedNanos;
+    private volatile long startNanos;
+
+    HeldDelivery(Delivery<E> delivery, long nowNanos) {
+        this.delivery = delivery;
+        this.leasedNanos = nowNanos;
+    }
+
+    Delivery<E> delivery() {
+        return delivery;
+    }
+
+    /** Claims the delivery for a worker. Returns false if it has been dropped. */
+    boolean begin(long nowNanos) {
+        startNanos = nowNanos;
+        return stage.compareAndSet(Stage.WAITING, Stage.WORKING);
+    }
+
+    /** Records that the listener has returned or thrown. */
+    void end() {
+        stage.set(Stage.SETTLING);
+    }
+
+    /** Prevents processing from starting. Returns false if the delivery has already been started or dropped. */
+    boolean dropWaiting() {
+        return stage.compareAndSet(Stage.WAITING, Stage.DROPPED);
+    }
+
+    boolean isProcessing() {
+        return stage.get() == Stage.WORKING;
+    }
+
+    /** The {@link System#nanoTime} at which the lease was granted or last extended. */
+    long leasedNanos() {
+        return leasedNanos;
+    }
+
+    void extended(long nowNanos) {
+        leasedNanos = nowNanos;
+    }
+
+    long processingNanos(long nowNanos) {
+        return isProcessing() ? nowNanos - startNanos : 0;
+    }
+
+    @Override
+    public String toString() {
+        return "sequence=" + delivery.sequence() + " attempt=" + delivery.attempt();
+    }
+}

@@ -1,0 +1,295 @@
+package io.ngrid.api.kryo;
+
+import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.KryoException;
+import com.esotericsoftware.kryo.Registration;
+import com.esotericsoftware.kryo.Serializer;
+import com.esotericsoftware.kryo.io.Input;
+import com.esotericsoftware.kryo.io.Output;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serializes an application object field by field. Each field has a name and a length, so another version of the class
+ * can read the fields it declares and skip the rest.
+ *
+ * <p>An object starts with a header: 0 to reuse the field names already written for this class, or {@code 2 * n + 1}
+ * followed by {@code n} names. The header is {@code 2 * n + 2} for the sparse layout used in keys, which omits fields
+ * that are null or 0. Each field is the length of its value in bytes followed by the value; null has length 0.
+ */
+final class Level1FieldSerializer extends Serializer<Object> {
+    private static final int REUSE_LAYOUT = 0;
+
+    /** Kryo's class IDs for these types, as written to the stream. */
+    private static final int INT = 2;
+
+    private static final int STRING = 3;
+    private static final int LONG = 9;
+
+    private final Instantiator instantiator;
+    private final StoredField[] fields;
+    private final Layout fullLayout;
+    private final @Nullable SerializationHooks hooks;
+
+    /** The layout already declared for this class within the value being written or read. */
+    private @Nullable Layout declaredLayout;
+
+    /**
+     * The fields present in the encoded bytes.
+     *
+     * @param targets for each stored field, the index of the matching field of this class, or -1
+     * @param sparse whether absent fields are null or 0
+     * @param bytes the encoded layout
+     */
+    private record Layout(int[] targets, boolean sparse, byte[] bytes) {}
+
+    Level1FieldSerializer(Class<?> type) {
+        fields = StoredField.of(type).toArray(StoredField[]::new);
+        instantiator = Instantiator.of(type, List.of(fields));
+        hooks = SerializationHooks.of(type);
+        int[] all = new int[fields.length];
+        Output names = new Output(64, -1);
+        names.writeVarInt(2 * all.length + 1, true);
+        for (int i = 0; i < all.length; i++) {
+            all[i] = i;
+            names.writeString(fields[i].name());
+        }
+        fullLayout = new Layout(all, false, names.toBytes());
+    }
+
+    void forgetLayout() {
+        declaredLayout = null;
+    }
+
+    @Override
+    public void write(Kryo kryo, Output output, Object object) {
+        Level1Kryo level1 = (Level1Kryo) kryo;
+        if (hooks != null) {
+            level1.wroteWithHooks(object); // before any rejection: the level 0 format may accept the object
+        }
+        instantiator.write(level1, output, object);
+        if (level1.forKeys()) {
+            writeSparse(level1, output, object);
+            return;
+        }
+        if (declaredLayout == null) {
+            declaredLayout = fullLayout;
+            level1.layoutDeclared(this);
+            output.writeBytes(fullLayout.bytes());
+        } else {
+            output.writeByte(REUSE_LAYOUT);
+        }
+        for (StoredField field : fields) {
+            writeField(level1, output, field, field.get(object));
+        }
+    }
+
+    /** Keeps the bytes unchanged when a class gains a field, as long as that field is null or 0. */
+    private void writeSparse(Level1Kryo kryo, Output output, Object object) {
+        Object[] values = new Object[fields.length];
+        int count = 0;
+        for (int i = 0; i < fields.length; i++) {
+            values[i] = fields[i].get(object);
+            count += fields[i].isZero(values[i]) ? 0 : 1;
+        }
+        output.writeVarInt(2 * count + 2, true);
+        for (int i = 0; i < fields.length; i++) {
+            if (!fields[i].isZero(values[i])) {
+                output.writeString(fields[i].name());
+            }
+        }
+        for (int i = 0; i < fields.length; i++) {
+            if (!fields[i].isZero(values[i])) {
+                writeField(kryo, output, fields[i], values[i]);
+            }
+        }
+    }
+
+    private static void writeField(Level1Kryo kryo, Output output, StoredField field, @Nullable Object value) {
+        int start = output.position();
+        output.writeByte(0);
+        if (value == null) {
+            return;
+        }
+        if (writeCommonType(output, value)) {
+            insertLength(output, start);
+            return;
+        }
+        int mark = kryo.layoutMark();
+        try {
+            Class<?> type = kryo.forKeys() ? PlainForm.inKey(value, field.type()) : value.getClass();
+            Registration registration = kryo.writeClass(output, type);
+            Class<?> stored = registration.getType();
+            if (stored != type
+                    && !stored.isPrimitive()
+                    && stored != Object[].class
+                    && !field.type().isAssignableFrom(stored)) {
+                throw new UnsupportedValueException("a " + type.getName() + " is decoded as " + stored.getName()
+                        + ", which the field cannot hold; declare the field as a java.util interface");
+            }
+            kryo.writeObject(output, value, registration.getSerializer());
+        } catch (UnsupportedValueException e) {
+            throw e.inField(field.name());
+        }
+        kryo.forgetLayoutsSince(mark);
+        insertLength(output, start);
+    }
+
+    /** Fast path for the most common types: writes the same bytes as Kryo without its class lookup. */
+    private static boolean writeCommonType(Output output, Object value) {
+        if (value instanceof String text) {
+            output.writeByte(STRING);
+            output.writeString(text);
+        } else if (value instanceof Integer number) {
+            output.writeByte(INT);
+            output.writeInt(number, false);
+        } else if (value instanceof Long number) {
+            output.writeByte(LONG);
+            output.writeLong(number, false);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private static @Nullable Object readValue(Level1Kryo kryo, BoundedInput input) {
+        switch (input.peek()) {
+            case STRING:
+                input.skip(1);
+                return input.readString();
+            case INT:
+                input.skip(1);
+                return input.readInt(false);
+            case LONG:
+                input.skip(1);
+                return input.readLong(false);
+            default:
+                int mark = kryo.layoutMark();
+                Object value = kryo.readClassAndObject(input);
+                kryo.forgetLayoutsSince(mark);
+                return value;
+        }
+    }
+
+    /** One byte was reserved for the length. A longer length shifts the value. */
+    private static void insertLength(Output output, int start) {
+        int length = output.position() - start - 1;
+        if (length < 0x80) {
+            output.getBuffer()[start] = (byte) length;
+            return;
+        }
+        int extraBytes = Output.varIntLength(length, true) - 1;
+        for (int i = 0; i < extraBytes; i++) {
+            output.writeByte(0); // reserve space
+        }
+        int end = output.position();
+        System.arraycopy(output.getBuffer(), start + 1, output.getBuffer(), start + 1 + extraBytes, length);
+        output.setPosition(start);
+        output.writeVarInt(length, true);
+        output.setPosition(end);
+    }
+
+    @Override
+    @SuppressWarnings("rawtypes") // inherited signature
+    public Object read(Kryo kryo, Input input, Class type) {
+        Level1Kryo level1 = (Level1Kryo) kryo;
+        BoundedInput bytes = (BoundedInput) input;
+        Object partial = instantiator.begin(level1, bytes);
+        Layout layout = readLayout(level1, bytes);
+        if (layout.sparse()) {
+            for (int i = 0; i < fields.length; i++) {
+                instantiator.set(partial, i, fields[i].zero());
+            }
+        }
+        for (int target : layout.targets()) {
+            int length = bytes.readCount();
+            int end = bytes.position() + length;
+            if (target < 0) {
+                bytes.setPosition(end);
+                continue;
+            }
+            Object value = length == 0 ? null : readValue(level1, bytes);
+            if (bytes.position() != end) {
+                throw new KryoException(
+                        "the value of field " + fields[target].name() + " does not match its stored length");
+            }
+            instantiator.set(partial, target, value);
+        }
+        Object object = instantiator.finish(partial);
+        return hooks == null ? object : hooks.resolve(object);
+    }
+
+    private Layout readLayout(Level1Kryo kryo, BoundedInput input) {
+        Layout layout;
+        if (input.skipIfNext(fullLayout.bytes())) {
+            layout = fullLayout;
+        } else {
+            int code = input.readVarInt(true);
+            if (code == REUSE_LAYOUT) {
+                if (declaredLayout == null) {
+                    throw new KryoException("an object refers to a field layout that was not declared");
+                }
+                return declaredLayout;
+            }
+            layout = readNames(input, code - 1);
+        }
+        if (!layout.sparse() && declaredLayout == null) {
+            declaredLayout = layout;
+            kryo.layoutDeclared(this);
+        }
+        return layout;
+    }
+
+    private Layout readNames(BoundedInput input, int code) {
+        List<String> names = new ArrayList<>();
+        for (int remaining = code >>> 1; remaining > 0; remaining--) {
+            names.add(String.valueOf(input.readString()));
+        }
+        return new Layout(
+                names.stream().mapToInt(name -> indexOf(name, names)).toArray(), (code & 1) != 0, new byte[0]);
+    }
+
+    private int indexOf(String name, List<String> stored) {
+        for (int i = 0; i < fields.length; i++) {
+            if (fields[i].name().equals(name)) {
+                return i;
+            }
+        }
+        return indexOfMoved(name, stored);
+    }
+
+    /**
+     * Matches a field by simple name, if that is unambiguous. A superclass may have been renamed, or a field may have
+     * moved between the class and a superclass.
+     */
+    private int indexOfMoved(String name, List<String> stored) {
+        String simple = StoredField.simple(name);
+        boolean inherited = !simple.equals(name);
+        int found = indexOfOnly(field -> field.simpleName().equals(simple)
+                && field.isInherited() == inherited
+                && !stored.contains(field.name()));
+        boolean unique = stored.stream()
+                        .filter(other -> StoredField.simple(other).equals(simple))
+                        .count()
+                == 1;
+        return found >= 0 || !unique
+                ? found
+                : indexOfOnly(field -> field.simpleName().equals(simple));
+    }
+
+    /** Returns the index of the only matching field, or -1 if there are none or several. */
+    private int indexOfOnly(Predicate<StoredField> matches) {
+        int found = -1;
+        for (int i = 0; i < fields.length; i++) {
+            if (matches.test(fields[i])) {
+                if (found >= 0) {
+                    return -1;
+                }
+                found = i;
+            }
+        }
+        return found;
+    }
+}

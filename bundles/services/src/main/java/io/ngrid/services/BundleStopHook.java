@@ -1,0 +1,59 @@
+package io.ngrid.services;
+
+import io.ngrid.api.consumer.Workers;
+import java.util.Collection;
+import java.util.Map;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.Constants;
+import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.framework.hooks.bundle.EventHook;
+import org.osgi.framework.wiring.BundleWiring;
+
+/**
+ * Closes the consumers of a bundle when it starts stopping, and all consumers if that bundle is the framework,
+ * Declarative Services or this bundle.
+ *
+ * <p>This is an event hook so that it runs before bundle listeners. The listeners of Declarative Services and Blueprint
+ * deactivate components one at a time, so grace periods would add up, and a running listener could lose a service that
+ * it needs.
+ */
+final class BundleStopHook implements EventHook {
+    private final Bundle services;
+    private final Workers<CallTarget> workers;
+
+    private BundleStopHook(Bundle services, Workers<CallTarget> workers) {
+        this.services = services;
+        this.workers = workers;
+    }
+
+    static ServiceRegistration<EventHook> register(BundleContext context, Workers<CallTarget> workers) {
+        return context.registerService(
+                EventHook.class,
+                new BundleStopHook(context.getBundle(), workers),
+                FrameworkUtil.asDictionary(
+                        Map.of(Constants.SERVICE_RANKING, Integer.MAX_VALUE))); // extenders use hooks too
+    }
+
+    @Override
+    public void event(BundleEvent event, Collection<BundleContext> listeners) {
+        if (event.getType() != BundleEvent.STOPPING) {
+            return;
+        }
+        Bundle bundle = event.getBundle();
+        if (stopsServices(bundle)) {
+            workers.closeAll();
+        } else {
+            workers.close(queue -> queue instanceof OpenObject<?> open && open.isUsedBy(bundle));
+        }
+    }
+
+    private boolean stopsServices(Bundle bundle) {
+        return bundle.getBundleId() == Constants.SYSTEM_BUNDLE_ID
+                || bundle.equals(services)
+                || services.adapt(BundleWiring.class).getRequiredWires("osgi.extender").stream()
+                        .anyMatch(wire -> bundle.equals(wire.getProvider().getBundle()));
+    }
+}

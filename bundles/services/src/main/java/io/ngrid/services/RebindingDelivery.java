@@ -1,0 +1,129 @@
+package io.ngrid.services;
+
+import io.ngrid.api.AtomicPart;
+import io.ngrid.api.AtomicResult;
+import io.ngrid.api.Delivery;
+import io.ngrid.api.DeliveryId;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.NGridNode;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A delivery that survives a restart of the node that received it. The lease belongs to the cluster, so the next node
+ * of this container can settle it.
+ *
+ * @param <E> the type of the element
+ */
+final class RebindingDelivery<E> implements Delivery<E> {
+    private final Delivery<E> received;
+    private final Delivery<E> proxy;
+
+    RebindingDelivery(Delivery<E> received, CallTarget queue, CurrentNode nodes) {
+        this.received = received;
+        this.proxy = proxy(new DeliveryTarget<>(received, queue), nodes);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <E> Delivery<E> proxy(CallTarget delivery, CurrentNode nodes) {
+        return (Delivery<E>) Proxy.newProxyInstance(
+                Delivery.class.getClassLoader(),
+                new Class<?>[] {Delivery.class},
+                new RetryingInvocationHandler(delivery, nodes));
+    }
+
+    /** Rebinds the delivery to a given node. */
+    private record DeliveryTarget<E>(Delivery<E> received, CallTarget queue) implements CallTarget {
+        @Override
+        @SuppressWarnings("unchecked")
+        public Object resolve(NGridNode node) {
+            return ((DistributedQueue<E>) queue.resolve(node)).resume(received);
+        }
+
+        @Override
+        public String name() {
+            return queue.name();
+        }
+
+        @Override
+        public boolean refreshFrom(NGridNode node) {
+            return queue.refreshFrom(node);
+        }
+    }
+
+    @Override
+    public E element() {
+        return received.element();
+    }
+
+    @Override
+    public long sequence() {
+        return received.sequence();
+    }
+
+    @Override
+    public int attempt() {
+        return received.attempt();
+    }
+
+    @Override
+    public DeliveryId id() {
+        return received.id();
+    }
+
+    @Override
+    public AtomicPart acking() {
+        return received.acking();
+    }
+
+    @Override
+    public void ack() {
+        proxy.ack();
+    }
+
+    @Override
+    public void nack(Duration delay, String reason) {
+        proxy.nack(delay, reason);
+    }
+
+    @Override
+    public void release(Duration delay) {
+        proxy.release(delay);
+    }
+
+    @Override
+    public AtomicResult ackWith(AtomicPart... others) {
+        return proxy.ackWith(others);
+    }
+
+    @Override
+    public void extend(Duration lease) {
+        proxy.extend(lease);
+    }
+
+    @Override
+    public void reject(String reason) {
+        proxy.reject(reason);
+    }
+
+    @Override
+    public CompletableFuture<Void> ackAsync() {
+        return proxy.ackAsync();
+    }
+
+    @Override
+    public CompletableFuture<Void> extendAsync(Duration lease) {
+        return proxy.extendAsync(lease);
+    }
+
+    @Override
+    public CompletableFuture<Void> releaseAsync() {
+        return proxy.releaseAsync();
+    }
+
+    @Override
+    public String toString() {
+        return received.toString();
+    }
+}

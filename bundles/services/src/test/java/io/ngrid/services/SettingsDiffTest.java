@@ -1,0 +1,131 @@
+package io.ngrid.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ngrid.api.DeliverySettings;
+import io.ngrid.api.FullPolicy;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.QueueSettings;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests the warning that an operator sees when a file differs from the cluster's settings. */
+class SettingsDiffTest {
+    private static final QueueSettings ORDERS = QueueSettings.of("orders", "string");
+    private static final MapSettings PRICES = MapSettings.of("prices", "string", "string");
+
+    private static QueueSettings queue(long capacity, DeliverySettings deliveries) {
+        return new QueueSettings("orders", "string", List.of(), capacity, FullPolicy.REJECT, deliveries);
+    }
+
+    private static QueueSettings kryo(String... classes) {
+        return new QueueSettings("orders", "kryo", List.of(classes), Long.MAX_VALUE, FullPolicy.REJECT);
+    }
+
+    private static <S> String differences(ObjectKind<S> kind, S file, S cluster) {
+        return kind.differences(file, kind.merge(file, cluster, "a.cfg")).toString();
+    }
+
+    @Test
+    void logsKeyBothValuesAndCommand() {
+        GridObject<QueueSettings> orders = new GridObject<>(ObjectKind.QUEUE, "orders");
+        FakeNode node = new FakeNode((method, args) -> 0L);
+        node.queues.add(queue(100, DeliverySettings.UNSET));
+        orders.declare(queue(500, DeliverySettings.UNSET), "a.cfg");
+
+        assertThat(captureLog(() -> orders.refreshFrom(node)))
+                .contains(
+                        "a.cfg differs from the cluster's settings, which take precedence: capacity = 500 (cluster: 100);"
+                                + " to change the cluster: ngrid:queue-set --capacity 500 orders")
+                .doesNotContain("Settings[");
+    }
+
+    /** Captures standard error, which is where tests log. */
+    private static String captureLog(Runnable task) {
+        PrintStream before = System.err;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        try {
+            task.run();
+        } finally {
+            System.setErr(before);
+        }
+        return log.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void formatsEveryQueueSettingInFileSyntax() {
+        QueueSettings file = new QueueSettings(
+                "orders",
+                "string",
+                List.of(),
+                Long.MAX_VALUE,
+                FullPolicy.DROP_OLDEST,
+                new DeliverySettings(5, Duration.ofHours(36), 512L << 20, true, "failed"));
+        QueueSettings cluster = queue(7, new DeliverySettings(0, Duration.ofSeconds(90), 1_000L, false, "orders.dlq"));
+
+        assertThat(differences(ObjectKind.QUEUE, file, cluster))
+                .isEqualTo("capacity is not set (cluster: 7), full.policy = drop-oldest (cluster: reject),"
+                        + " capacity.bytes = 512MB (cluster: 1000), element.ttl = 36h (cluster: 90s),"
+                        + " max.deliveries = 5 (cluster: 0), dead.letters = failed (cluster: orders.dlq, which cannot be changed),"
+                        + " order = strict (cluster: normal); to change the cluster: ngrid:queue-set"
+                        + " --capacity 9223372036854775807 --full-policy drop-oldest --capacity-bytes 512MB"
+                        + " --element-ttl 36h --max-deliveries 5 --order strict orders");
+    }
+
+    @Test
+    void codecChangeRequiresEmptyQueue() {
+        assertThat(differences(ObjectKind.QUEUE, kryo("a.B$C", "a.D = b.D"), ORDERS))
+                .isEqualTo("codec = kryo (cluster: string), classes = a.B$C,a.D (cluster: not set);"
+                        + " to change the cluster while the queue is empty:"
+                        + " ngrid:queue-set --codec kryo --classes 'a.B$C,a.D' orders");
+        assertThat(differences(ObjectKind.QUEUE, ORDERS, kryo("A"))).endsWith("--codec string --classes '' orders");
+    }
+
+    @Test
+    void reportsClassesMissingFromFile() {
+        assertThat(differences(ObjectKind.QUEUE, kryo("A"), kryo("A", "B", "C")))
+                .isEqualTo("classes lacks the trailing classes B, C");
+    }
+
+    @Test
+    void ignoresUnsetSettings() {
+        DeliverySettings all = new DeliverySettings(5, Duration.ofHours(1), 10L, true, "failed");
+        assertThat(differences(ObjectKind.QUEUE, ORDERS, ORDERS.with(all))).isEmpty();
+        assertThat(differences(ObjectKind.QUEUE, ORDERS.with(all.withDeadLetters(null)), ORDERS))
+                .isEmpty(); // the cluster adopts it
+        assertThat(differences(ObjectKind.QUEUE, kryo("A = x.A", "B"), kryo("A")))
+                .isEmpty();
+        assertThat(differences(ObjectKind.MAP, PRICES, PRICES.withTtl(Duration.ofHours(1))))
+                .isEmpty();
+    }
+
+    /**
+     * The cluster rejects a different dead-letter queue for an existing queue, so requesting one would make every call
+     * fail.
+     */
+    @Test
+    void doesNotRequestDifferentDeadLetterQueue() {
+        QueueSettings file = ORDERS.with(DeliverySettings.UNSET.withDeadLetters("failed"));
+        assertThat(ObjectKind.QUEUE.merge(file, ORDERS, "a.cfg")).isEqualTo(ORDERS);
+        assertThat(differences(ObjectKind.QUEUE, file, ORDERS))
+                .isEqualTo("dead.letters = failed (cluster: orders.dlq, which cannot be changed)");
+        assertThat(differences(
+                        ObjectKind.QUEUE, ORDERS.with(DeliverySettings.UNSET.withDeadLetters("orders.dlq")), ORDERS))
+                .isEmpty();
+    }
+
+    @Test
+    void suggestsMapSetForMaps() {
+        assertThat(differences(
+                        ObjectKind.MAP, PRICES.withTtl(Duration.ofDays(2)), PRICES.withTtl(Duration.ofMillis(1_500))))
+                .isEqualTo("ttl = 2d (cluster: 1500ms); to change the cluster: ngrid:map-set --ttl 2d prices");
+        assertThat(differences(ObjectKind.MAP, MapSettings.of("prices", "bytes", "string"), PRICES))
+                .isEqualTo("key.codec = bytes (cluster: string); to change the cluster while the map is empty:"
+                        + " ngrid:map-set --key-codec bytes prices");
+    }
+}

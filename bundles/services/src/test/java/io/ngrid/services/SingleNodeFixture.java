@@ -1,0 +1,62 @@
+package io.ngrid.services;
+
+import io.ngrid.api.Codecs;
+import io.ngrid.api.DistributedMap;
+import io.ngrid.api.DistributedQueue;
+import io.ngrid.api.Durability;
+import io.ngrid.api.MapSettings;
+import io.ngrid.api.NGridNode;
+import io.ngrid.api.QueueSettings;
+import io.ngrid.node.NGridNodes;
+import io.ngrid.testkit.Timeouts;
+import java.nio.file.Path;
+
+/** A real single-node cluster that provides its queues and maps both directly and as service proxies. */
+final class SingleNodeFixture implements AutoCloseable {
+    private final NGridNode node;
+    private final CurrentNode nodes = new CurrentNode();
+
+    SingleNodeFixture(Path directory) {
+        node = NGridNodes.start(Timeouts.config()
+                .nodeId("node-1")
+                .port(0)
+                .dataDirectory(directory)
+                .durability(Durability.OS)
+                .build());
+        nodes.bind(node, Timeouts.HANG);
+    }
+
+    NGridNode node() {
+        return node;
+    }
+
+    DistributedQueue<String> queue(String name) {
+        return node.queue(name, Codecs.string());
+    }
+
+    DistributedMap<String, String> map(String name) {
+        return node.map(name, Codecs.string(), Codecs.string());
+    }
+
+    DistributedQueue<String> queueService(String name) {
+        return service(ObjectKind.QUEUE, name, QueueSettings.of(name, "string"));
+    }
+
+    <V> DistributedMap<String, V> mapService(String name, String valueCodec) {
+        return service(ObjectKind.MAP, name, MapSettings.of(name, "string", valueCodec));
+    }
+
+    @SuppressWarnings("unchecked")
+    <S, T> T service(ObjectKind<S> kind, String name, S settings) {
+        GridObject<S> object = new GridObject<>(kind, name);
+        object.declare(settings, name + ".cfg");
+        return (T) new GridServiceFactory(object, nodes)
+                .serviceFor(new ClientBundle("consumer", SingleNodeFixture.class.getClassLoader()));
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+        node.close();
+    }
+}
