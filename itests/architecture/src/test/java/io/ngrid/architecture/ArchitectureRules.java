@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -124,7 +125,19 @@ record ArchitectureRules(String base) {
 
     /** Applying an entry is deterministic: it uses no clock, thread, lock, random source, socket or file [R6]. */
     ArchRule stateMachinePurity() {
-        return classes().that().resideInAPackage(within("node.state")).should(bePure(STATE_CLASSES));
+        return classes()
+                .that()
+                .resideInAnyPackage(within("node.state"), within("node.command"), within("node.collect"))
+                .should(bePure(STATE_CLASSES));
+    }
+
+    /** No packages of a module depend on each other in a cycle. A package and its subpackage count as two. */
+    ArchRule acyclicPackages(String module) {
+        return slices().matching(base + ".(**)")
+                .that(DescribedPredicate.describe(
+                        "belong to " + module, slice -> (slice.getNamePart(1) + ".").startsWith(module + ".")))
+                .should()
+                .beFreeOfCycles();
     }
 
     private String within(String module) {

@@ -96,6 +96,20 @@ class ArchitectureRulesTest {
                 .contains(Stray.class.getName());
     }
 
+    @ParameterizedTest
+    @MethodSource("modulesExceptApi")
+    void packagesAreAcyclic(String module) {
+        RULES.acyclicPackages(module).check(BUNDLES);
+    }
+
+    @Test
+    void detectsCycleBetweenPackageAndSubpackage() {
+        assertThat(violations(PLANTED_RULES.acyclicPackages("replication"), PLANTED))
+                .singleElement()
+                .asString()
+                .contains("Cycle detected", Stray.class.getName());
+    }
+
     @Test
     void stateMachinesArePure() {
         RULES.stateMachinePurity().check(BUNDLES);
@@ -123,6 +137,11 @@ class ArchitectureRulesTest {
 
     static Stream<String> modules() {
         return ArchitectureRules.VISIBLE.keySet().stream();
+    }
+
+    /** The API's static factories, such as {@code Codecs.kryo}, construct implementations in its subpackages. */
+    static Stream<String> modulesExceptApi() {
+        return modules().filter(module -> !module.equals("api"));
     }
 
     static Stream<String> cores() {
