@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The scenarios find faults in the decision about downtime [T3] [T4]. */
+/** The scenarios detect bugs in the calculation of downtime [T3] [T4]. */
 class TimeMutantsTest {
     private static final String DOWNTIME = "node/src/main/java/io/ngrid/node/loop/Downtime.java";
 
@@ -19,12 +19,12 @@ class TimeMutantsTest {
     Path directory;
 
     @ParameterizedTest
-    @MethodSource("planted")
-    void itIsFound(MutationCase planted) throws IOException {
-        assertThat(planted.isDetected(directory)).as(planted.toString()).isTrue();
+    @MethodSource("mutants")
+    void detectsMutant(MutationCase mutant) throws IOException {
+        assertThat(mutant.isDetected(directory)).as(mutant.toString()).isTrue();
     }
 
-    static List<MutationCase> planted() {
+    static List<MutationCase> mutants() {
         return MutationCase.selected(List.of(
                 new MutationCase(
                         Mutant.of(
@@ -33,7 +33,7 @@ class TimeMutantsTest {
                                 DOWNTIME,
                                 "estimates.getMin() - measured",
                                 "estimates.getMax() - measured"),
-                        test("aVoterThatMissedABridgedGapDoesNotRepeatIt")),
+                        test("voterThatMissedBridgedGapDoesNotRepeatIt")),
                 new MutationCase(
                         Mutant.of(
                                 "81",
@@ -41,7 +41,7 @@ class TimeMutantsTest {
                                 DOWNTIME,
                                 "report.syncedEpoch() >= timeline",
                                 "report.syncedEpoch() > 0"),
-                        test("aVoterThatMissedARefusedGapDoesNotBringItBack"))));
+                        test("voterThatMissedRejectedGapDoesNotReviveIt"))));
     }
 
     private static String test(String method) {

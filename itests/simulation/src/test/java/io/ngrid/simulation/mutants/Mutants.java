@@ -4,7 +4,7 @@ import io.ngrid.testkit.Mutant;
 import java.util.List;
 import java.util.Map;
 
-/** Faults as they have been made in systems like this one. */
+/** Bugs of the kinds that have occurred in other replicated systems. */
 public final class Mutants {
     private static final String ELECTION = "election/src/main/java/io/ngrid/election/core/";
     private static final String REPLICATION = "replication/src/main/java/io/ngrid/replication/core/";
@@ -13,8 +13,8 @@ public final class Mutants {
     private static final String SPI = "spi/src/main/java/io/ngrid/spi/";
 
     /**
-     * Seeds that found those which the first few do not: tried first, so that a build is short. Where one does not find its
-     * mutant any more, the build goes through all seeds and prints the one to write here.
+     * The seed to try first, for mutants that seed 1 does not detect. If a seed no longer detects its mutant, the test
+     * tries all seeds and prints the new one.
      */
     static final Map<String, Long> FOUND_BY = Map.ofEntries(
             Map.entry("3", 3L),
@@ -67,7 +67,6 @@ public final class Mutants {
             Map.entry("49", 8L),
             Map.entry("51", 3L));
 
-    /** All of them. */
     public static final List<Mutant> ALL = List.of(
             Mutant.of("1", "no fsync after a vote", STORAGE + "file/SlotFile.java", """
                             file.write(new ByteBuffer[] {encode(magic, slotBytes, slot)}, (long) index * slotBytes);
@@ -95,13 +94,13 @@ public final class Mutants {
                     "if (committable > 0) {"),
             Mutant.of(
                     "5",
-                    "the same when the no-op is on the leader's disk",
+                    "likewise, once the no-op is on the leader's disk",
                     REPLICATION + "Leader.java",
                     "if (ofThisEpoch(committable)) {",
                     "if (ofThisEpoch(log.flushedIndex())) {"),
             Mutant.of(
                     "6",
-                    "votes given without looking at the candidate's log",
+                    "votes granted without checking the candidate's log",
                     ELECTION + "Voting.java",
                     "return request.last().compareTo(state.last()) >= 0; // [E1]",
                     "return true;"),
@@ -117,14 +116,14 @@ public final class Mutants {
                     SPI + "Quorums.java",
                     "Math.max(voters - replication + 1, majority)",
                     "voters - replication + 1"),
-            Mutant.of("9", "a conflicting tail not cut", REPLICATION + "Follower.java", """
+            Mutant.of("9", "a conflicting tail not truncated", REPLICATION + "Follower.java", """
                                 if (entry.index() > log.last().index() || differs(entry.index(), entry.epoch())) {
                     """, """
                                 if (entry.index() > log.last().index()) {
                     """),
             Mutant.of(
                     "11",
-                    "answered before it is on W disks",
+                    "acknowledged before it is on W disks",
                     NODE + "loop/leader/Leadership.java",
                     "head.outcome != null && head.index <= answerableIndex)",
                     "head.outcome != null)"),
@@ -194,7 +193,7 @@ public final class Mutants {
                     """),
             Mutant.of(
                     "17",
-                    "'not executed' passed on after an attempt of unknown outcome",
+                    "'not executed' reported after an attempt of unknown outcome",
                     NODE + "client/PendingWrite.java",
                     "return attempts == refused;",
                     "return attempts == 0 || refused > 0;"),
@@ -241,7 +240,7 @@ public final class Mutants {
                     """),
             Mutant.of(
                     "21",
-                    "a torn batch with a valid record behind it taken for corruption",
+                    "a torn batch followed by a valid record treated as corruption",
                     STORAGE + "file/RecordReader.java",
                     "&& view.getLong(at + 16) > badPosition && read(offset)",
                     "&& read(offset)"),
@@ -257,7 +256,7 @@ public final class Mutants {
                             "if (log.epochAt(at.index()) != at.epoch()) {"),
             Mutant.of(
                     "23",
-                    "a body consumed since the instant left out of the checkpoint",
+                    "a body consumed during a checkpoint omitted from it",
                     STORAGE + "checkpoint/BodyStore.java",
                     "instant == null ? 0 : instant.bounds().getOrDefault(queue, 0L);",
                     "0;"),
@@ -269,12 +268,12 @@ public final class Mutants {
                     "disk.rename(temporary, path);"),
             Mutant.of(
                             "29",
-                            "'empty' by read accepted for a poll that was sent again",
+                            "'empty' by read accepted for a resent poll",
                             NODE + "client/ClientProxy.java",
                             "if (write.attempts > 1) {",
                             "if (write.attempts > 1_000_000) {")
                     .and(NODE + "loop/leader/Leadership.java", "!write.resent() && looksEmpty(", "looksEmpty("),
-            Mutant.of("32", "a clear leaves the youngest element", NODE + "state/QueueExecution.java", """
+            Mutant.of("32", "clear keeps the newest element", NODE + "state/QueueExecution.java", """
                             if (queue.present() > 0) {
                                 release(queue);
                                 execution.store(queue, queue.cleared());
@@ -290,25 +289,25 @@ public final class Mutants {
                     "queue : drop(queue, Math.min(excess + 1, queue.size()));"),
             Mutant.of(
                     "34",
-                    "of what is put together the last is left out",
+                    "putAll omits the last entry",
                     NODE + "state/MapExecution.java",
                     "for (int i = 0; i < all.keys().size(); i++) {",
                     "for (int i = 0; i < Math.max(1, all.keys().size() - 1); i++) {"),
             Mutant.of(
                     "35",
-                    "other classes are taken for a longer list",
+                    "a longer class list is accepted despite a different prefix",
                     NODE + "state/SettingsAgreement.java",
                     "if (!there.get(i).equals(asked.get(i))) {",
                     "if (there.size() == asked.size() && !there.get(i).equals(asked.get(i))) {"),
             Mutant.of(
                     "36",
-                    "an iterator passes over an element",
+                    "an iterator skips an element",
                     NODE + "state/QueryAnswers.java",
                     "queue.readyFrom(sequence, Math.min(",
                     "queue.readyFrom(sequence > queue.head() && queue.size() % 4 == 3 ? sequence + 1 : sequence, Math.min("),
             Mutant.of(
                     "37",
-                    "a configuration that was cut stays in force",
+                    "a truncated configuration stays in effect",
                     REPLICATION + "ConfigurationTrack.java",
                     "while (!appended.isEmpty() && appended.getLast().index >= fromIndex) {",
                     "while (!appended.isEmpty() && appended.getLast().index > fromIndex + 100) {"),
@@ -326,7 +325,7 @@ public final class Mutants {
                     "if (formed.isVoter(self) || formed.voter(self.node()) == null) {"),
             Mutant.of(
                     "40",
-                    "what a closing node has sent is told not executed",
+                    "writes in flight at close are reported as not executed",
                     NODE + "client/ClientProxy.java",
                     "if (!(call instanceof PendingWrite write && write.place == PendingWrite.Place.IN_FLIGHT)) {",
                     "if (call.id > 0) {"),
@@ -368,7 +367,7 @@ public final class Mutants {
                     "return Math.max(local.commitment.index(), kept)"),
             Mutant.of(
                     "60",
-                    "a late ack counts, whoever has the element now",
+                    "a stale ack is accepted",
                     NODE + "state/DeliveryExecution.java",
                     "&& record.receipt() == receipt",
                     ""),
@@ -380,12 +379,16 @@ public final class Mutants {
                     "QueueState letters = execution.deadLetters(queue);\n        execution.release(queue, sequence, sequence);\n        int size"),
             Mutant.of(
                     "62",
-                    "ends are rounded down",
+                    "deadlines are rounded down",
                     NODE + "state/Agenda.java",
                     "Math.addExact(time, GRAIN_NANOS - 1) / GRAIN_NANOS",
                     "time / GRAIN_NANOS"),
             Mutant.of(
-                    "63", "half of a step happens", NODE + "state/StepExecution.java", "execution.goBack(before);", ""),
+                    "63",
+                    "a failed atomic step is not rolled back",
+                    NODE + "state/StepExecution.java",
+                    "execution.goBack(before);",
+                    ""),
             Mutant.of(
                     "64",
                     "a producer's result is forgotten",
@@ -404,20 +407,25 @@ public final class Mutants {
                             "block.varint(0);"),
             Mutant.of(
                     "66",
-                    "attempts are not counted when an element is handed out",
+                    "a delivery does not increment the attempts",
                     NODE + "state/DeliveryRecord.java",
                     "before == null ? 1 : before.attempts + 1,",
                     "before == null ? 1 : before.attempts,"),
-            Mutant.of("67", "leases end while nobody led", NODE + "state/Agenda.java", "now + QUIET_NANOS", "now"),
+            Mutant.of(
+                    "67",
+                    "leases expire while there is no leader",
+                    NODE + "state/Agenda.java",
+                    "now + QUIET_NANOS",
+                    "now"),
             Mutant.of(
                     "68",
-                    "an element that is given back goes behind all others",
+                    "a returned element moves to the tail",
                     NODE + "state/DeliveryExecution.java",
                     "Long.MAX_VALUE : queue.readyFrom(0);",
                     "Long.MAX_VALUE : queue.readyFrom(queue.head() < queue.tail() ? queue.head() : 0);"),
             Mutant.of(
                             "69",
-                            "what an entry leaves over keeps its old deadline",
+                            "expiries deferred to the next entry keep their old deadline",
                             NODE + "state/Agenda.java",
                             "Math.max(now + 1, Math.max(first.next().getKey().time(), quietUntil))",
                             "Math.max(first.next().getKey().time(), quietUntil)")
@@ -436,37 +444,37 @@ public final class Mutants {
                     "bytes <= most"),
             Mutant.of(
                     "72",
-                    "for want of bytes one element too many is dropped",
+                    "the byte capacity drops one element too many",
                     NODE + "state/QueueExecution.java",
                     "rest = drop(rest, 1);",
                     "rest = drop(rest, Math.min(2, rest.size()));"),
             Mutant.of(
                     "73",
-                    "a step does not look at its conditions",
+                    "an atomic step ignores its conditions",
                     NODE + "state/StepExecution.java",
                     "if ((there == null ? 0 : there.version()) != condition.version()) {",
                     "if ((there == null ? 0 : there.version()) < 0) {"),
             Mutant.of(
                     "74",
-                    "a value ends when the one before it would have",
+                    "a value expires with the TTL of its predecessor",
                     NODE + "state/MapHistory.java",
                     "oldEnd == Versioned.NO_END ? ends : ends.remove(new Moment(oldEnd, key));",
                     "ends;"),
             Mutant.of(
                     "75",
-                    "a listener that comes back does not hear of removals",
+                    "a resumed listener misses removals",
                     NODE + "state/MapState.java",
                     "if (at.at() > index && entries.get(at.key()) == null) {",
                     "if (index == 0 && entries.get(at.key()) == null) {"),
             Mutant.of(
                     "76",
-                    "a read does not see what a follower has answered",
+                    "a read misses a write that a follower has acknowledged",
                     REPLICATION + "Leader.java",
                     "return Math.max(served, shown);",
                     "return served;"),
             Mutant.of(
                     "49",
-                    "of the offers of a batch that do not all fit half are left out",
+                    "half of a batch is skipped if not all offers fit",
                     NODE + "state/Execution.java",
                     "for (int i = 0; i < step.count(); i++, sequence++) {",
                     "for (int i = 0; i < (step.count() + 1) / 2; i++, sequence++) {"),

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The simulator finds every planted fault. To run a single one: {@code -Pfull -Dngrid.mutants=13b -Dtest=MutantsTest}. */
+/** The simulator detects every mutant. To run a single one: {@code -Pfull -Dngrid.mutants=13b -Dtest=MutantsTest}. */
 class MutantsTest {
     private static final long SEEDS = 300;
 
     @Test
-    void theSeedsTriedFirstAreAmongThose() {
+    void preferredSeedsAreWithinRange() {
         assertThat(Mutants.FOUND_BY.values())
                 .allSatisfy(seed -> assertThat(seed).isBetween(1L, SEEDS));
     }
@@ -40,18 +40,18 @@ class MutantsTest {
     void everyMutantIsCaught() throws Exception {
         ExecutorService workers =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
-        Map<Mutant, Future<Optional<Caught>>> runs = new LinkedHashMap<>();
+        Map<Mutant, Future<Optional<Detection>>> runs = new LinkedHashMap<>();
         try {
             for (Mutant mutant : chosen()) {
-                Path own = directory.resolve(mutant.number());
+                Path mutantDirectory = directory.resolve(mutant.number());
                 runs.put(mutant, workers.submit(() -> {
-                    mutant.compile(own);
-                    return Caught.by(own, Mutants.FOUND_BY.getOrDefault(mutant.number(), 1L), SEEDS);
+                    mutant.compile(mutantDirectory);
+                    return Detection.find(mutantDirectory, Mutants.FOUND_BY.getOrDefault(mutant.number(), 1L), SEEDS);
                 }));
             }
             List<Mutant> survivors = new ArrayList<>();
-            for (Map.Entry<Mutant, Future<Optional<Caught>>> run : runs.entrySet()) {
-                Optional<Caught> caught = run.getValue().get();
+            for (Map.Entry<Mutant, Future<Optional<Detection>>> run : runs.entrySet()) {
+                Optional<Detection> caught = run.getValue().get();
                 System.out.printf(
                         "mutant %-4s %-70s %s%n",
                         run.getKey().number(),

@@ -4,7 +4,7 @@ import io.ngrid.simulation.Options;
 import io.ngrid.simulation.Simulation;
 import java.util.function.LongFunction;
 
-/** Runs a seed with the classes of its own class loader; says which rule was broken, and how, or nothing. */
+/** Runs a seed with the classes of its class loader. Returns the violation, or an empty string. */
 public final class SeedRun implements LongFunction<String> {
     @Override
     public String apply(long seed) {

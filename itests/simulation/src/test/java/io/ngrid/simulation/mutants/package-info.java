@@ -1,4 +1,4 @@
-/** Planted faults that the simulator has to find. */
+/** Deliberate bugs that the simulator must detect. */
 @NullMarked
 package io.ngrid.simulation.mutants;
 

@@ -7,30 +7,30 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * What a mutant was caught by.
+ * The violation that detected a mutant.
  *
- * @param seed the seed
- * @param violation the rule, and how it was broken
+ * @param seed the seed of the run
+ * @param violation the rule and how it was violated
  */
-record Caught(long seed, String violation) {
+record Detection(long seed, String violation) {
     String rule() {
         return violation.substring(0, violation.indexOf(' '));
     }
 
     /**
-     * Runs the mutant that lies compiled in a directory until a seed breaks a rule, if one does.
+     * Runs a compiled mutant until a seed violates a rule.
      *
-     * @param directory where it lies
+     * @param directory the compiled mutant
      * @param first the seed to try first
-     * @param seeds then all from 1 to this
+     * @param seeds the last of the seeds, starting at 1, to try afterwards
      */
-    static Optional<Caught> by(Path directory, long first, long seeds) throws ReflectiveOperationException {
+    static Optional<Detection> find(Path directory, long first, long seeds) throws ReflectiveOperationException {
         LongFunction<String> run = Mutant.load(directory, SeedRun.class);
         for (long next = 0; next <= seeds; next++) {
             long seed = next == 0 ? first : next;
             String violation = run.apply(seed);
             if (!violation.isEmpty() && !violation.startsWith(Finding.Kind.UNDECIDED.name())) {
-                return Optional.of(new Caught(seed, violation));
+                return Optional.of(new Detection(seed, violation));
             }
         }
         return Optional.empty();

@@ -11,38 +11,38 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Faults in how older copies of disks are treated [M8] are found. */
-class OldCopiesMutantsTest {
-    private static final String OLD_COPIES = "node/src/main/java/io/ngrid/node/loop/OldCopies.java";
+/** The scenarios detect bugs in the handling of rolled-back data directories [M8]. */
+class RollbackMutantsTest {
+    private static final String DETECTOR = "node/src/main/java/io/ngrid/node/loop/OldCopies.java";
 
     @TempDir
     Path directory;
 
     @ParameterizedTest
-    @MethodSource("planted")
-    void itIsFound(MutationCase planted) throws IOException {
-        assertThat(planted.isDetected(directory)).as(planted.toString()).isTrue();
+    @MethodSource("mutants")
+    void detectsMutant(MutationCase mutant) throws IOException {
+        assertThat(mutant.isDetected(directory)).as(mutant.toString()).isTrue();
     }
 
-    static List<MutationCase> planted() {
+    static List<MutationCase> mutants() {
         return MutationCase.selected(List.of(
                 new MutationCase(
                         Mutant.of(
                                         "46",
                                         "an older copy is accepted",
-                                        OLD_COPIES,
+                                        DETECTOR,
                                         "if (isOutdated || present().includes(heard)) {",
                                         "if (isOutdated || !heard.promises().isEmpty()) {")
-                                .and(OLD_COPIES, "refused.add(from);", "remember(from, heard);"),
-                        test("anOlderCopyIsToldAndBeginsAnew")),
+                                .and(DETECTOR, "refused.add(from);", "remember(from, heard);"),
+                        test("detectsRollbackAndRebuildsNode")),
                 new MutationCase(
                         Mutant.of(
                                 "47",
-                                "the last good log is cut for an older copy",
-                                OLD_COPIES,
+                                "the last good log is truncated for an older copy",
+                                DETECTOR,
                                 "if (lost.acknowledged() >= fromIndex && hasEntryOf(lost.epoch(), fromIndex)) {",
                                 "if (lost.acknowledged() < 0) {"),
-                        test("theLastLogThatHasAcknowledgedEntriesIsNotCut")),
+                        test("doesNotTruncateLastLogWithAcknowledgedEntries")),
                 new MutationCase(
                         Mutant.of(
                                 "48",
@@ -50,7 +50,7 @@ class OldCopiesMutantsTest {
                                 "nqueue-storage/src/main/java/io/ngrid/storage/node/NodeStorage.java",
                                 "replace(new Identity(options.node(), newStorageId(random), null, identity.start()));",
                                 "replace(new Identity(options.node(), identity.storage(), null, identity.start()));"),
-                        test("anOlderCopyIsToldAndBeginsAnew"))));
+                        test("detectsRollbackAndRebuildsNode"))));
     }
 
     private static String test(String method) {
