@@ -1,20 +1,19 @@
 package io.ngrid.node.client;
 
 import io.ngrid.api.MapSettings;
-import io.ngrid.api.Names;
 import io.ngrid.api.QueueSettings;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.Answer;
 import io.ngrid.node.command.CatalogAction;
 import io.ngrid.node.command.Query;
 import io.ngrid.node.command.Result;
+import io.ngrid.node.state.queue.DeadLetterNames;
 import io.ngrid.spi.view.HeldElement;
 import java.util.List;
 
 /** Administrative operations that explicitly create, change, delete and inspect queues and maps. */
 public final class CatalogClient {
 
-    private static final String DEAD_LETTER_SUFFIX = ".dlq";
     private final GridClient client;
     private final long timeoutNanos;
 
@@ -83,16 +82,8 @@ public final class CatalogClient {
                 .toList();
     }
 
-    /**
-     * The name of a dead-letter queue below feature level 4. A name that would be too long is truncated and made unique
-     * by a hash.
-     */
+    /** The name of a dead-letter queue below feature level 4, which does not depend on the names in use. */
     public static String legacyDeadLetterQueue(String queue) {
-        String name = queue + DEAD_LETTER_SUFFIX;
-        if (name.length() <= Names.MAX_NAME) {
-            return name;
-        }
-        String suffix = "-" + Integer.toHexString(queue.hashCode()) + DEAD_LETTER_SUFFIX;
-        return queue.substring(0, Names.MAX_NAME - suffix.length()) + suffix;
+        return DeadLetterNames.nameFor(queue, name -> false);
     }
 }

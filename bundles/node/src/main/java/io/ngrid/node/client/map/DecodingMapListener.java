@@ -6,6 +6,7 @@ import io.ngrid.api.MapPosition;
 import io.ngrid.api.MapSubscription;
 import io.ngrid.api.Printable;
 import io.ngrid.node.state.map.MapChange;
+import io.ngrid.spi.Backoff;
 import io.ngrid.spi.callback.ListenerThread;
 import io.ngrid.spi.callback.ListenerThreads;
 import java.time.Duration;
@@ -22,13 +23,14 @@ import org.slf4j.LoggerFactory;
  */
 final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink {
     private static final Logger LOG = LoggerFactory.getLogger(DecodingMapListener.class);
-    private static final long MAX_BACKOFF_SECONDS = 60;
+
     private static final ListenerThread.Call SKIP = () -> {};
 
     private final MapEntryCodec<K, V> payloads;
     private final MapListener<? super K, ? super V> listener;
     private final ListenerThread thread;
     private final MapWatch.Subscription subscription;
+    private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     /** The current change, ready to deliver. Listener thread only. */
     private ListenerThread.Call decoded = SKIP;
@@ -66,8 +68,9 @@ final class DecodingMapListener<K, V> implements MapSubscription, MapWatch.Sink 
 
     @Override
     public void accept(MapChange change) throws InterruptedException {
-        for (long seconds = 1; !attempt(change); seconds = Math.min(2 * seconds, MAX_BACKOFF_SECONDS)) {
-            if (!thread.backOff(Duration.ofSeconds(seconds))) {
+        backoff.reset();
+        while (!attempt(change)) {
+            if (!thread.backOff(Duration.ofNanos(backoff.nextNanos()))) {
                 throw new InterruptedException("the listener is closed");
             }
         }

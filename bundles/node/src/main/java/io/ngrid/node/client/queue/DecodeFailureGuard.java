@@ -1,6 +1,7 @@
 package io.ngrid.node.client.queue;
 
 import io.ngrid.api.CodecException;
+import io.ngrid.spi.Backoff;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -34,13 +35,13 @@ final class DecodeFailureGuard {
 
     private final String queue;
     private final LongSupplier nanoTime;
+    private final Backoff probeBackoff = new Backoff(MIN_PROBE_PAUSE_NANOS, MAX_PROBE_PAUSE_NANOS);
     private int failures;
     private int maxFailures = FAILURE_THRESHOLD;
     private String lastError = "";
     private boolean pauseLogged;
     private long nextReceiveNanos;
     private long nextProbeNanos;
-    private long probePauseNanos;
 
     DecodeFailureGuard(String queue, LongSupplier nanoTime) {
         this.queue = queue;
@@ -90,7 +91,7 @@ final class DecodeFailureGuard {
 
     private void probeSoon(long now) {
         nextProbeNanos = now;
-        probePauseNanos = MIN_PROBE_PAUSE_NANOS;
+        probeBackoff.reset();
     }
 
     /**
@@ -125,8 +126,7 @@ final class DecodeFailureGuard {
         while (isPaused()) {
             long now = nanoTime.getAsLong();
             if (nextProbeNanos - now <= 0) {
-                nextProbeNanos = now + probePauseNanos;
-                probePauseNanos = Math.min(2 * probePauseNanos, MAX_PROBE_PAUSE_NANOS);
+                nextProbeNanos = now + probeBackoff.nextNanos();
                 return Decision.PROBE;
             }
             if (nextReceiveNanos - now <= 0) {

@@ -2,7 +2,9 @@ package io.ngrid.node.client.session;
 
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Query;
+import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
+import org.jspecify.annotations.Nullable;
 
 /** A read that has not completed. */
 public final class PendingRead extends PendingCall<GridClient.ReadResult> {
@@ -14,7 +16,8 @@ public final class PendingRead extends PendingCall<GridClient.ReadResult> {
     /** The value of {@code after} in the last request. */
     long sentAfter;
 
-    LastRefusal rejection = LastRefusal.NONE;
+    @Nullable
+    Rejection rejection;
 
     PendingRead(Query query, long startNanos, long timeoutNanos, Owner owner) {
         super(startNanos, timeoutNanos, owner);

@@ -3,7 +3,9 @@ package io.ngrid.node.client.session;
 import io.ngrid.node.client.GridClient;
 import io.ngrid.node.command.Action;
 import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
+import org.jspecify.annotations.Nullable;
 
 /** A write that has not completed, including a poll, receive or offer that waits [S5]. */
 public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
@@ -27,7 +29,9 @@ public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
     /** How many of those attempts the leader has rejected. */
     int rejectedAttempts;
 
-    LastRefusal rejection = LastRefusal.NONE;
+    @Nullable
+    Rejection rejection;
+
     boolean needsResend;
     /** Whether the caller has withdrawn it. It then completes as soon as it is known to have no effect. */
     boolean withdrawn;
@@ -56,7 +60,7 @@ public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
         sequence = 0;
         attempts = 0;
         rejectedAttempts = 0;
-        rejection = LastRefusal.NONE;
+        rejection = null;
         needsResend = false;
         wake = wakeNumber;
         wakeConnection = connection;
@@ -73,6 +77,15 @@ public final class PendingWrite extends PendingCall<GridClient.WriteResult> {
 
     boolean waits() {
         return waitNanos > 0;
+    }
+
+    /** Whether this is a blocking call, and the result shows that it found no element or no capacity. */
+    boolean hasToWait(GridClient.WriteResult result) {
+        return waits() && result.result().isVain();
+    }
+
+    boolean isInFlight() {
+        return phase == Phase.IN_FLIGHT;
     }
 
     long waitEnd() {

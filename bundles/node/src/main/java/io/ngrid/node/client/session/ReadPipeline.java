@@ -1,5 +1,6 @@
 package io.ngrid.node.client.session;
 
+import io.ngrid.node.rpc.Rejection;
 import java.util.ArrayList;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -83,8 +84,8 @@ final class ReadPipeline {
         }
     }
 
-    void onRejected(PendingRead read, LastRefusal refusal, long now) {
-        read.rejection = refusal;
+    void onRejected(PendingRead read, Rejection rejection, long now) {
+        read.rejection = rejection;
         read.needsResend = true;
         resendTimer.scheduleAfterBackoff(now);
     }

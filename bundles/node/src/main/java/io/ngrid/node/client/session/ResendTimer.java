@@ -1,11 +1,13 @@
 package io.ngrid.node.client.session;
 
+import io.ngrid.spi.Backoff;
+
 /** Schedules the resending of rejected requests. The backoff doubles from 25 ms to 400 ms until a request succeeds. */
 final class ResendTimer {
-    static final long FIRST_NANOS = 25_000_000;
-    static final long LAST_NANOS = 400_000_000;
+    private static final long MIN_BACKOFF_NANOS = 25_000_000;
+    private static final long MAX_BACKOFF_NANOS = 400_000_000;
 
-    private long step = FIRST_NANOS;
+    private final Backoff backoff = new Backoff(MIN_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
     private boolean scheduled;
     private long dueNanos;
     private boolean fired;
@@ -15,8 +17,7 @@ final class ResendTimer {
     void scheduleAfterBackoff(long now) {
         if (!scheduled) {
             scheduled = true;
-            dueNanos = now + step;
-            step = Math.min(2 * step, LAST_NANOS);
+            dueNanos = now + backoff.nextNanos();
         }
     }
 
@@ -24,7 +25,7 @@ final class ResendTimer {
     void scheduleSoon(long now) {
         if (!scheduled) {
             scheduled = true;
-            dueNanos = fired && now - lastFiredNanos < FIRST_NANOS ? lastFiredNanos + FIRST_NANOS : now;
+            dueNanos = fired && now - lastFiredNanos < MIN_BACKOFF_NANOS ? lastFiredNanos + MIN_BACKOFF_NANOS : now;
         }
     }
 
@@ -44,12 +45,12 @@ final class ResendTimer {
     }
 
     void resetBackoff() {
-        step = FIRST_NANOS;
+        backoff.reset();
     }
 
     /** Cancels the timer for a new connection, on which everything is resent anyway. */
     void reset() {
         scheduled = false;
-        step = FIRST_NANOS;
+        backoff.reset();
     }
 }

@@ -2,67 +2,71 @@ package io.ngrid.node.client.session;
 
 import io.ngrid.api.NGridException;
 import io.ngrid.api.NoQuorumException;
-import io.ngrid.api.NodeId;
 import io.ngrid.api.OperationTimeoutException;
 import io.ngrid.api.OverloadedException;
-import org.jspecify.annotations.Nullable;
+import io.ngrid.node.rpc.Rejection;
+import java.util.Objects;
 
-/**
- * What a call whose time is up ends with [S4].
- *
- * @param leader the present leader, or null
- * @param whyNone why there is none
- * @param opened whether the cluster knows the session
- * @param openRefusal why the leader did not open it
- * @param window what is in flight
- */
-record TimeoutErrors(
-        @Nullable NodeId leader, String whyNone, boolean opened, LastRefusal openRefusal, SequenceWindow window) {
-    private static final long MILLI = 1_000_000;
+/** Builds the exception for a call that has timed out, from what is known about its fate and the leader [S4]. */
+final class TimeoutErrors {
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /** A write that never left. */
-    NGridException neverSent() {
-        if (leader == null) {
+    private final LeaderConnection connection;
+    private final SessionHandshake handshake;
+
+    TimeoutErrors(LeaderConnection connection, SessionHandshake handshake) {
+        this.connection = connection;
+        this.handshake = handshake;
+    }
+
+    /** For a write that was never sent. */
+    NGridException neverSent(SequenceWindow window) {
+        if (connection.leader() == null) {
             return noLeader();
         }
-        if (!opened) {
-            return openRefusal.isSome()
-                    ? openRefusal.exception()
-                    : new NoQuorumException("not executed: " + leader + " has not opened this node's session");
+        if (!handshake.isOpen()) {
+            Rejection rejection = handshake.lastRejection();
+            return rejection != null
+                    ? rejection.toException()
+                    : new NoQuorumException(
+                            "not executed: " + connection.leader() + " has not opened this node's session");
         }
-        PendingWrite ahead = window.get(window.floor());
-        return ahead != null && ahead.rejection.isSome()
-                ? ahead.rejection.exception()
+        PendingWrite oldest = window.get(window.floor());
+        return oldest != null && oldest.rejection != null
+                ? oldest.rejection.toException()
                 : new OverloadedException("not executed: " + window.size()
                         + " operations of this node are waiting for the leader's response");
     }
 
-    /** A write of which every attempt was refused. */
-    NGridException refused(PendingWrite write) {
-        return leader == null ? noLeader() : write.rejection.exception();
+    /** For a write whose attempts were all rejected. */
+    NGridException rejected(PendingWrite write) {
+        return connection.leader() == null
+                ? noLeader()
+                : Objects.requireNonNull(write.rejection).toException();
     }
 
-    /** A write of which at least one attempt may have been executed. */
+    /** For a write that may have been executed. */
     NGridException unanswered(PendingWrite write) {
         return new OperationTimeoutException(
-                leader == null
-                        ? "outcome unknown: sent, but the leader was lost before it answered; " + whyNone
-                        : "outcome unknown: " + leader + " did not answer within " + write.timeoutNanos / MILLI
-                                + " ms");
+                connection.leader() == null
+                        ? "outcome unknown: sent, but the leader was lost before it answered; "
+                                + connection.noLeaderReason()
+                        : "outcome unknown: " + connection.leader() + " did not answer within "
+                                + write.timeoutNanos / NANOS_PER_MILLI + " ms");
     }
 
-    /** A read; it has no effect, so only the reason matters. */
+    /** A read has no effect, so only the cause matters. */
     NGridException unanswered(PendingRead read) {
-        if (leader == null) {
+        if (connection.leader() == null) {
             return noLeader();
         }
-        return read.rejection.isSome()
-                ? read.rejection.exception()
-                : new OperationTimeoutException(
-                        "the read was not answered by " + leader + " within " + read.timeoutNanos / MILLI + " ms");
+        return read.rejection != null
+                ? read.rejection.toException()
+                : new OperationTimeoutException("the read was not answered by " + connection.leader() + " within "
+                        + read.timeoutNanos / NANOS_PER_MILLI + " ms");
     }
 
     private NoQuorumException noLeader() {
-        return new NoQuorumException("not executed: " + whyNone);
+        return new NoQuorumException("not executed: " + connection.noLeaderReason());
     }
 }

@@ -1,6 +1,7 @@
 package io.ngrid.node.client.session;
 
 import io.ngrid.node.command.Action;
+import io.ngrid.node.rpc.Rejection;
 import io.ngrid.node.rpc.Request;
 import java.util.List;
 import java.util.TreeMap;
@@ -102,13 +103,13 @@ final class WritePipeline {
     }
 
     /** Records that an attempt was not executed [S4]. */
-    void onRejected(PendingWrite write, LastRefusal refusal) {
+    void onRejected(PendingWrite write, Rejection rejection) {
         if (write.knownNotExecuted()) {
             throw new IllegalStateException(
                     "sequence " + write.sequence + " was sent " + write.attempts + " times but rejected more often");
         }
         write.rejectedAttempts++;
-        write.rejection = refusal;
+        write.rejection = rejection;
     }
 
     void resendLater(PendingWrite write, long now) {

@@ -6,16 +6,17 @@ import org.jspecify.annotations.Nullable;
 
 /** A read that waits for leadership to be confirmed, and then for the state to reach its read index [L1]. */
 final class LeaderRead {
-    private static final long MAX_MILLIS = 3_600_000;
+    private static final long MAX_TIMEOUT_MILLIS = 3_600_000;
 
     final Member from;
+
+    /** A {@link Request.Read}, or a {@link Request.Write} that polls a queue which looked empty. */
+    final Request request;
+
+    /** For a poll, the writes of its session; otherwise null. */
+    final @Nullable SessionWrites session;
+
     final long expiresNanos;
-
-    /** The request if this is a caller's read, otherwise null. */
-    final Request.@Nullable Read read;
-
-    /** The request if this is a poll of a queue that looked empty, otherwise null. */
-    final Request.@Nullable Write poll;
 
     /** Assigned by the leader, in arrival order. */
     long number;
@@ -23,18 +24,19 @@ final class LeaderRead {
     /** The read index; -1 until confirmed. */
     long index = -1;
 
-    private LeaderRead(Member from, Request.@Nullable Read read, Request.@Nullable Write poll, long expiresNanos) {
+    private LeaderRead(Member from, Request request, @Nullable SessionWrites session, long expiresNanos) {
         this.from = from;
-        this.read = read;
-        this.poll = poll;
+        this.request = request;
+        this.session = session;
         this.expiresNanos = expiresNanos;
     }
 
     static LeaderRead of(Member from, Request.Read read, long nowNanos) {
-        return new LeaderRead(from, read, null, nowNanos + Math.min(read.timeoutMillis(), MAX_MILLIS) * 1_000_000L);
+        return new LeaderRead(
+                from, read, null, nowNanos + Math.min(read.timeoutMillis(), MAX_TIMEOUT_MILLIS) * 1_000_000L);
     }
 
-    static LeaderRead ofPoll(Member from, Request.Write poll) {
-        return new LeaderRead(from, null, poll, Long.MAX_VALUE);
+    static LeaderRead ofPoll(Member from, Request.Write poll, SessionWrites session) {
+        return new LeaderRead(from, poll, session, Long.MAX_VALUE);
     }
 }

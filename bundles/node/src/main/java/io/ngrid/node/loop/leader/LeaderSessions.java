@@ -1,50 +1,78 @@
 package io.ngrid.node.loop.leader;
 
+import io.ngrid.node.rpc.Response;
 import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
 /**
- * Whose sessions a leader has to end: those of nodes that it has not heard for the session time-out, by its own monotonic
- * clock [S2]. A new leader makes a new one, and so counts afresh; no other node judges. Event loop only.
+ * The leader's side of opening and expiring sessions. A session expires when its node has been silent for the session
+ * timeout, measured on the leader's monotonic clock [S2]. Only the leader decides this, and each new leader restarts
+ * the timeout. Event loop only.
  */
 public final class LeaderSessions {
+
+    /** A session that is open in the state. Its node is answered once that index is on W disks. */
+    private record Opening(Member from, long index) {}
+
     private final Member self;
     private final long timeoutNanos;
-    private final long beganNanos;
-    private final Map<Member, Long> heard = new HashMap<>();
-    private final Set<UUID> ending = new HashSet<>();
+    private final long startNanos;
+    private final Map<UUID, Opening> openings = new LinkedHashMap<>();
+    private final Map<Member, Long> lastContactNanos = new HashMap<>();
+    private final Set<UUID> closing = new HashSet<>();
 
     public LeaderSessions(Member self, long timeoutNanos, long nowNanos) {
         this.self = self;
         this.timeoutNanos = timeoutNanos;
-        this.beganNanos = nowNanos;
+        this.startNanos = nowNanos;
     }
 
-    void heard(Member from, long nowNanos) {
-        heard.put(from, nowNanos);
+    void addOpening(Member from, UUID session, long appliedIndex) {
+        openings.put(session, new Opening(from, appliedIndex));
     }
 
-    /** Open sessions to be ended now; each is named once. */
-    List<UUID> overdue(GridState state, long nowNanos) {
-        if (nowNanos - beganNanos < timeoutNanos) {
+    void answerOpenings(long answerableIndex, LeaderRequests.Out out) {
+        if (!openings.isEmpty()) {
+            openings.entrySet().removeIf(entry -> {
+                boolean answerable = entry.getValue().index <= answerableIndex;
+                if (answerable) {
+                    out.respond(entry.getValue().from, new Response.Opened(entry.getKey()));
+                }
+                return answerable;
+            });
+        }
+    }
+
+    void disconnected(Member member) {
+        openings.values().removeIf(opening -> opening.from.equals(member));
+    }
+
+    void recordContact(Member from, long nowNanos) {
+        lastContactNanos.put(from, nowNanos);
+    }
+
+    /** Returns the open sessions that have expired. Each is returned only once. */
+    List<UUID> pollExpired(GridState state, long nowNanos) {
+        if (nowNanos - startNanos < timeoutNanos) {
             return List.of();
         }
-        ending.removeIf(session -> state.sessionOwner(session) == null);
-        List<UUID> overdue = new ArrayList<>();
+        closing.removeIf(session -> state.sessionOwner(session) == null);
+        List<UUID> expired = new ArrayList<>();
         for (Map.Entry<UUID, Member> session : state.sessionOwners().entrySet()) {
             Member owner = session.getValue();
-            boolean silent = nowNanos - heard.getOrDefault(owner, beganNanos) >= timeoutNanos;
-            if (silent && !owner.equals(self) && ending.add(session.getKey())) {
-                overdue.add(session.getKey());
+            boolean silent = nowNanos - lastContactNanos.getOrDefault(owner, startNanos) >= timeoutNanos;
+            if (silent && !owner.equals(self) && closing.add(session.getKey())) {
+                expired.add(session.getKey());
             }
         }
-        return overdue;
+        return expired;
     }
 }

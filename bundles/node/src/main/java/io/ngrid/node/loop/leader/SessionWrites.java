@@ -1,10 +1,12 @@
 package io.ngrid.node.loop.leader;
 
 import io.ngrid.node.rpc.Request;
+import io.ngrid.node.state.GridState;
 import io.ngrid.spi.Member;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +41,24 @@ final class SessionWrites {
 
     /** Whether nothing is in progress for the session. */
     boolean isIdle(long appliedIndex) {
-        return !reading
-                && held.isEmpty()
-                && (lastProposal == null || lastProposal.index > 0 && lastProposal.index <= appliedIndex);
+        return !reading && held.isEmpty() && isLastProposalApplied(appliedIndex);
+    }
+
+    boolean isLastProposalApplied(long appliedIndex) {
+        return lastProposal == null || (lastProposal.index > 0 && lastProposal.index <= appliedIndex);
     }
 
     void advanceFloor(long floor) {
         readEmpty.headSet(floor).clear();
+    }
+
+    /** Whether all sequences of a session in a range are executed or closed in the state [S1]. */
+    static boolean areSettled(GridState state, UUID session, long first, long last) {
+        for (long sequence = Math.max(first, state.firstUnsettled(session)); sequence <= last; sequence++) {
+            if (!state.isSettled(session, sequence)) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -671,7 +671,7 @@ class ClientProxyTest {
         script.noLeader("outage");
         script.advanceMillis(3_600_000);
         script.connected();
-        script.advanceMillis(ClientProxy.ORPHAN_NANOS / ProxyScript.MILLI - 10);
+        script.advanceMillis(CallCompleter.ORPHAN_NANOS / ProxyScript.MILLI - 10);
         script.size();
         script.offer("a");
         script.advanceMillis(10);

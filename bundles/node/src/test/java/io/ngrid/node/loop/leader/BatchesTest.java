@@ -82,14 +82,14 @@ class BatchesTest {
     void rejectsEachWriteOfBatch() {
         leader.requests.storageFull("full");
         leader.writeBatch(1, offer("a"), offer("b"));
-        leader.requests.storageFull("");
+        leader.requests.storageFull(null);
         assertThat(leader.responses())
                 .containsExactly(
                         rejected(1, Response.RejectReason.STORAGE_FULL, "full"),
                         rejected(2, Response.RejectReason.STORAGE_FULL, "full"));
         leader.requests.suspend("states differ");
         leader.writeBatch(1, offer("a"), offer("b"));
-        leader.requests.suspend("");
+        leader.requests.suspend(null);
         assertThat(leader.responses())
                 .containsExactly(
                         rejected(1, Response.RejectReason.NO_QUORUM, "states differ"),

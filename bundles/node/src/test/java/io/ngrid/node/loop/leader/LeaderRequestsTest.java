@@ -91,7 +91,7 @@ class LeaderRequestsTest {
         leader.requests.suspend("states differ");
         leader.advance(LeaderScript.SECOND);
         assertThat(leader.requests.nextNanos()).isEqualTo(Long.MAX_VALUE);
-        leader.requests.suspend("");
+        leader.requests.suspend(null);
         assertThat(leader.requests.nextNanos()).isLessThanOrEqualTo(leader.now);
         leader.advance(1);
         assertThat(leader.responses()).containsExactly(executed(1, new Result.Flag(true)));
@@ -505,7 +505,7 @@ class LeaderRequestsTest {
                 .containsExactly(
                         rejected(2, Response.RejectReason.NO_QUORUM, "states differ"),
                         new Response.NotAnswered(2, Response.RejectReason.NO_QUORUM, "states differ"));
-        leader.requests.suspend("");
+        leader.requests.suspend(null);
         assertThat(leader.responses())
                 .containsExactly(
                         executed(1, new Result.Flag(true)), new Response.Answered(1, new Answer.Count(1), List.of()));

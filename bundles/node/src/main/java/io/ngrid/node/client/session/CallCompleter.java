@@ -1,0 +1,241 @@
+package io.ngrid.node.client.session;
+
+import io.ngrid.node.client.GridClient;
+import io.ngrid.node.command.Answer;
+import io.ngrid.node.command.DeliveryAction;
+import io.ngrid.node.command.QueueAction;
+import io.ngrid.node.command.Result;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
+import java.util.List;
+
+/**
+ * Tracks the deadlines of a proxy's calls, and completes each call exactly once: with its result, an error, a
+ * cancellation or a timeout. Event loop only.
+ *
+ * <p>A poll that times out in flight becomes an orphan. It fails for its caller but keeps its sequence, because settling
+ * the sequence would release the elements that the poll may have removed.
+ */
+final class CallCompleter {
+
+    /** An orphan holds the floor of the window, so it must not wait indefinitely for a leader that is connected. */
+    static final long ORPHAN_NANOS = 60_000_000_000L;
+
+    private final ClientProxy.Out out;
+    private final LeaderConnection connection;
+    private final TimeoutErrors timeouts;
+    private final WritePipeline writes;
+    private final ReadPipeline reads;
+    private final WaitingCalls waiting;
+    private final CallBatcher batcher;
+    private final DeadlineQueue deadlines = new DeadlineQueue();
+    private final AbandonedReceives abandonedReceives = new AbandonedReceives();
+    private int orphans;
+
+    CallCompleter(
+            ClientProxy.Out out,
+            LeaderConnection connection,
+            TimeoutErrors timeouts,
+            WritePipeline writes,
+            ReadPipeline reads,
+            WaitingCalls waiting,
+            CallBatcher batcher) {
+        this.out = out;
+        this.connection = connection;
+        this.timeouts = timeouts;
+        this.writes = writes;
+        this.reads = reads;
+        this.waiting = waiting;
+        this.batcher = batcher;
+    }
+
+    void track(PendingCall<?> call) {
+        deadlines.add(call, call.definiteDeadline());
+    }
+
+    /** All tracked calls, including orphans, in the order of their deadlines. */
+    List<PendingCall<?>> all() {
+        return deadlines.all();
+    }
+
+    int pendingCount() {
+        return deadlines.size() - orphans;
+    }
+
+    /** The writes that release the elements of a response, if it belongs to an abandoned receive. */
+    List<PendingWrite> releasesFor(Response.Executed response, long now) {
+        return abandonedReceives.releasesFor(response.session(), response.sequence(), response.result(), now);
+    }
+
+    // ---- results
+
+    void succeed(PendingRead read, GridClient.ReadResult result, long now) {
+        remove(read, now);
+        deliver(read, result, result.answer() instanceof Answer.Failed);
+    }
+
+    /** Completes a write whose sequence is settled. */
+    void succeed(PendingWrite write, GridClient.WriteResult result, long now) {
+        untrack(write, now);
+        if (write.orphaned) {
+            out.complete(() -> write.unclaimed(result));
+        } else if (write.withdrawn && write.hasToWait(result)) {
+            out.complete(write::withdraw);
+        } else {
+            deliver(write, result, result.result() instanceof Result.Failed);
+        }
+    }
+
+    /** A failed result may trigger more than a wakeup, such as a lazy creation, so it goes to the callback thread. */
+    private <T> void deliver(PendingCall<T> call, T value, boolean failed) {
+        Runnable completion = () -> call.succeed(value);
+        if (call.awaited && !failed) {
+            out.wake(completion);
+        } else {
+            out.complete(completion);
+        }
+    }
+
+    // ---- errors and cancellation
+
+    /** Fails a call that was never tracked. */
+    void reject(PendingCall<?> call, RuntimeException error) {
+        call.finished = true;
+        deliver(call, error);
+    }
+
+    /** Fails a write whose sequence is settled. */
+    void failSettled(PendingWrite write, RuntimeException error, long now) {
+        untrack(write, now);
+        deliver(write, error);
+    }
+
+    void fail(PendingCall<?> call, RuntimeException error, long now) {
+        boolean orphan = call.finished;
+        remove(call, now);
+        if (!orphan) {
+            deliver(call, error);
+        }
+    }
+
+    void withdraw(PendingCall<?> call, long now) {
+        remove(call, now);
+        out.complete(call::withdraw);
+    }
+
+    private void deliver(PendingCall<?> call, RuntimeException error) {
+        out.complete(() -> call.fail(error));
+    }
+
+    // ---- deadlines
+
+    void reschedule(PendingCall<?> call, long dueNanos) {
+        deadlines.reschedule(call, dueNanos);
+    }
+
+    /** Gives each orphan the full time to get its result from a new leader. */
+    void renewOrphans(long now) {
+        for (PendingWrite write : writes.window().from(0)) {
+            if (write.orphaned) {
+                deadlines.reschedule(write, now + ORPHAN_NANOS);
+            }
+        }
+    }
+
+    long nextDueNanos(long limit) {
+        return deadlines.nextDueNanos(limit);
+    }
+
+    void expire(long now) {
+        for (PendingCall<?> call = deadlines.firstDue(now); call != null; call = deadlines.firstDue(now)) {
+            if (call instanceof PendingRead read) {
+                fail(read, timeouts.unanswered(read), now);
+            } else if (call instanceof PendingWrite write) {
+                switch (write.phase) {
+                    case QUEUED -> fail(write, timeouts.neverSent(writes.window()), now);
+                    case WAITING -> expireWait(write, now);
+                    case IN_FLIGHT -> expireInFlight(write, now);
+                }
+            }
+        }
+    }
+
+    private void expireWait(PendingWrite write, long now) {
+        remove(write, now);
+        GridClient.WriteResult result = WaitingCalls.expiredResult(write);
+        out.complete(() -> write.succeed(result));
+    }
+
+    private void expireInFlight(PendingWrite write, long now) {
+        if (write.orphaned && connection.leader() == null) {
+            deadlines.reschedule(write, now + ORPHAN_NANOS);
+        } else if (write.orphaned) {
+            remove(write, now);
+        } else if (write.knownNotExecuted()) { // [S4]
+            fail(write, timeouts.rejected(write), now);
+        } else if (write.deadline - now > 0) {
+            deadlines.reschedule(write, write.deadline);
+        } else if (write.action instanceof QueueAction.Poll) {
+            orphan(write, now);
+        } else {
+            fail(write, timeouts.unanswered(write), now);
+        }
+    }
+
+    private void orphan(PendingWrite poll, long now) {
+        poll.orphaned = true;
+        poll.finished = true;
+        orphans++;
+        batcher.onCompleted(poll, now);
+        deadlines.reschedule(poll, now + ORPHAN_NANOS);
+        reads.onSequenceClosed(poll.sequence, writes.window());
+        deliver(poll, timeouts.unanswered(poll));
+    }
+
+    // ---- removal
+
+    /** Removes a call from the pipeline or wait list that holds it, without completing its future. */
+    void remove(PendingCall<?> call, long now) {
+        if (call instanceof PendingRead read) {
+            reads.remove(read);
+        } else if (call instanceof PendingWrite write) {
+            declineUnusedWake(write);
+            switch (write.phase) {
+                case QUEUED -> writes.dequeue(write);
+                case WAITING -> waiting.remove(write);
+                case IN_FLIGHT -> closeSequence(write);
+            }
+        }
+        untrack(call, now);
+    }
+
+    private void closeSequence(PendingWrite write) {
+        if (write.action instanceof DeliveryAction.Receive receive && !write.knownNotExecuted()) {
+            abandonedReceives.add(writes.session(), write.sequence, receive);
+        }
+        writes.settle(write);
+        if (!connection.isClosed()) {
+            reads.onSequenceClosed(write.sequence, writes.window());
+        }
+    }
+
+    private void declineUnusedWake(PendingWrite write) {
+        boolean unused = write.wake != 0
+                && write.wakeConnection == connection.generation()
+                && write.phase != PendingWrite.Phase.WAITING
+                && write.knownNotExecuted();
+        if (unused && connection.canSend()) {
+            out.send(new Request.Decline(WaitingCalls.queue(write), WaitingCalls.waitsForRoom(write), write.wake));
+        }
+    }
+
+    private void untrack(PendingCall<?> call, long now) {
+        if (call.finished) {
+            orphans--;
+        } else {
+            batcher.onCompleted(call, now);
+        }
+        deadlines.remove(call);
+        call.finished = true;
+    }
+}

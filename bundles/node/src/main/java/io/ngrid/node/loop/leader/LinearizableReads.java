@@ -1,0 +1,148 @@
+package io.ngrid.node.loop.leader;
+
+import io.ngrid.node.command.Query;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.Member;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pending reads of a leader [L1]. A read is served once C voters have confirmed that this node was still the leader
+ * when the read arrived, and the state has reached the read index. Event loop only.
+ */
+final class LinearizableReads {
+
+    /** Completes a poll that was served as a read. */
+    interface PollHandler {
+        void completePoll(Member from, Request.Write poll, SessionWrites session);
+    }
+
+    /** A proxy resends a read with the same ID, possibly in another session. */
+    private record ReadId(Member from, long id) {}
+
+    private final LeaderRequests.Log log;
+    private final ResponseSender responses;
+    private final RequestLimiter limiter;
+    private final PollHandler pollHandler;
+    private final Map<Long, LeaderRead> unconfirmed = new LinkedHashMap<>();
+    private final Map<Long, LeaderRead> confirmed = new LinkedHashMap<>();
+    private final Map<ReadId, Long> numbers = new HashMap<>();
+    private long lastNumber;
+    private long lastRequestedNumber;
+
+    LinearizableReads(
+            LeaderRequests.Log log, ResponseSender responses, RequestLimiter limiter, PollHandler pollHandler) {
+        this.log = log;
+        this.responses = responses;
+        this.limiter = limiter;
+        this.pollHandler = pollHandler;
+    }
+
+    /** Adds a read. It replaces an earlier attempt of the same read. */
+    void add(LeaderRead pending) {
+        pending.number = ++lastNumber;
+        unconfirmed.put(pending.number, pending);
+        if (pending.request instanceof Request.Read read) {
+            Long previous = numbers.put(new ReadId(pending.from, read.read()), pending.number);
+            LeaderRead replaced = previous == null ? null : removeNumber(previous);
+            if (replaced != null) {
+                limiter.release(replaced.request);
+            }
+        }
+    }
+
+    boolean needsConfirmation() {
+        return lastNumber > lastRequestedNumber;
+    }
+
+    /** Requests one round of confirmation for all reads that have arrived since the last. */
+    void requestConfirmation() {
+        long first = lastRequestedNumber + 1;
+        lastRequestedNumber = lastNumber;
+        log.confirmReads(first, lastRequestedNumber);
+    }
+
+    /** Records the read index of a read and returns the read, or null if it is no longer pending. */
+    @Nullable
+    LeaderRead confirm(long number, long index) {
+        LeaderRead pending = unconfirmed.remove(number);
+        if (pending != null) {
+            pending.index = index;
+            confirmed.put(number, pending);
+        }
+        return pending;
+    }
+
+    void serveConfirmed(GridState state) {
+        if (!confirmed.isEmpty()) {
+            List.copyOf(confirmed.values()).forEach(pending -> tryServe(pending, state));
+        }
+    }
+
+    void tryServe(LeaderRead pending, GridState state) {
+        if (pending.index > state.appliedIndex()) {
+            return;
+        }
+        if (pending.request instanceof Request.Write poll && pending.session != null) {
+            if (pending.session.isLastProposalApplied(state.appliedIndex())) {
+                removeNumber(pending.number);
+                pollHandler.completePoll(pending.from, poll, pending.session);
+            }
+        } else if (pending.request instanceof Request.Read read && seesEarlierWrites(read, state)) {
+            remove(pending, read);
+            Query query = read.query();
+            GridState current = query.asksForTimes() ? state.at(log.time()) : state;
+            responses.send(pending.from, read, current.query(query), pending.index);
+        }
+    }
+
+    /**
+     * Whether the writes that its node issued before a read are executed or closed in the state [L1]. A poll that was
+     * only read as empty does not count, because it is proposed later if that response is lost. A proxy that receives
+     * the response resends the read without waiting for that poll.
+     */
+    private static boolean seesEarlierWrites(Request.Read read, GridState state) {
+        return read.after() == 0 || SessionWrites.areSettled(state, read.session(), 1, read.after());
+    }
+
+    /** Drops the reads of a node. Its proxy resends them when it reconnects. */
+    void disconnected(Member member) {
+        drop(pending -> pending.from.equals(member));
+    }
+
+    void expire(long now) {
+        drop(pending -> pending.expiresNanos - now <= 0);
+    }
+
+    /** Polls are never dropped, because later writes of their sessions wait for them. */
+    private void drop(Predicate<LeaderRead> condition) {
+        for (LeaderRead pending : all()) {
+            if (pending.request instanceof Request.Read read && condition.test(pending)) {
+                remove(pending, read);
+            }
+        }
+    }
+
+    List<LeaderRead> all() {
+        List<LeaderRead> all = new ArrayList<>(unconfirmed.values());
+        all.addAll(confirmed.values());
+        return all;
+    }
+
+    private void remove(LeaderRead pending, Request.Read read) {
+        removeNumber(pending.number);
+        numbers.remove(new ReadId(pending.from, read.read()), pending.number);
+        limiter.release(read);
+    }
+
+    private @Nullable LeaderRead removeNumber(Long number) {
+        LeaderRead removed = unconfirmed.remove(number);
+        return removed != null ? removed : confirmed.remove(number);
+    }
+}

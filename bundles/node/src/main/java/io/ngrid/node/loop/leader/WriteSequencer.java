@@ -1,0 +1,167 @@
+package io.ngrid.node.loop.leader;
+
+import io.ngrid.node.command.Action;
+import io.ngrid.node.command.Command;
+import io.ngrid.node.command.CommandCodec;
+import io.ngrid.node.rpc.Rejection;
+import io.ngrid.node.rpc.Request;
+import io.ngrid.node.rpc.Response;
+import io.ngrid.node.state.GridState;
+import io.ngrid.spi.Member;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+/**
+ * Turns accepted requests into proposals, in the order of each session [S1]. A poll of an empty queue is served as a
+ * read instead, so that idle consumers write nothing to the log [L1]. Event loop only.
+ */
+final class WriteSequencer {
+    private final Map<UUID, SessionWrites> sessions = new HashMap<>();
+    private final LeaderRequests.Out out;
+    private final RequestLimiter limiter;
+    private final WriteAdmission admission;
+    private final ProposalGate gate;
+    private final ProposalTracker proposals;
+    private final LinearizableReads reads;
+    private final WakeScheduler wakes;
+
+    WriteSequencer(
+            LeaderRequests.Out out,
+            RequestLimiter limiter,
+            WriteAdmission admission,
+            ProposalGate gate,
+            ProposalTracker proposals,
+            LinearizableReads reads,
+            WakeScheduler wakes) {
+        this.out = out;
+        this.limiter = limiter;
+        this.admission = admission;
+        this.gate = gate;
+        this.proposals = proposals;
+        this.reads = reads;
+        this.wakes = wakes;
+    }
+
+    void write(Member from, Request.Write write, GridState state) {
+        SessionWrites session = session(write.session(), write.floor());
+        if (write.sequence() <= session.readUpTo) { // the response was lost, so the poll takes effect now
+            session.readUpTo = write.sequence() - 1;
+        }
+        if (session.reading) {
+            session.held.add(new SessionWrites.Held(from, write));
+        } else {
+            admit(from, write, session, state);
+        }
+    }
+
+    /** Proposes a batch as one entry, unless one of its writes has to be held, rejected or served as a read. */
+    void write(Member from, Request.Batch batch, GridState state) {
+        Command.Batch command = batch.command();
+        SessionWrites session = session(command.session(), command.floor());
+        boolean inOrder = !session.reading && command.first() > session.readUpTo;
+        if (!inOrder || !command.steps().stream().allMatch(step -> canPropose(step.action(0), state))) {
+            batch.writes().forEach(write -> write(from, write, state));
+        } else if (gate.admitOrQueue(from, batch)) {
+            byte[] payload = session.readEmpty.isEmpty()
+                    ? batch.payload()
+                    : CommandCodec.encode(command.with(List.copyOf(session.readEmpty)));
+            session.lastProposal = new Proposal(
+                    from, command.session(), command.first(), batch.operations(), 0, batch.bytes(), payload);
+            proposals.add(session.lastProposal);
+        }
+    }
+
+    private SessionWrites session(UUID id, long floor) {
+        SessionWrites session = sessions.computeIfAbsent(id, key -> new SessionWrites());
+        session.advanceFloor(floor);
+        return session;
+    }
+
+    private boolean canPropose(Action action, GridState state) {
+        return admission.check(state, action, false) == null && !looksEmpty(action, state);
+    }
+
+    /** Only the first attempt of a poll may become a read, because an earlier attempt may have been executed [L1]. */
+    private void admit(Member from, Request.Write write, SessionWrites session, GridState state) {
+        boolean settled = write.resent() && state.isSettled(write.session(), write.sequence());
+        Rejection rejection = admission.check(state, write.action(), settled);
+        if (rejection != null) {
+            limiter.release(write);
+            reject(from, write, rejection);
+        } else if (!write.resent() && looksEmpty(write.action(), state)) {
+            session.reading = true;
+            reads.add(LeaderRead.ofPoll(from, write, session));
+        } else {
+            propose(from, write, session);
+        }
+    }
+
+    private static boolean looksEmpty(Action action, GridState state) {
+        String queue = action.sourceQueue();
+        return queue != null && state.queues().containsKey(queue) && state.readyCount(queue) == 0;
+    }
+
+    private void propose(Member from, Request.Write write, SessionWrites session) {
+        if (!gate.admitOrQueue(from, write)) {
+            return;
+        }
+        Command command = new Command.Execute(
+                write.session(),
+                write.sequence(),
+                write.floor(),
+                write.closed(),
+                List.copyOf(session.readEmpty),
+                write.action());
+        wakes.proposed(write.wake(), write.action());
+        session.lastProposal = new Proposal(
+                from, write.session(), write.sequence(), 1, write.wake(), write.bytes(), CommandCodec.encode(command));
+        proposals.add(session.lastProposal);
+    }
+
+    /** Finishes a poll whose read is confirmed, and then processes the writes that were held for it. */
+    void completePoll(Member from, Request.Write poll, SessionWrites session, GridState state) {
+        session.reading = false;
+        boolean inOrder = state.sessionOwner(poll.session()) != null
+                && SessionWrites.areSettled(state, poll.session(), session.readUpTo + 1, poll.sequence() - 1);
+        Rejection noQuorum = admission.checkQuorum();
+        if (inOrder && state.readyCount(Objects.requireNonNull(poll.action().sourceQueue())) == 0) {
+            session.readEmpty.add(poll.sequence());
+            session.readUpTo = poll.sequence();
+            limiter.release(poll);
+            wakes.complete(poll.wake());
+            out.respond(from, new Response.ReadEmpty(poll.session(), poll.sequence()));
+        } else if (noQuorum != null) {
+            limiter.release(poll);
+            reject(from, poll, noQuorum);
+        } else {
+            // An element has arrived, or the state machine must check or close the earlier sequences [S1].
+            propose(from, poll, session);
+        }
+        while (!session.reading && !session.held.isEmpty()) {
+            SessionWrites.Held next = session.held.remove();
+            admit(next.from(), next.write(), session, state);
+        }
+    }
+
+    void removeClosedSessions(GridState state) {
+        sessions.entrySet()
+                .removeIf(entry -> state.sessionOwner(entry.getKey()) == null
+                        && entry.getValue().isIdle(state.appliedIndex()));
+    }
+
+    void rejectHeld(Rejection rejection) {
+        for (SessionWrites session : sessions.values()) {
+            session.held.forEach(held -> reject(held.from(), held.write(), rejection));
+        }
+    }
+
+    void reject(Member to, Request.Write write, Rejection rejection) {
+        wakes.complete(write.wake());
+        out.respond(
+                to,
+                new Response.NotExecuted(write.session(), write.sequence(), rejection.reason(), rejection.message()));
+    }
+}
