@@ -52,7 +52,7 @@ record Arguments(Map<String, String> options, List<String> positionals) {
 
     /** The positional argument at a zero-based position, or the default. */
     @Nullable
-    String word(int position, @Nullable String defaultValue) {
+    String positional(int position, @Nullable String defaultValue) {
         return position < positionals.size() ? positionals.get(position) : defaultValue;
     }
 

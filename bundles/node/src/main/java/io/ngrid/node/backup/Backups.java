@@ -157,7 +157,7 @@ public final class Backups {
                 if (status != null && status.state() == NodeState.DEGRADED) {
                     throw new IllegalStateException("this node is DEGRADED: " + status.reason(), e);
                 }
-                progress.now(() -> "waiting for a checkpoint with everything up to entry " + index);
+                progress.reportIfDue(() -> "waiting for a checkpoint with everything up to entry " + index);
             } catch (InterruptedException e) {
                 reached.cancel(false);
                 Thread.currentThread().interrupt();
@@ -200,7 +200,7 @@ public final class Backups {
                 }
                 return backup;
             } catch (TimeoutException e) {
-                progress.now(() -> "copied " + (copy.bytes >> 20) + " of " + (copy.total >> 20) + " MiB");
+                progress.reportIfDue(() -> "copied " + (copy.bytes >> 20) + " of " + (copy.total >> 20) + " MiB");
             } catch (InterruptedException e) {
                 copy.cancelled = true;
             } catch (ExecutionException e) {
@@ -245,13 +245,13 @@ public final class Backups {
      */
     public String restore(Path backup, Selection selection, boolean append, Consumer<String> listener) {
         ProgressReporter progress = new ProgressReporter(listener);
-        try (SavedGrid grid =
-                SavedGrid.open(storage, backup, true, file -> progress.now(() -> "checking " + backup + ": " + file))) {
-            grid.uncertain().forEach(progress::tell);
+        try (SavedGrid grid = SavedGrid.open(
+                storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
+            grid.uncertain().forEach(progress::report);
             return load(
                     append,
                     progress,
-                    to -> grid.send(selection, to, damage -> {
+                    to -> grid.streamTo(selection, to, damage -> {
                         throw damage;
                     }));
         }
@@ -267,7 +267,7 @@ public final class Backups {
      */
     public String importLines(Path file, boolean append, Consumer<String> listener) {
         Path absolute = file.toAbsolutePath().normalize();
-        return load(append, new ProgressReporter(listener), to -> JsonLinesReader.send(absolute, to));
+        return load(append, new ProgressReporter(listener), to -> JsonLinesReader.readInto(absolute, to));
     }
 
     /** A dry run comes first, so that invalid input or a limit is reported before anything changes. */
@@ -292,7 +292,7 @@ public final class Backups {
         GridState state = currentState();
         RestoreTarget copy = RestoreTarget.dryRun(state, new MemoryLimits(config.mapsMemoryMax()));
         source.accept(new ClusterLoader(
-                state, copy, append, new ProgressReporter(line -> progress.tell("checking " + line))));
+                state, copy, append, new ProgressReporter(line -> progress.report("checking " + line))));
     }
 
     /** The state of this node once it has applied every acknowledged write. Fails without a quorum. */

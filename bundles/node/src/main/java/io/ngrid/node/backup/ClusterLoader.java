@@ -172,8 +172,8 @@ final class ClusterLoader implements ContentSink {
 
     @Override
     public void producer(SavedProducer producer) {
-        if (producers.size() == Producers.MOST) {
-            throw new IllegalArgumentException("a cluster holds at most " + Producers.MOST + " producers");
+        if (producers.size() == Producers.MAX_PRODUCERS) {
+            throw new IllegalArgumentException("a cluster holds at most " + Producers.MAX_PRODUCERS + " producers");
         }
         producers.add(producer);
     }
@@ -280,7 +280,7 @@ final class ClusterLoader implements ContentSink {
     private void count(String subject, long more) {
         if (more > 0) {
             long total = loaded.merge(subject, more, Long::sum);
-            progress.now(() ->
+            progress.reportIfDue(() ->
                     subject + ": " + total + (subject.equals(section) && expected != UNKNOWN ? " of " + expected : ""));
         }
     }

@@ -43,7 +43,7 @@ public final class ExportCommand {
         try {
             Arguments parsed =
                     Arguments.of(arguments, Set.of("--queue", "--map", "--classpath"), Set.of("--checkpoint"));
-            String directory = parsed.word(0, System.getProperty("ngrid.data"));
+            String directory = parsed.positional(0, System.getProperty("ngrid.data"));
             if (directory == null || parsed.positionals().size() > 1) {
                 throw new IllegalArgumentException(USAGE);
             }

@@ -35,7 +35,7 @@ public record Exporter(
         try (SavedGrid grid = SavedGrid.open(storage, directory, withLog, file -> {})) {
             notes.accept(grid.origin());
             grid.uncertain().forEach(notes);
-            grid.send(selection, new JsonLinesWriter(writer, classes, notes), damage -> {
+            grid.streamTo(selection, new JsonLinesWriter(writer, classes, notes), damage -> {
                 complete[0] = false;
                 notes.accept(damage.getMessage() + "; the data after that position is skipped");
             });

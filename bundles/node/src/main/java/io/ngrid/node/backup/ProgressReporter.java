@@ -15,15 +15,15 @@ final class ProgressReporter {
     }
 
     /** Reports a message immediately. */
-    void tell(String message) {
+    void report(String message) {
         lastReportNanos = System.nanoTime();
         listener.accept(message);
     }
 
     /** Reports a message unless another was reported recently. */
-    void now(Supplier<String> message) {
+    void reportIfDue(Supplier<String> message) {
         if (System.nanoTime() - lastReportNanos >= INTERVAL_NANOS) {
-            tell(message.get());
+            report(message.get());
         }
     }
 }

@@ -33,8 +33,8 @@ public final class RestoreCommand {
             Arguments parsed = Arguments.of(arguments, Set.of("--node"), Set.of());
             String id =
                     parsed.option("--node") == null ? System.getProperty("ngrid.node", "") : parsed.option("--node");
-            String from = parsed.word(0, null);
-            String to = parsed.word(1, System.getProperty("ngrid.data"));
+            String from = parsed.positional(0, null);
+            String to = parsed.positional(1, System.getProperty("ngrid.data"));
             if (from == null || to == null || parsed.positionals().size() > 2) {
                 throw new IllegalArgumentException(USAGE);
             }
@@ -48,7 +48,7 @@ public final class RestoreCommand {
             ProgressReporter progress = new ProgressReporter(line -> out.println(Printable.of(line)));
             ClusterId cluster;
             try (SavedGrid grid = SavedGrid.open(
-                    storage, backup, true, file -> progress.now(() -> "checking " + backup + ": " + file))) {
+                    storage, backup, true, file -> progress.reportIfDue(() -> "checking " + backup + ": " + file))) {
                 grid.refuseDamage();
                 out.println("restoring " + Printable.of(grid.origin()));
                 grid.uncertain().forEach(line -> out.println(Printable.of(line)));

@@ -50,7 +50,7 @@ interface RestoreTarget {
                     try {
                         return call.get(3, TimeUnit.SECONDS).result();
                     } catch (TimeoutException e) {
-                        progress.now(() -> "waiting for the cluster to accept the next batch");
+                        progress.reportIfDue(() -> "waiting for the cluster to accept the next batch");
                     }
                 }
             } catch (InterruptedException e) {

@@ -195,7 +195,7 @@ public final class SavedGrid implements AutoCloseable {
     /** Streams the bodies of a queue in order. */
     void bodies(QueueState queue, SavedState.BodySink sink) {
         TreeMap<Long, Long> ranges = new TreeMap<>();
-        queue.forEachRow(ranges::put);
+        queue.forEachRange(ranges::put);
         bodies(queue.created(), ranges, sink);
     }
 
@@ -224,7 +224,7 @@ public final class SavedGrid implements AutoCloseable {
     /** The sequences in a queue and its dead-letter queue, as inclusive ranges keyed by their start. */
     private TreeMap<Long, Long> ranges(GridState in, long created) {
         TreeMap<Long, Long> ranges = new TreeMap<>();
-        queuesOfStore(in, created).forEach(queue -> queue.forEachRow(ranges::put));
+        queuesOfStore(in, created).forEach(queue -> queue.forEachRange(ranges::put));
         return ranges;
     }
 
@@ -249,7 +249,7 @@ public final class SavedGrid implements AutoCloseable {
      * @param onCorruption notified of corrupt data; unless it throws, streaming continues with the next queue
      * @throws IllegalArgumentException if the selected queue or map does not exist
      */
-    void send(Selection selection, ContentSink to, Consumer<CorruptionException> onCorruption) {
+    void streamTo(Selection selection, ContentSink to, Consumer<CorruptionException> onCorruption) {
         if (logCorruption != null) {
             onCorruption.accept(logCorruption);
         }
@@ -270,7 +270,7 @@ public final class SavedGrid implements AutoCloseable {
         to.begin(queues.size(), maps.size(), producers.size());
         for (QueueState queue : queues) {
             try {
-                send(queue, selection.nameFor(queue.settings().name()), to);
+                streamTo(queue, selection.nameFor(queue.settings().name()), to);
             } catch (CorruptionException e) {
                 onCorruption.accept(e);
                 producers = List.of();
@@ -292,7 +292,7 @@ public final class SavedGrid implements AutoCloseable {
         to.end();
     }
 
-    private void send(QueueState queue, String name, ContentSink to) {
+    private void streamTo(QueueState queue, String name, ContentSink to) {
         QueueSettings saved = queue.settings();
         boolean renamed = !name.equals(saved.name());
         // A copy cannot share the dead-letter queue of its original.

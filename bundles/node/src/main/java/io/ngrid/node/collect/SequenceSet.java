@@ -11,26 +11,26 @@ import org.jspecify.annotations.Nullable;
  * @param lengths the length of each run, by its first sequence
  */
 public record SequenceSet(SequenceTree<Long> lengths) {
-    public static final SequenceSet NONE = new SequenceSet(SequenceTree.empty(new SequenceTree.Measure<>() {
+    public static final SequenceSet NONE = new SequenceSet(SequenceTree.empty(new SequenceTree.Aggregator<>() {
         @Override
         public long of(Long length) {
             return length;
         }
 
         @Override
-        public long join(long a, long b) {
+        public long combine(long a, long b) {
             return a + b;
         }
 
         @Override
-        public long none() {
+        public long identity() {
             return 0;
         }
     }));
 
     /** The number of sequences. */
     public long count() {
-        return lengths.measured();
+        return lengths.aggregate();
     }
 
     public boolean isEmpty() {
@@ -72,7 +72,7 @@ public record SequenceSet(SequenceTree<Long> lengths) {
         long left = position;
         Node<Long> node = lengths.root();
         while (node != null) {
-            long lower = lengths.measured(node.left);
+            long lower = lengths.aggregate(node.left);
             if (left < lower) {
                 node = node.left;
             } else if (left < lower + node.value) {

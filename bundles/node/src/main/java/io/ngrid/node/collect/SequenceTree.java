@@ -12,28 +12,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
     /** An associative aggregate over values. */
-    public interface Measure<V> {
+    public interface Aggregator<V> {
         /** The aggregate of one value. */
         long of(V value);
 
         /** Combines two aggregates. */
-        long join(long a, long b);
+        long combine(long a, long b);
 
         /** The identity element. */
-        long none();
+        long identity();
     }
 
-    private final Measure<V> measure;
+    private final Aggregator<V> aggregator;
     private final @Nullable Node<V> root;
     private final int size;
 
-    private SequenceTree(Measure<V> measure, @Nullable Node<V> root, int size) {
-        this.measure = measure;
+    private SequenceTree(Aggregator<V> aggregator, @Nullable Node<V> root, int size) {
+        this.aggregator = aggregator;
         this.root = root;
         this.size = size;
     }
 
-    public static <V> SequenceTree<V> empty(Measure<V> measure) {
+    public static <V> SequenceTree<V> empty(Aggregator<V> measure) {
         return new SequenceTree<>(measure, null, 0);
     }
 
@@ -51,12 +51,12 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
     }
 
     /** The aggregate of all values. */
-    public long measured() {
-        return measured(root);
+    public long aggregate() {
+        return aggregate(root);
     }
 
-    public long measured(@Nullable Node<V> subtree) {
-        return subtree == null ? measure.none() : subtree.measured;
+    public long aggregate(@Nullable Node<V> subtree) {
+        return subtree == null ? aggregator.identity() : subtree.aggregate;
     }
 
     public @Nullable V get(long key) {
@@ -90,11 +90,11 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
 
     public SequenceTree<V> with(long key, V value) {
         boolean replaces = get(key) != null;
-        return new SequenceTree<>(measure, put(root, key, value), replaces ? size : size + 1);
+        return new SequenceTree<>(aggregator, put(root, key, value), replaces ? size : size + 1);
     }
 
     public SequenceTree<V> without(long key) {
-        return get(key) == null ? this : new SequenceTree<>(measure, remove(root, key), size - 1);
+        return get(key) == null ? this : new SequenceTree<>(aggregator, remove(root, key), size - 1);
     }
 
     private Node<V> put(@Nullable Node<V> node, long key, V value) {
@@ -156,7 +156,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
     }
 
     private Node<V> node(long key, V value, @Nullable Node<V> left, @Nullable Node<V> right) {
-        long all = measure.join(measure.join(measured(left), measure.of(value)), measured(right));
+        long all = aggregator.combine(aggregator.combine(aggregate(left), aggregator.of(value)), aggregate(right));
         return new Node<>(key, value, left, right, all, 1 + Math.max(height(left), height(right)));
     }
 
@@ -188,7 +188,7 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
             return false;
         }
         Iterator<?> theirs = tree.iterator();
-        for (Node<V> node : tree.root == root ? empty(measure) : this) {
+        for (Node<V> node : tree.root == root ? empty(aggregator) : this) {
             Node<?> their = (Node<?>) theirs.next();
             if (their.key != node.key || !node.value.equals(their.value)) {
                 return false;
@@ -224,15 +224,15 @@ public final class SequenceTree<V> implements Iterable<SequenceTree.Node<V>> {
         public final V value;
         public final @Nullable Node<V> left;
         public final @Nullable Node<V> right;
-        public final long measured;
+        public final long aggregate;
         final int height;
 
-        private Node(long key, V value, @Nullable Node<V> left, @Nullable Node<V> right, long measured, int height) {
+        private Node(long key, V value, @Nullable Node<V> left, @Nullable Node<V> right, long aggregate, int height) {
             this.key = key;
             this.value = value;
             this.left = left;
             this.right = right;
-            this.measured = measured;
+            this.aggregate = aggregate;
             this.height = height;
         }
     }

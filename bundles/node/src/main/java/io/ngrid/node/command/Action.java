@@ -73,7 +73,7 @@ public sealed interface Action
         return java.util.Objects.requireNonNullElse(sourceQueue(), "");
     }
 
-    static long total(List<byte[]> parts) {
+    static long totalBytes(List<byte[]> parts) {
         long bytes = 0;
         for (int i = 0, count = parts.size(); i < count; i++) { // on the hot path, so avoid an iterator
             bytes += parts.get(i).length;

@@ -105,11 +105,11 @@ public final class ActionCodec {
             case DEFINE_MAP -> new CatalogAction.DefineMap(SettingsCodec.readMap(in), in.bool());
             case DELETE_QUEUE -> new CatalogAction.DeleteQueue(in.string(), in.string(), in.bool());
             case DELETE_MAP -> new CatalogAction.DeleteMap(in.string(), in.bool());
-            case CREATE_QUEUE_WITH_DELIVERIES -> new CatalogAction.CreateQueue(SettingsCodec.readAllOfQueue(in));
+            case CREATE_QUEUE_WITH_DELIVERIES -> new CatalogAction.CreateQueue(SettingsCodec.readExtendedQueue(in));
             case DEFINE_QUEUE_WITH_DELIVERIES ->
-                new CatalogAction.DefineQueue(SettingsCodec.readAllOfQueue(in), in.bool());
-            case CREATE_MAP_WITH_TTL -> new CatalogAction.CreateMap(SettingsCodec.readAllOfMap(in));
-            case DEFINE_MAP_WITH_TTL -> new CatalogAction.DefineMap(SettingsCodec.readAllOfMap(in), in.bool());
+                new CatalogAction.DefineQueue(SettingsCodec.readExtendedQueue(in), in.bool());
+            case CREATE_MAP_WITH_TTL -> new CatalogAction.CreateMap(SettingsCodec.readExtendedMap(in));
+            case DEFINE_MAP_WITH_TTL -> new CatalogAction.DefineMap(SettingsCodec.readExtendedMap(in), in.bool());
             case RESTORE_ELEMENTS -> new RestoreAction.AddElements(in.string(), items(in, SavedElement::read));
             case RESTORE_ENTRIES -> new RestoreAction.PutEntries(in.string(), items(in, SavedEntry::read));
             case RESTORE_PRODUCERS -> new RestoreAction.MergeProducers(items(in, SavedProducer::read));
@@ -129,7 +129,7 @@ public final class ActionCodec {
     }
 
     /** As {@link Action#mayShareAnEntry}, without decoding the action. False for an unknown code. */
-    static boolean mayShareAnEntry(int code) {
+    static boolean isBatchable(int code) {
         Opcode opcode = Opcode.BY_CODE[code];
         return opcode != null && opcode.batchable;
     }

@@ -107,7 +107,7 @@ public final class AnswerCodec {
             case COUNT -> new Answer.Count(in.varint());
             case ELEMENTS -> new Answer.Elements(in.varint(), in.longs());
             case QUEUE -> new Answer.Queue(SettingsCodec.readQueue(in), in.varint());
-            case QUEUE_WITH_DELIVERIES -> new Answer.Queue(SettingsCodec.readAllOfQueue(in), in.varint());
+            case QUEUE_WITH_DELIVERIES -> new Answer.Queue(SettingsCodec.readExtendedQueue(in), in.varint());
             case DELIVERIES -> deliveries(in);
             case LETTERS -> letters(in);
             case VALUE -> new Answer.Value(in.optionalBytes(), in.varint());

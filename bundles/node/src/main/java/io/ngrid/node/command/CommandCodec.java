@@ -132,7 +132,7 @@ public final class CommandCodec {
                 in.varint();
                 in.longs();
                 in.longs();
-                return ActionCodec.mayShareAnEntry(in.u8());
+                return ActionCodec.isBatchable(in.u8());
             }
             return code == BATCH;
         } catch (IllegalArgumentException e) {

@@ -40,7 +40,7 @@ public sealed interface DeliveryAction extends Action {
      */
     record Receive(String queue, int max, long leaseNanos) implements DeliveryAction {
         /** Whether the arguments are in range. */
-        public boolean isAllowed() {
+        public boolean isValid() {
             return max > 0 && leaseNanos > 0 && leaseNanos <= MAX_LEASE_NANOS;
         }
 
@@ -74,7 +74,7 @@ public sealed interface DeliveryAction extends Action {
 
         @Override
         public @Nullable String sourceQueue() {
-            return isAllowed() ? queue : null;
+            return isValid() ? queue : null;
         }
     }
 
@@ -194,7 +194,7 @@ public sealed interface DeliveryAction extends Action {
     record AddDeadLetters(String queue, List<byte[]> bodies, String reason) implements DeliveryAction {
         @Override
         public long bytes() {
-            return Action.total(bodies);
+            return Action.totalBytes(bodies);
         }
 
         @Override

@@ -82,7 +82,7 @@ public sealed interface MapAction extends Action {
     record PutAll(String map, List<byte[]> keys, List<byte[]> values) implements MapAction {
         @Override
         public long bytes() {
-            return Action.total(keys) + Action.total(values);
+            return Action.totalBytes(keys) + Action.totalBytes(values);
         }
 
         @Override

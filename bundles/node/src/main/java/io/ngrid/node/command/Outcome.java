@@ -48,7 +48,7 @@ public sealed interface Outcome {
         private boolean isContinuedBy(Outcome next) {
             return outcome.equals(next)
                     && !(outcome instanceof Executed executed
-                            && !executed.result().isShort());
+                            && !executed.result().isMergeable());
         }
 
         /** Appends an outcome, merging it into the last part if possible. */

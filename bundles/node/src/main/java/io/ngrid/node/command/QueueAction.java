@@ -10,7 +10,7 @@ public sealed interface QueueAction extends Action {
     record Offer(String queue, List<byte[]> bodies) implements QueueAction {
         @Override
         public long bytes() {
-            return Action.total(bodies);
+            return Action.totalBytes(bodies);
         }
 
         @Override
@@ -43,7 +43,7 @@ public sealed interface QueueAction extends Action {
     record OfferDelayed(String queue, List<byte[]> bodies, long delayNanos) implements QueueAction {
         @Override
         public long bytes() {
-            return Action.total(bodies);
+            return Action.totalBytes(bodies);
         }
 
         @Override
@@ -116,7 +116,7 @@ public sealed interface QueueAction extends Action {
     record Move(String from, long first, String to, List<byte[]> bodies) implements QueueAction {
         @Override
         public long bytes() {
-            return Action.total(bodies);
+            return Action.totalBytes(bodies);
         }
 
         @Override

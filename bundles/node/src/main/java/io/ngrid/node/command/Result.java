@@ -10,7 +10,7 @@ public sealed interface Result {
      * Whether the result is small and references no elements, so that consecutive equal results can be stored and sent
      * as one.
      */
-    default boolean isShort() {
+    default boolean isMergeable() {
         return this instanceof Flag
                 || this instanceof Done
                 || (this instanceof Polled || this instanceof Received)

@@ -28,7 +28,7 @@ public final class SettingsCodec {
     /** Writes the extended format only if {@link #isExtended(QueueSettings)}. */
     static void writeCompact(ByteWriter out, QueueSettings settings) {
         if (isExtended(settings)) {
-            writeAll(out, settings);
+            writeExtended(out, settings);
         } else {
             write(out, settings);
         }
@@ -36,7 +36,7 @@ public final class SettingsCodec {
 
     static void writeCompact(ByteWriter out, MapSettings settings) {
         if (isExtended(settings)) {
-            writeAll(out, settings);
+            writeExtended(out, settings);
         } else {
             write(out, settings);
         }
@@ -64,7 +64,7 @@ public final class SettingsCodec {
     }
 
     /** Writes the extended format, which adds the delivery settings [U1]. */
-    public static void writeAll(ByteWriter out, QueueSettings settings) {
+    public static void writeExtended(ByteWriter out, QueueSettings settings) {
         write(out, settings);
         DeliverySettings deliveries = settings.deliveries();
         optional(out, number(deliveries.maxDeliveries()));
@@ -74,7 +74,7 @@ public final class SettingsCodec {
         out.optionalString(deliveries.deadLetters());
     }
 
-    public static QueueSettings readAllOfQueue(ByteReader in) {
+    public static QueueSettings readExtendedQueue(ByteReader in) {
         QueueSettings settings = readQueue(in);
         Long maxDeliveries = optional(in);
         Long ttl = optional(in);
@@ -134,12 +134,12 @@ public final class SettingsCodec {
     }
 
     /** Writes the extended format, which adds the TTL [U1]. */
-    public static void writeAll(ByteWriter out, MapSettings settings) {
+    public static void writeExtended(ByteWriter out, MapSettings settings) {
         write(out, settings);
         optional(out, nanos(settings.ttl()));
     }
 
-    public static MapSettings readAllOfMap(ByteReader in) {
+    public static MapSettings readExtendedMap(ByteReader in) {
         MapSettings settings = readMap(in);
         Long ttl = optional(in);
         try {

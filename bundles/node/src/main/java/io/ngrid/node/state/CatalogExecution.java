@@ -31,16 +31,16 @@ final class CatalogExecution implements CatalogAction.Handler {
     @Override
     public Result execute(CatalogAction.CreateQueue action) {
         QueueSettings requested = action.settings();
-        return execution.deleted().queues().containsKey(requested.name())
-                ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("queue", requested.name()))
+        return execution.tombstones().queues().containsKey(requested.name())
+                ? Execution.rejected(Reason.DELETED, RejectionMessages.deleted("queue", requested.name()))
                 : create(requested);
     }
 
     @Override
     public Result execute(CatalogAction.CreateMap action) {
         MapSettings requested = action.settings();
-        return execution.deleted().maps().containsKey(requested.name())
-                ? Execution.refused(Reason.DELETED, RejectionMessages.deleted("map", requested.name()))
+        return execution.tombstones().maps().containsKey(requested.name())
+                ? Execution.rejected(Reason.DELETED, RejectionMessages.deleted("map", requested.name()))
                 : create(requested);
     }
 
@@ -51,7 +51,7 @@ final class CatalogExecution implements CatalogAction.Handler {
             return change(requested);
         }
         if (execution.queue(requested.name()) == null) {
-            execution.store(execution.deleted().withoutQueue(requested.name(), index));
+            execution.store(execution.tombstones().withoutQueue(requested.name(), index));
         }
         return create(requested);
     }
@@ -63,7 +63,7 @@ final class CatalogExecution implements CatalogAction.Handler {
             return change(requested);
         }
         if (execution.map(requested.name()) == null) {
-            execution.store(execution.deleted().withoutMap(requested.name(), index));
+            execution.store(execution.tombstones().withoutMap(requested.name(), index));
         }
         return create(requested);
     }
@@ -72,19 +72,19 @@ final class CatalogExecution implements CatalogAction.Handler {
         QueueState existing = execution.queue(requested.name());
         String conflict = deadLetterConflict(existing, requested);
         if (conflict != null) {
-            return Execution.refused(Reason.OTHER_SETTINGS, conflict);
+            return Execution.rejected(Reason.OTHER_SETTINGS, conflict);
         }
         if (existing == null) {
             QueueState created = QueueState.create(index, requested);
             execution.store(null, created);
             if (level >= FeatureLevel.DELIVERIES) {
-                addDeadLetters(created);
+                createDeadLetterQueue(created);
             }
             return new Result.Done();
         }
         String difference = SettingsCompatibility.difference(existing.settings(), requested);
         if (difference != null) {
-            return Execution.refused(Reason.OTHER_SETTINGS, difference);
+            return Execution.rejected(Reason.OTHER_SETTINGS, difference);
         }
         if (existing.origin() == null) {
             store(existing, SettingsCompatibility.merge(existing.settings(), requested));
@@ -115,7 +115,7 @@ final class CatalogExecution implements CatalogAction.Handler {
     }
 
     /** Creates a queue's dead-letter queue, which shares its sequences and body store [Q13]. */
-    void addDeadLetters(QueueState queue) {
+    void createDeadLetterQueue(QueueState queue) {
         QueueSettings settings = queue.settings();
         String configured = settings.deliveries().deadLetters();
         String name = configured != null
@@ -145,24 +145,24 @@ final class CatalogExecution implements CatalogAction.Handler {
             return Execution.unknownQueue(requested.name());
         }
         if (existing.origin() != null) {
-            return Execution.refused(
+            return Execution.rejected(
                     Reason.NOT_ALLOWED,
                     "queue " + requested.name() + " inherits the settings of queue " + existing.origin()
                             + ": change that queue instead");
         }
         String conflict = deadLetterConflict(existing, requested);
         if (conflict == null) {
-            conflict = SettingsCompatibility.obstacle(existing.settings(), requested, existing.present());
+            conflict = SettingsCompatibility.changeConflict(existing.settings(), requested, existing.present());
         }
         if (conflict == null && existing.deadLetters() != null) {
             QueueState letters = execution.deadLetters(existing);
-            conflict = SettingsCompatibility.obstacle(
+            conflict = SettingsCompatibility.changeConflict(
                     letters.settings(), deadLetterSettings(requested, existing.deadLetters()), letters.present());
         }
         if (conflict != null) {
-            return Execution.refused(Reason.OTHER_SETTINGS, conflict);
+            return Execution.rejected(Reason.OTHER_SETTINGS, conflict);
         }
-        execution.store(execution.deleted().changed(index));
+        execution.store(execution.tombstones().changed(index));
         store(existing, requested);
         return new Result.Done();
     }
@@ -172,11 +172,11 @@ final class CatalogExecution implements CatalogAction.Handler {
         if (existing == null) {
             return Execution.unknownMap(requested.name());
         }
-        String conflict = SettingsCompatibility.obstacle(existing.settings(), requested, existing.size());
+        String conflict = SettingsCompatibility.changeConflict(existing.settings(), requested, existing.size());
         if (conflict != null) {
-            return Execution.refused(Reason.OTHER_SETTINGS, conflict);
+            return Execution.rejected(Reason.OTHER_SETTINGS, conflict);
         }
-        execution.store(execution.deleted().changed(index));
+        execution.store(execution.tombstones().changed(index));
         execution.put(existing.with(requested));
         return new Result.Done();
     }
@@ -188,7 +188,7 @@ final class CatalogExecution implements CatalogAction.Handler {
             return Execution.unknownQueue(delete.queue());
         }
         if (queue.origin() != null) {
-            return Execution.refused(
+            return Execution.rejected(
                     Reason.NOT_ALLOWED,
                     "queue " + delete.queue() + " is the dead-letter queue of " + queue.origin()
                             + " and is deleted only with it");
@@ -205,12 +205,12 @@ final class CatalogExecution implements CatalogAction.Handler {
         }
         for (QueueState each : all) {
             if (each.present() > 0 && !delete.force()) {
-                return Execution.refused(
+                return Execution.rejected(
                         Reason.NOT_EMPTY,
                         RejectionMessages.notEmpty("queue", each.settings().name(), each.present(), "elements"));
             }
         }
-        execution.store(execution.deleted().withQueue(delete.queue(), index));
+        execution.store(execution.tombstones().withQueue(delete.queue(), index));
         // no tombstones for the others: recreating a queue recreates its dead-letter queue
         all.forEach(execution::delete);
         return new Result.Done();
@@ -223,10 +223,10 @@ final class CatalogExecution implements CatalogAction.Handler {
             return Execution.unknownMap(delete.map());
         }
         if (map.size() > 0 && !delete.force()) {
-            return Execution.refused(
+            return Execution.rejected(
                     Reason.NOT_EMPTY, RejectionMessages.notEmpty("map", delete.map(), map.size(), "entries"));
         }
-        execution.store(execution.deleted().withMap(delete.map(), index));
+        execution.store(execution.tombstones().withMap(delete.map(), index));
         execution.delete(map);
         return new Result.Done();
     }
@@ -239,7 +239,7 @@ final class CatalogExecution implements CatalogAction.Handler {
         }
         String difference = SettingsCompatibility.difference(existing.settings(), requested);
         if (difference != null) {
-            return Execution.refused(Reason.OTHER_SETTINGS, difference);
+            return Execution.rejected(Reason.OTHER_SETTINGS, difference);
         }
         execution.put(existing.with(SettingsCompatibility.merge(existing.settings(), requested)));
         return mapCreated(existing.keyLevel());

@@ -37,7 +37,7 @@ final class CompositeExecution implements CompositeAction.Handler {
     @Override
     public Result execute(CompositeAction.Atomically action) {
         if (action.steps().isEmpty()) {
-            return Execution.bad("an atomic step without actions");
+            return Execution.invalid("an atomic step without actions");
         }
         for (int i = 0; i < action.conditions().size(); i++) {
             CompositeAction.Condition condition = action.conditions().get(i);
@@ -50,7 +50,7 @@ final class CompositeExecution implements CompositeAction.Handler {
                 return new Result.Step(Verdict.CHANGED, i);
             }
         }
-        Execution.Savepoint before = execution.mark();
+        Execution.Savepoint before = execution.savepoint();
         List<Integer> order = new ArrayList<>();
         for (boolean acks : new boolean[] {true, false}) {
             for (int i = 0; i < action.steps().size(); i++) {
@@ -62,7 +62,7 @@ final class CompositeExecution implements CompositeAction.Handler {
         for (int position : order) {
             Result failure = failure(action.steps().get(position), position);
             if (failure != null) {
-                execution.goBack(before);
+                execution.rollBack(before);
                 return failure;
             }
         }
@@ -73,7 +73,7 @@ final class CompositeExecution implements CompositeAction.Handler {
         boolean isConditional = step instanceof MapAction.Put put && put.condition() != MapAction.Condition.ALWAYS
                 || step instanceof MapAction.Remove remove && remove.version() != null;
         if (isConditional) {
-            return Execution.bad("a conditional action inside an atomic step");
+            return Execution.invalid("a conditional action inside an atomic step");
         }
         Result result = step.execute(execution);
         if (result instanceof Result.Flag flag && !flag.value()) {
@@ -86,28 +86,28 @@ final class CompositeExecution implements CompositeAction.Handler {
     @Override
     public Result execute(CompositeAction.Idempotent action) {
         if (action.sequence() < 1) {
-            return Execution.bad("a producer action with sequence " + action.sequence());
+            return Execution.invalid("a producer action with sequence " + action.sequence());
         }
-        Producers producers = execution.producers().forget(now);
+        Producers producers = execution.producers().evictExpired(now);
         Producers.Producer before = producers.get(action.producer());
         String target = target(action.action());
         if (before != null && action.sequence() == before.sequence()) {
             return before.target().equals(target)
                     ? recordUse(producers, action, before)
-                    : Execution.refused(
+                    : Execution.rejected(
                             Reason.NOT_ALLOWED,
-                            "producer " + RejectionMessages.shortened(action.producer()) + " has used sequence "
+                            "producer " + RejectionMessages.truncate(action.producer()) + " has used sequence "
                                     + action.sequence() + " for " + describe(before.target()) + ", not for "
                                     + describe(target));
         }
         if (before != null && action.sequence() < before.sequence()) {
-            return Execution.refused(
+            return Execution.rejected(
                     Reason.SUPERSEDED,
-                    "producer " + RejectionMessages.shortened(action.producer()) + " has advanced to sequence "
+                    "producer " + RejectionMessages.truncate(action.producer()) + " has advanced to sequence "
                             + before.sequence() + ", so the outcome is no longer known for sequence "
                             + action.sequence());
         }
-        if (before == null && producers.last().size() >= Producers.MOST) {
+        if (before == null && producers.last().size() >= Producers.MAX_PRODUCERS) {
             return tooManyProducers();
         }
         Result result = action.action().execute(execution);
@@ -120,9 +120,9 @@ final class CompositeExecution implements CompositeAction.Handler {
     public Result execute(RestoreAction.MergeProducers action) {
         Producers producers = execution.producers();
         for (SavedProducer next : action.producers()) {
-            producers = producers.forget(now);
+            producers = producers.evictExpired(now);
             Producers.Producer known = producers.get(next.name());
-            if (known == null && producers.last().size() >= Producers.MOST) {
+            if (known == null && producers.last().size() >= Producers.MAX_PRODUCERS) {
                 return tooManyProducers();
             }
             if (known == null || known.sequence() < next.sequence()) {
@@ -133,14 +133,14 @@ final class CompositeExecution implements CompositeAction.Handler {
                                 next.sequence(), next.target(), next.result(), producers.nextIndex(index), usedAt));
             }
         }
-        execution.use();
+        execution.markUsed();
         execution.store(producers);
         return new Result.Done();
     }
 
     private static Result tooManyProducers() {
-        return Execution.refused(
-                Reason.TOO_MANY, "there are " + Producers.MOST + " producers, and none has expired yet");
+        return Execution.rejected(
+                Reason.TOO_MANY, "there are " + Producers.MAX_PRODUCERS + " producers, and none has expired yet");
     }
 
     private Result recordUse(Producers producers, CompositeAction.Idempotent action, Producers.Producer last) {
@@ -159,6 +159,6 @@ final class CompositeExecution implements CompositeAction.Handler {
     }
 
     private static String describe(String target) {
-        return target.isEmpty() ? "an atomic step" : "queue " + RejectionMessages.shortened(target);
+        return target.isEmpty() ? "an atomic step" : "queue " + RejectionMessages.truncate(target);
     }
 }

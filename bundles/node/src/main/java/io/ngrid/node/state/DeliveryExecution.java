@@ -59,8 +59,8 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     private Result receive(QueueState queue, DeliveryAction.Receive receive, String node) {
-        if (!receive.isAllowed()) {
-            return Execution.bad("a receive of " + receive.max() + " elements for " + receive.leaseNanos() + " ns");
+        if (!receive.isValid()) {
+            return Execution.invalid("a receive of " + receive.max() + " elements for " + receive.leaseNanos() + " ns");
         }
         List<Long> sequences = new ArrayList<>();
         List<Long> attempts = new ArrayList<>();
@@ -94,7 +94,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
      * others [Q10].
      */
     private static boolean isDeliveredAlone(QueueState queue, @Nullable DeliveryRecord before) {
-        int limit = queue.mostDeliveries();
+        int limit = queue.maxDeliveries();
         return limit > 0 && before != null && before.attempts() > 0 && 2L * before.attempts() >= limit;
     }
 
@@ -122,9 +122,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         DeliveryRecord record =
                 queue.created() == created ? queue.deliveries().records().get(sequence) : null;
         boolean valid = record != null
-                && record.place() == Status.IN_FLIGHT
+                && record.status() == Status.IN_FLIGHT
                 && record.receipt() == receipt
-                && !execution.agenda().isOver(record.end(), now);
+                && !execution.expiry().isExpired(record.deadline(), now);
         return valid ? record : null;
     }
 
@@ -144,7 +144,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     @Override
     public Result execute(DeliveryAction.Nack action) {
         if (action.delayNanos() < 0 || action.delayNanos() > DeliveryAction.MAX_DELAY_NANOS) {
-            return Execution.bad("a delay of " + action.delayNanos() + " ns");
+            return Execution.invalid("a delay of " + action.delayNanos() + " ns");
         }
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
@@ -158,7 +158,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     @Override
     public Result execute(DeliveryAction.Extend action) {
         if (action.leaseNanos() < 1 || action.leaseNanos() > DeliveryAction.MAX_LEASE_NANOS) {
-            return Execution.bad("a lease of " + action.leaseNanos() + " ns");
+            return Execution.invalid("a lease of " + action.leaseNanos() + " ns");
         }
         DeliveryRef id = action.delivery();
         QueueState queue = leasedFrom(id);
@@ -208,7 +208,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private Transition requeue(
             QueueState queue, long sequence, DeliveryRecord record, int attempts, long delay, String reason) {
         if (isExpired(queue, sequence, record)) {
-            if (keepsExpiredRetries && (attempts > 0 || delay > 0 || record.place() == Status.RETURNED)) {
+            if (keepsExpiredRetries && (attempts > 0 || delay > 0 || record.status() == Status.RETURNED)) {
                 deadLetter(
                         queue,
                         sequence,
@@ -229,7 +229,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     private boolean isExpired(QueueState queue, long sequence, DeliveryRecord record) {
-        return !record.lasting() && execution.agenda().isOver(queue.expiry(sequence), now);
+        return !record.ttlExempt() && execution.expiry().isExpired(queue.expiry(sequence), now);
     }
 
     /** Removes an element that is not ready, and releases its body. */
@@ -256,7 +256,9 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     /** The new dead letters take sequences from the source queue, so that they can be redriven into it. */
     private Result deadLetter(QueueState queue, DeliveryAction.AddDeadLetters action) {
         if (action.bodies().isEmpty() || queue.deadLetters() == null) {
-            return action.bodies().isEmpty() ? Execution.bad("an empty list of dead letters") : notASourceQueue(queue);
+            return action.bodies().isEmpty()
+                    ? Execution.invalid("an empty list of dead letters")
+                    : notASourceQueue(queue);
         }
         int count = action.bodies().size();
         long first = queue.tail();
@@ -268,7 +270,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         }
         execution.put(new BodyChange.PutAll(queue.created(), first, PackedBodies.of(action.bodies())));
         execution.store(execution.deadLetters(queue), letters);
-        execution.store(queue, queue.passed(count));
+        execution.store(queue, queue.skip(count));
         return DONE;
     }
 
@@ -293,7 +295,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     }
 
     private static Result notASourceQueue(QueueState queue) {
-        return Execution.refused(
+        return Execution.rejected(
                 Reason.NOT_ALLOWED,
                 "queue " + queue.settings().name() + " is the dead-letter queue of " + queue.origin()
                         + ": specify that queue instead");
@@ -306,7 +308,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
 
     private Result redrive(QueueState queue, int max, long from, long cutoff) {
         if (max < 1 || queue.deadLetters() == null) {
-            return max < 1 ? Execution.bad("a redrive of " + max + " elements") : notASourceQueue(queue);
+            return max < 1 ? Execution.invalid("a redrive of " + max + " elements") : notASourceQueue(queue);
         }
         QueueState letters = execution.deadLetters(queue);
         QueueState after = queue;
@@ -315,7 +317,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         long next = rest.readyFrom(from);
         for (int seen = 0; next != Result.Redriven.END && count < max && seen < MAX_RECEIVE; seen++) {
             DeliveryRecord record = rest.deliveries().records().get(next);
-            DeliveryRecord.DeadLetter letter = record == null ? null : record.letter();
+            DeliveryRecord.DeadLetter letter = record == null ? null : record.deadLetter();
             if (letter == null || letter.time() <= cutoff) {
                 int size = letter == null ? 0 : letter.size();
                 if (!after.hasRoom(1, size)) {
@@ -336,16 +338,16 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     // ---- deadlines
 
     /** Processes a queue's earliest deadline, and returns the number of elements affected, up to the limit. */
-    int moveDue(QueueState queue, int limit) {
+    int processDue(QueueState queue, int limit) {
         Node<DeliveryRecord> due = queue.deliveries().firstDue(now);
         return due == null ? expire(queue, limit) : end(queue, due.key, due.value);
     }
 
     private int end(QueueState queue, long sequence, DeliveryRecord record) {
-        Transition transition = record.place() == Status.IN_FLIGHT
+        Transition transition = record.status() == Status.IN_FLIGHT
                 ? endAttempt(queue, sequence, record, true, 0, LEASE_ENDED)
                 : requeue(queue, sequence, record, record.attempts(), 0, "");
-        execution.moved(queue.created(), sequence, transition.code);
+        execution.transitions(queue.created(), sequence, transition.code);
         return 1;
     }
 
@@ -353,7 +355,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
     private int expire(QueueState queue, int limit) {
         long first = queue.readyFrom(queue.deliveries().expiredBelow());
         Node<DeliveryRecord> node = queue.deliveries().records().ceiling(first);
-        if (node != null && node.key == first && node.value.lasting()) {
+        if (node != null && node.key == first && node.value.ttlExempt()) {
             execution.store(queue, queue.with(queue.deliveries().expiredBelow(first + 1)));
             return 1;
         }
@@ -362,7 +364,7 @@ final class DeliveryExecution implements DeliveryAction.Handler {
             execution.store(queue, waiting);
             return end(waiting, first, node.value);
         }
-        long end = Math.min(queue.runEnd(first), queue.deliveries().stamps().nextStamp(first));
+        long end = Math.min(queue.runEnd(first), queue.deliveries().offerTimes().nextStamp(first));
         end = Math.min(end, first + limit);
         Node<DeliveryRecord> next = queue.deliveries().records().ceiling(first + 1);
         end = next == null ? end : Math.min(end, next.key);
@@ -370,8 +372,8 @@ final class DeliveryExecution implements DeliveryAction.Handler {
         execution.release(queue, first, end - 1);
         execution.store(
                 queue, after.with(after.deliveries().counted(0, end - first).expiredBelow(end)));
-        execution.moved(queue.created(), first, Transition.EXPIRED.code);
-        execution.moved(queue.created(), end, Transition.EXPIRED.code);
+        execution.transitions(queue.created(), first, Transition.EXPIRED.code);
+        execution.transitions(queue.created(), end, Transition.EXPIRED.code);
         return (int) (end - first);
     }
 }

@@ -32,11 +32,11 @@ final class DeliveryQueries {
         while (left > 0 && records.hasNext()) {
             Node<DeliveryRecord> node = records.next();
             DeliveryRecord record = node.value;
-            if (record.place() == Status.IN_FLIGHT) {
+            if (record.status() == Status.IN_FLIGHT) {
                 left--;
                 String holder = record.node() == null ? "" : record.node();
                 first.add(new Answer.Lease(
-                        node.key, holder, record.attempts(), Math.max(0, record.end() - state.time())));
+                        node.key, holder, record.attempts(), Math.max(0, record.deadline() - state.time())));
                 if (first.size() > Answer.Deliveries.MAX_LEASES) {
                     first.remove();
                 }
@@ -52,7 +52,7 @@ final class DeliveryQueries {
         Iterator<Node<DeliveryRecord>> records = queue.deliveries().records().from(query.sequence());
         while (records.hasNext() && letters.size() < Math.min(query.max(), QueryEvaluator.MAX_ANSWER)) {
             Node<DeliveryRecord> next = records.next();
-            DeadLetter letter = next.value.letter();
+            DeadLetter letter = next.value.deadLetter();
             if (letter != null) {
                 String node = next.value.node() == null ? "" : next.value.node();
                 letters.add(new Answer.DeadLetter(

@@ -37,10 +37,11 @@ final class DowntimeExecution {
                 node != null && left > 0;
                 node = records.ceiling(node.key + 1)) {
             DeliveryRecord record = node.value;
-            if (record.place() == DeliveryRecord.Status.IN_FLIGHT) {
+            if (record.status() == DeliveryRecord.Status.IN_FLIGHT) {
                 left--;
-                if (!before.agenda().isOver(record.end(), before.time())) { // an expired lease stays expired [Q8]
-                    extended = extended.with(node.key, record.extended(record.end() + nanos));
+                if (!before.agenda()
+                        .isExpired(record.deadline(), before.time())) { // an expired lease stays expired [Q8]
+                    extended = extended.with(node.key, record.extended(record.deadline() + nanos));
                 }
             }
         }

@@ -38,7 +38,7 @@ final class Execution implements Action.Executor {
      * Maximum number of elements and map entries that expire in one log entry. If more are due, the next tick follows
      * immediately [Q7].
      */
-    static final int MAX_MOVED = 1_000;
+    static final int MAX_TRANSITIONS = 1_000;
 
     private final long index;
     private final long now;
@@ -53,14 +53,14 @@ final class Execution implements Action.Executor {
     private Map<String, MapState> maps;
     private Map<UUID, SessionState> sessions;
     private Map<UUID, EndedSession> ended;
-    private Tombstones deleted;
+    private Tombstones tombstones;
     private boolean used;
-    private ExpiryIndex agenda;
+    private ExpiryIndex expiry;
     private Producers producers;
     private String caller = "";
 
     /** Hash of the deadline transitions in this entry; 0 if there were none. */
-    private long moved;
+    private long transitions;
 
     Execution(GridState before, LogEntry entry) {
         index = entry.index();
@@ -70,9 +70,9 @@ final class Execution implements Action.Executor {
         maps = before.maps();
         sessions = before.sessions();
         ended = before.ended();
-        deleted = before.deleted();
+        tombstones = before.deleted();
         used = before.used();
-        agenda = before.agenda();
+        expiry = before.agenda();
         producers = before.producers();
         queueExecution = new QueueExecution(this, level, now);
         deliveries = new DeliveryExecution(this, level, now);
@@ -87,23 +87,25 @@ final class Execution implements Action.Executor {
         }
         if (entry.kind() == EntryKind.NO_OP) {
             DowntimeExecution.apply(this, before, entry);
-            agenda = agenda.quiet(before.time(), now);
-        } else if (agenda.firstDue(now) != null) {
-            moveDue();
+            expiry = expiry.withGracePeriod(before.time(), now);
+        } else if (expiry.firstDue(now) != null) {
+            processDue();
         }
     }
 
     /** Processes expired deadlines, lowest sequence first in each queue and map [Q7]. */
-    private void moveDue() {
-        int left = MAX_MOVED;
-        for (String name = agenda.firstDue(now); name != null && left > 0; name = agenda.firstDue(now)) {
-            MapState map = name.startsWith(ExpiryIndex.MAP) ? map(name.substring(ExpiryIndex.MAP.length())) : null;
+    private void processDue() {
+        int left = MAX_TRANSITIONS;
+        for (String name = expiry.firstDue(now); name != null && left > 0; name = expiry.firstDue(now)) {
+            MapState map = name.startsWith(ExpiryIndex.MAP_PREFIX)
+                    ? map(name.substring(ExpiryIndex.MAP_PREFIX.length()))
+                    : null;
             QueueState queue = queue(name);
             if (map != null) {
                 mapExecution.expireFirst(map);
                 left--;
             } else if (queue != null) {
-                left -= deliveries.moveDue(queue, left);
+                left -= deliveries.processDue(queue, left);
             } else {
                 throw new IllegalStateException("the expiry index refers to " + name + ", which does not exist");
             }
@@ -114,8 +116,8 @@ final class Execution implements Action.Executor {
     void configure(@Nullable Configuration before, Configuration latest) {
         used |= latest.voters().size() > 1 || before != null && !before.voters().equals(latest.voters());
         if (level < FeatureLevel.DELIVERIES && latest.level() >= FeatureLevel.DELIVERIES) {
-            queues.values().forEach(catalogExecution::addDeadLetters); // [Q21]
-            maps = maps.mapValues(map -> map.forgetting(index));
+            queues.values().forEach(catalogExecution::createDeadLetterQueue); // [Q21]
+            maps = maps.mapValues(map -> map.withoutHistory(index));
         }
     }
 
@@ -131,11 +133,11 @@ final class Execution implements Action.Executor {
                 maps,
                 sessions,
                 ended,
-                deleted,
+                tombstones,
                 used,
-                agenda,
+                expiry,
                 producers,
-                moved == 0 ? hash : RunningHash.mixed(hash, moved));
+                transitions == 0 ? hash : RunningHash.mixed(hash, transitions));
     }
 
     // ---- used by the handlers
@@ -188,8 +190,8 @@ final class Execution implements Action.Executor {
         return caller;
     }
 
-    ExpiryIndex agenda() {
-        return agenda;
+    ExpiryIndex expiry() {
+        return expiry;
     }
 
     Producers producers() {
@@ -201,36 +203,36 @@ final class Execution implements Action.Executor {
     }
 
     /** Adds a deadline transition to the hash. */
-    void moved(long queue, long sequence, int code) {
-        moved = RunningHash.mixed(RunningHash.mixed(RunningHash.mixed(moved, queue), sequence), code);
+    void transitions(long queue, long sequence, int code) {
+        transitions = RunningHash.mixed(RunningHash.mixed(RunningHash.mixed(transitions, queue), sequence), code);
     }
 
     /** Stores a changed queue. {@code before} is null for a new one. */
     void store(@Nullable QueueState before, QueueState after) {
         if (level >= FeatureLevel.DELIVERIES) {
-            agenda = agenda.changed(before, after);
+            expiry = expiry.changed(before, after);
         }
         queues = queues.put(after.settings().name(), after);
     }
 
     void delete(QueueState queue) {
         queueExecution.release(queue);
-        agenda = agenda.changed(queue, null);
+        expiry = expiry.changed(queue, null);
         queues = queues.remove(queue.settings().name());
     }
 
     void delete(MapState map) {
-        agenda = agenda.changed(map, null);
+        expiry = expiry.changed(map, null);
         maps = maps.remove(map.settings().name());
         changes.add(new MapChange(map.settings().name(), index, null, null));
     }
 
-    Tombstones deleted() {
-        return deleted;
+    Tombstones tombstones() {
+        return tombstones;
     }
 
     void store(Tombstones changed) {
-        deleted = changed;
+        tombstones = changed;
     }
 
     long now() {
@@ -251,19 +253,19 @@ final class Execution implements Action.Executor {
     record Savepoint(
             Map<String, QueueState> queues,
             Map<String, MapState> maps,
-            ExpiryIndex agenda,
+            ExpiryIndex expiry,
             boolean used,
             int bodies,
             int changes) {}
 
-    Savepoint mark() {
-        return new Savepoint(queues, maps, agenda, used, bodies.size(), changes.size());
+    Savepoint savepoint() {
+        return new Savepoint(queues, maps, expiry, used, bodies.size(), changes.size());
     }
 
-    void goBack(Savepoint mark) {
+    void rollBack(Savepoint mark) {
         queues = mark.queues();
         maps = mark.maps();
-        agenda = mark.agenda();
+        expiry = mark.expiry();
         used = mark.used();
         bodies.subList(mark.bodies(), bodies.size()).clear();
         changes.subList(mark.changes(), changes.size()).clear();
@@ -294,8 +296,8 @@ final class Execution implements Action.Executor {
             return new Outcome.SessionUnknown(); // [S2] never executed
         }
         caller = session.owner().node().value();
-        session = session.settle(command.floor(), command.closed(), command.readEmpty(), this::forget);
-        Outcome outcome = judge(session, command.sequence(), command.action());
+        session = session.settle(command.floor(), command.closed(), command.readEmpty(), this::discard);
+        Outcome outcome = deduplicate(session, command.sequence(), command.action());
         if (outcome == null) {
             Result result = command.action().execute(this);
             session = session.executed(command.sequence(), 1, result); // [S1] [S3] stored atomically with the effect
@@ -311,13 +313,11 @@ final class Execution implements Action.Executor {
             return new Outcome.SessionUnknown(); // [S2] none of them was executed
         }
         caller = session.owner().node().value();
-        session = session.settle(batch.floor(), batch.closed(), batch.readEmpty(), this::forget);
+        session = session.settle(batch.floor(), batch.closed(), batch.readEmpty(), this::discard);
         List<Outcome.Part> parts = new ArrayList<>();
         long sequence = batch.first();
         for (Command.Step step : batch.steps()) {
-            if (step instanceof Command.Offers offers
-                    && session.isOpen(sequence, offers.count())
-                    && offerInARow(offers)) {
+            if (step instanceof Command.Offers offers && session.isOpen(sequence, offers.count()) && offerRun(offers)) {
                 session = session.executed(sequence, offers.count(), OFFERED);
                 Outcome.Part.add(parts, offers.count(), new Outcome.Executed(OFFERED));
                 sequence += offers.count();
@@ -325,7 +325,7 @@ final class Execution implements Action.Executor {
             }
             for (int i = 0; i < step.count(); i++, sequence++) { // as if each were a separate entry
                 Action action = step.action(i);
-                Outcome outcome = judge(session, sequence, action);
+                Outcome outcome = deduplicate(session, sequence, action);
                 if (outcome == null) {
                     Result result = action.execute(this);
                     session = session.executed(sequence, 1, result);
@@ -338,17 +338,17 @@ final class Execution implements Action.Executor {
         return new Outcome.Batch(batch.first(), parts);
     }
 
-    private boolean offerInARow(Command.Offers offers) {
+    private boolean offerRun(Command.Offers offers) {
         QueueState queue = queue(offers.queue());
-        return queue != null && queueExecution.offerInARow(queue, offers.elements());
+        return queue != null && queueExecution.offerRun(queue, offers.elements());
     }
 
     /**
      * Returns the outcome of an operation that must not be executed now, or null. A retried receive gets the part of
      * its result that is still valid [Q9]; any other retry gets its stored result.
      */
-    private @Nullable Outcome judge(SessionState session, long sequence, Action action) {
-        Outcome outcome = session.judge(sequence);
+    private @Nullable Outcome deduplicate(SessionState session, long sequence, Action action) {
+        Outcome outcome = session.deduplicate(sequence);
         if (!(action instanceof DeliveryAction.Receive receive) || !(outcome instanceof Outcome.Executed executed)) {
             return outcome;
         }
@@ -401,12 +401,12 @@ final class Execution implements Action.Executor {
     }
 
     private void end(UUID id, SessionState session) {
-        session.results().runs().forEach(run -> forget(run.result()));
+        session.results().runs().forEach(run -> discard(run.result()));
         sessions = sessions.remove(id);
     }
 
     /** Releases the bodies that a discarded result references [S3]. */
-    private void forget(Result result) {
+    private void discard(Result result) {
         if (!(result instanceof Result.Polled polled) || polled.sequences().isEmpty()) {
             return;
         }
@@ -428,16 +428,16 @@ final class Execution implements Action.Executor {
     void store(MapState before, MapState after) {
         boolean tracked = level >= FeatureLevel.DELIVERIES;
         if (tracked) {
-            agenda = agenda.changed(before, after);
+            expiry = expiry.changed(before, after);
         }
-        put(tracked ? after : after.forgetting(after.created()));
+        put(tracked ? after : after.withoutHistory(after.created()));
     }
 
     void put(MapState map) {
         maps = maps.put(map.settings().name(), map);
     }
 
-    void use() {
+    void markUsed() {
         used = true;
     }
 
@@ -457,11 +457,11 @@ final class Execution implements Action.Executor {
         return new Result.Failed(Reason.UNKNOWN_NAME, RejectionMessages.unknownMap(name));
     }
 
-    static Result refused(Reason reason, String message) {
+    static Result rejected(Reason reason, String message) {
         return new Result.Failed(reason, message);
     }
 
-    static Result bad(String what) {
+    static Result invalid(String what) {
         return new Result.Failed(Reason.BAD_COMMAND, what);
     }
 }

@@ -11,44 +11,44 @@ import org.jspecify.annotations.Nullable;
  * The earliest deadline of each queue and map, and the grace period during which nothing expires. Immutable.
  *
  * @param dues one deadline per queue or map, earliest first
- * @param quietSince start of the grace period; deadlines up to this time had already passed
- * @param quietUntil end of the grace period; later deadlines do not take effect before it [Q8]
+ * @param graceStart start of the grace period; deadlines up to this time had already passed
+ * @param graceEnd end of the grace period; later deadlines do not take effect before it [Q8]
  * @param held total number of in-flight, delayed and dead-lettered elements [Q16]
  */
-public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long quietSince, long quietUntil, long held) {
+public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long graceStart, long graceEnd, long held) {
     public static final ExpiryIndex EMPTY = new ExpiryIndex(OrderedMap.empty(), 0, 0, 0);
 
     /** Prefix that distinguishes map names here. It cannot occur in a queue name. */
-    static final String MAP = "/";
+    static final String MAP_PREFIX = "/";
 
     /**
      * Nothing expires for this long after a no-op entry, so that consumers can acknowledge work finished while there
      * was no leader [Q8].
      */
-    static final long QUIET_NANOS = 5_000_000_000L;
+    static final long GRACE_NANOS = 5_000_000_000L;
 
     /**
      * The next deadline in a queue or map.
      *
      * @param time log time
-     * @param queue the queue's name, or the map's name prefixed with {@link #MAP}
+     * @param name the queue's name, or the map's name prefixed with {@link #MAP_PREFIX}
      */
-    record Deadline(long time, String queue) implements Comparable<Deadline> {
+    record Deadline(long time, String name) implements Comparable<Deadline> {
         @Override
         public int compareTo(Deadline other) {
             int order = Long.compare(time, other.time);
-            return order != 0 ? order : queue.compareTo(other.queue);
+            return order != 0 ? order : name.compareTo(other.name);
         }
     }
 
     /** Starts or extends the grace period after a no-op entry. */
-    ExpiryIndex quiet(long before, long now) {
-        return new ExpiryIndex(dues, before < quietUntil ? quietSince : before, now + QUIET_NANOS, held);
+    ExpiryIndex withGracePeriod(long before, long now) {
+        return new ExpiryIndex(dues, before < graceEnd ? graceStart : before, now + GRACE_NANOS, held);
     }
 
     /** Whether a lease, delay or TTL has expired, allowing for the grace period. */
-    boolean isOver(long end, long now) {
-        return now >= (end > quietSince ? Math.max(end, quietUntil) : end);
+    boolean isExpired(long end, long now) {
+        return now >= (end > graceStart ? Math.max(end, graceEnd) : end);
     }
 
     /** The log time at which the next deadline takes effect; {@link Long#MAX_VALUE} if there is none. */
@@ -56,7 +56,7 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long quietSince, l
         var first = dues.iterator();
         return first.hasNext()
                 // [Q7] log time has already reached now
-                ? Math.max(now + 1, Math.max(first.next().getKey().time(), quietUntil))
+                ? Math.max(now + 1, Math.max(first.next().getKey().time(), graceEnd))
                 : Long.MAX_VALUE;
     }
 
@@ -64,17 +64,17 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long quietSince, l
     @Nullable
     String firstDue(long now) {
         var first = dues.iterator();
-        if (now < quietUntil || !first.hasNext()) {
+        if (now < graceEnd || !first.hasNext()) {
             return null;
         }
         Deadline due = first.next().getKey();
-        return due.time() <= now ? due.queue() : null;
+        return due.time() <= now ? due.name() : null;
     }
 
     /** Accounts for a change of a queue. A null argument means that it was created or deleted. */
     public ExpiryIndex changed(@Nullable QueueState before, @Nullable QueueState after) {
-        long oldDeadline = before == null ? DeliveryRecord.NO_END : before.deadline();
-        long newDeadline = after == null ? DeliveryRecord.NO_END : after.deadline();
+        long oldDeadline = before == null ? DeliveryRecord.NO_DEADLINE : before.deadline();
+        long newDeadline = after == null ? DeliveryRecord.NO_DEADLINE : after.deadline();
         QueueState any = before == null ? after : before;
         return any == null
                 ? this
@@ -87,11 +87,13 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long quietSince, l
         return any == null
                 ? this
                 : changed(
-                        MAP + any.settings().name(),
+                        MAP_PREFIX + any.settings().name(),
                         before == null
-                                ? DeliveryRecord.NO_END
-                                : before.history().earliestEnd(),
-                        after == null ? DeliveryRecord.NO_END : after.history().earliestEnd(),
+                                ? DeliveryRecord.NO_DEADLINE
+                                : before.history().earliestDeadline(),
+                        after == null
+                                ? DeliveryRecord.NO_DEADLINE
+                                : after.history().earliestDeadline(),
                         0);
     }
 
@@ -100,13 +102,13 @@ public record ExpiryIndex(OrderedMap<Deadline, Boolean> dues, long quietSince, l
             return this;
         }
         OrderedMap<Deadline, Boolean> changed = dues;
-        if (oldDeadline != newDeadline && oldDeadline != DeliveryRecord.NO_END) {
+        if (oldDeadline != newDeadline && oldDeadline != DeliveryRecord.NO_DEADLINE) {
             changed = changed.remove(new Deadline(oldDeadline, name));
         }
-        if (oldDeadline != newDeadline && newDeadline != DeliveryRecord.NO_END) {
+        if (oldDeadline != newDeadline && newDeadline != DeliveryRecord.NO_DEADLINE) {
             changed = changed.put(new Deadline(newDeadline, name), true);
         }
-        return new ExpiryIndex(changed, quietSince, quietUntil, held + heldDelta);
+        return new ExpiryIndex(changed, graceStart, graceEnd, held + heldDelta);
     }
 
     private static long heldIn(@Nullable QueueState queue) {

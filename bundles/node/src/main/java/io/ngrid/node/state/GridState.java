@@ -186,11 +186,11 @@ public record GridState(
     public boolean hasCreated(Action creation) {
         if (creation instanceof CatalogAction.CreateQueue queue) {
             QueueState existing = queues.get(queue.settings().name()).getOrNull();
-            return existing != null && SettingsCompatibility.holds(existing.settings(), queue.settings());
+            return existing != null && SettingsCompatibility.isSatisfied(existing.settings(), queue.settings());
         }
         MapSettings requested = ((CatalogAction.CreateMap) creation).settings();
         MapState existing = maps.get(requested.name()).getOrNull();
-        return existing != null && SettingsCompatibility.holds(existing.settings(), requested);
+        return existing != null && SettingsCompatibility.isSatisfied(existing.settings(), requested);
     }
 
     /**
@@ -238,7 +238,7 @@ public record GridState(
      */
     public boolean hasElements(Result result) {
         return !(result instanceof Result.Received received)
-                || queues.values().exists(queue -> queue.created() == received.queue() && queue.isWith(received));
+                || queues.values().exists(queue -> queue.created() == received.queue() && queue.isLeasedTo(received));
     }
 
     /** The first sequence of a session that is neither executed nor closed; 1 if the session is not open. */
@@ -276,7 +276,7 @@ public record GridState(
                 }
             }
         }
-        return sequence -> existing.stream().anyMatch(each -> each.has(sequence)) || polled.contains(sequence);
+        return sequence -> existing.stream().anyMatch(each -> each.contains(sequence)) || polled.contains(sequence);
     }
 
     /**
@@ -336,7 +336,7 @@ public record GridState(
         long oldest = Math.min(queue.readyFrom(0), known == null ? Long.MAX_VALUE : known.key);
         long offered = oldest == Long.MAX_VALUE
                 ? Long.MAX_VALUE
-                : queue.deliveries().stamps().offeredBy(oldest);
+                : queue.deliveries().offerTimes().offeredBy(oldest);
         return offered == Long.MAX_VALUE ? 0 : Math.max(0, time - offered);
     }
 
@@ -350,13 +350,13 @@ public record GridState(
         MapState existing = maps.get(map).getOrNull();
         return existing == null || index >= appliedIndex
                 ? List.of()
-                : existing.changesBehind(index, level() >= FeatureLevel.DELIVERIES);
+                : existing.changesAfter(index, level() >= FeatureLevel.DELIVERIES);
     }
 
     /** The number of elements that a poll could take; 0 if the queue does not exist. */
     public long readyCount(String queue) {
         QueueState state = queues.get(queue).getOrNull();
-        return state == null ? 0 : state.takeable();
+        return state == null ? 0 : state.available();
     }
 
     /**
@@ -403,14 +403,14 @@ public record GridState(
 
     @Override
     public boolean isDuplicate(String producer, long sequence) {
-        Producers.Producer last = producers.forget(time).get(producer);
+        Producers.Producer last = producers.evictExpired(time).get(producer);
         return last != null && sequence <= last.sequence();
     }
 
     @Override
     public boolean conditionHolds(MapAction.Put put) {
         MapState map = maps.get(put.map()).getOrNull();
-        return map != null && MapState.takes(put, map.entries().get(new ByteKey(put.key())));
+        return map != null && MapState.conditionHolds(put, map.entries().get(new ByteKey(put.key())));
     }
 
     @Override

@@ -39,7 +39,7 @@ final class MapExecution implements MapAction.Handler {
     public Result execute(MapAction.PutWithTtl action) {
         long ttlNanos = action.ttlNanos();
         if (ttlNanos < 1 || ttlNanos > DeliveryAction.MAX_DELAY_NANOS) {
-            return Execution.bad("a time to live of " + ttlNanos + " ns");
+            return Execution.invalid("a time to live of " + ttlNanos + " ns");
         }
         MapState map = execution.map(action.put().map());
         return map == null ? Execution.unknownMap(action.put().map()) : put(map, action.put(), ttlNanos);
@@ -73,7 +73,7 @@ final class MapExecution implements MapAction.Handler {
     private Result put(MapState map, MapAction.Put put, long ttlNanos) {
         ByteKey key = new ByteKey(put.key());
         StoredValue before = map.entries().get(key);
-        boolean holds = MapState.takes(put, before);
+        boolean holds = MapState.conditionHolds(put, before);
         if (holds) {
             put(map, key, before, new StoredValue(put.value(), index, deadline(map, ttlNanos)));
         }
@@ -84,7 +84,9 @@ final class MapExecution implements MapAction.Handler {
         MapState after = map;
         for (SavedEntry entry : entries) {
             ByteKey key = new ByteKey(entry.key());
-            long end = entry.ttlNanos() == RestoreAction.NO_TTL ? StoredValue.NO_END : deadline(map, entry.ttlNanos());
+            long end = entry.ttlNanos() == RestoreAction.NO_TTL
+                    ? StoredValue.NO_DEADLINE
+                    : deadline(map, entry.ttlNanos());
             after = put(after, key, after.entries().get(key), new StoredValue(entry.value(), index, end));
         }
         return new Result.Done();
@@ -97,12 +99,12 @@ final class MapExecution implements MapAction.Handler {
     /** The deadline of a value that is put now with the map's default TTL. */
     private long deadline(MapSettings settings) {
         Duration ttl = settings.ttl();
-        return ttl == null ? StoredValue.NO_END : Deadlines.roundUp(now + ttl.toNanos());
+        return ttl == null ? StoredValue.NO_DEADLINE : Deadlines.roundUp(now + ttl.toNanos());
     }
 
     private MapState put(MapState map, ByteKey key, @Nullable StoredValue before, StoredValue value) {
         MapState after = map.put(key, before, value);
-        execution.use();
+        execution.markUsed();
         execution.store(map, after);
         execution.changed(new MapChange(map.settings().name(), index, key.bytes(), value.value()));
         return after;
@@ -110,7 +112,7 @@ final class MapExecution implements MapAction.Handler {
 
     private Result putAll(MapState map, MapAction.PutAll all) {
         if (all.keys().size() != all.values().size()) {
-            return Execution.bad(
+            return Execution.invalid(
                     all.keys().size() + " keys with " + all.values().size() + " values");
         }
         MapState after = map;
@@ -149,14 +151,14 @@ final class MapExecution implements MapAction.Handler {
 
     /** Removes the entry with the earliest deadline. */
     void expireFirst(MapState map) {
-        ByteKey key = map.history().firstToEnd();
+        ByteKey key = map.history().firstToExpire();
         StoredValue before = map.entries().get(key);
         if (before == null) {
             throw new IllegalStateException(
                     "map " + map.settings().name() + " does not contain the expiring key " + key);
         }
         remove(map, key, before);
-        execution.moved(map.created(), key.hashCode(), EXPIRED);
+        execution.transitions(map.created(), key.hashCode(), EXPIRED);
     }
 
     private static Result previous(boolean done, @Nullable StoredValue before) {

@@ -75,7 +75,7 @@ final class QueueExecution implements QueueAction.Handler {
      * Fast path for a run of single-element offers. Returns false, with no effect, if they must be checked
      * individually.
      */
-    boolean offerInARow(QueueState queue, PackedBodies elements) {
+    boolean offerRun(QueueState queue, PackedBodies elements) {
         if (queue.room() < elements.count()
                 || queue.origin() != null
                 || queue.settings().deliveries().capacityBytes() != null) {
@@ -90,12 +90,12 @@ final class QueueExecution implements QueueAction.Handler {
     private Result offer(QueueState queue, List<byte[]> elements, long delay) {
         int count = elements.size();
         if (count == 0) {
-            return Execution.bad("an offer without elements");
+            return Execution.invalid("an offer without elements");
         }
         if (queue.origin() != null) {
             return rejectOffer(queue);
         }
-        QueueState withSpace = withRoom(queue, count, Action.total(elements));
+        QueueState withSpace = withRoom(queue, count, Action.totalBytes(elements));
         if (withSpace == null) {
             return new Result.Flag(false);
         }
@@ -116,12 +116,12 @@ final class QueueExecution implements QueueAction.Handler {
     private Result offer(QueueState queue, QueueAction.OfferDelayed offer) {
         long delay = offer.delayNanos();
         if (delay < 1 || delay > DeliveryAction.MAX_DELAY_NANOS) {
-            return Execution.bad("an offer with a delay of " + delay + " ns");
+            return Execution.invalid("an offer with a delay of " + delay + " ns");
         }
         Duration ttl = queue.settings().deliveries().elementTtl();
         return ttl == null || delay < ttl.toNanos()
                 ? offer(queue, offer.bodies(), delay)
-                : Execution.refused(
+                : Execution.rejected(
                         Reason.NOT_ALLOWED,
                         "queue " + queue.settings().name() + " has element.ttl = " + ttl + ": an element delayed by "
                                 + Duration.ofNanos(delay) + " would expire first");
@@ -136,7 +136,7 @@ final class QueueExecution implements QueueAction.Handler {
                 .filter(element -> element.deadLetter() == null)
                 .map(SavedElement::body)
                 .toList();
-        if (!live.isEmpty() && !queue.hasRoom(live.size(), Action.total(live))) {
+        if (!live.isEmpty() && !queue.hasRoom(live.size(), Action.totalBytes(live))) {
             return new Result.Flag(false);
         }
         QueueState after = queue;
@@ -145,11 +145,11 @@ final class QueueExecution implements QueueAction.Handler {
             long sequence = after.tail();
             DeliveryRecord record = SavedItems.toRecord(element, now);
             if (element.deadLetter() != null) {
-                after = after.passed(1);
+                after = after.skip(1);
                 letters = insert(letters, sequence, record);
             } else {
                 after = stamped(after, element);
-                after = record.isTrivial() ? after.append(1) : insert(after.passed(1), sequence, record);
+                after = record.isTrivial() ? after.append(1) : insert(after.skip(1), sequence, record);
                 after = after.withSize(sequence, element.body().length);
             }
         }
@@ -163,13 +163,13 @@ final class QueueExecution implements QueueAction.Handler {
     }
 
     private static QueueState insert(QueueState queue, long sequence, DeliveryRecord record) {
-        return record.place() == DeliveryRecord.Status.READY
+        return record.status() == DeliveryRecord.Status.READY
                 ? queue.ready(sequence, record)
                 : queue.with(queue.deliveries().with(sequence, record));
     }
 
     private static Result rejectOffer(QueueState queue) {
-        return Execution.refused(
+        return Execution.rejected(
                 Reason.NOT_ALLOWED,
                 "queue " + queue.settings().name() + " is the dead-letter queue of " + queue.origin()
                         + " and does not accept offers");
@@ -200,7 +200,7 @@ final class QueueExecution implements QueueAction.Handler {
         if (queue.settings().fullPolicy() == FullPolicy.REJECT) {
             return null;
         }
-        Execution.Savepoint savepoint = execution.mark();
+        Execution.Savepoint savepoint = execution.savepoint();
         long excess = Math.max(0, count - queue.room());
         QueueState rest = excess > queue.size() ? queue : drop(queue, excess);
         while (!rest.hasRoom(count, bytes) && rest.size() > 0) {
@@ -209,13 +209,13 @@ final class QueueExecution implements QueueAction.Handler {
         if (rest.hasRoom(count, bytes)) {
             return rest;
         }
-        execution.goBack(savepoint);
+        execution.rollBack(savepoint);
         return null;
     }
 
     private Result poll(QueueState queue, int max) {
         if (max < 1) {
-            return Execution.bad("a poll of " + max + " elements");
+            return Execution.invalid("a poll of " + max + " elements");
         }
         List<Long> taken = queue.isBlocked() ? List.of() : queue.readyFrom(0, Math.min(max, MAX_POLL));
         if (!taken.isEmpty()) {
@@ -227,14 +227,14 @@ final class QueueExecution implements QueueAction.Handler {
     private Result move(QueueState from, QueueState to, QueueAction.Move move) {
         int count = move.bodies().size();
         if (count == 0 || from.created() == to.created()) {
-            return Execution.bad("a move of " + count + " elements from " + move.from() + " to " + move.to());
+            return Execution.invalid("a move of " + count + " elements from " + move.from() + " to " + move.to());
         }
         if (to.origin() != null) {
             return rejectOffer(to);
         }
         if (from.readyFrom(0) != move.first()
                 || count > from.size()
-                || !to.hasRoom(count, Action.total(move.bodies()))) {
+                || !to.hasRoom(count, Action.totalBytes(move.bodies()))) {
             return new Result.Flag(false);
         }
         execution.store(from, drop(from, count));
@@ -251,7 +251,7 @@ final class QueueExecution implements QueueAction.Handler {
 
     /** Releases the bodies of all elements. */
     void release(QueueState queue) {
-        queue.forEachRow((first, last) -> execution.release(queue, first, last));
+        queue.forEachRange((first, last) -> execution.release(queue, first, last));
     }
 
     /** Drops the lowest ready elements. Only the queue references them, so their bodies are released. */

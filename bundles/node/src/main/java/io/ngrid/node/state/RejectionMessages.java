@@ -17,23 +17,23 @@ final class RejectionMessages {
     }
 
     private static String unknown(String kind, String name) {
-        String shown = shortened(name);
+        String shown = truncate(name);
         return "there is no " + kind + " named " + shown + " in this cluster; create it with a file etc/io.ngrid."
                 + kind + "-" + shown + ".cfg on any node, or with NGridNode." + kind + "(...)";
     }
 
     /** The message for a configuration file or program that opens a deleted queue or map. */
     static String deleted(String kind, String name) {
-        String shown = shortened(name);
+        String shown = truncate(name);
         return kind + " " + shown + " was deleted; create it again with ngrid:" + kind + "-create or NGridNode.create"
                 + (kind.equals("map") ? "Map" : "Queue") + "(...), or stop referring to it";
     }
 
     static String notEmpty(String kind, String name, long size, String what) {
-        return kind + " " + shortened(name) + " has " + size + " " + what + ": force the deletion to discard them";
+        return kind + " " + truncate(name) + " has " + size + " " + what + ": force the deletion to discard them";
     }
 
-    static String shortened(String text) {
+    static String truncate(String text) {
         return text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "...";
     }
 }

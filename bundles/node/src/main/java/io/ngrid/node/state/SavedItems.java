@@ -23,27 +23,27 @@ public final class SavedItems {
     /** Saves an element of a queue or of its dead-letter queue. An in-flight element is saved as ready. */
     public static SavedElement element(GridState state, QueueState queue, long sequence, byte[] body) {
         String letters = queue.deadLetters();
-        QueueState owner = letters == null || queue.has(sequence)
+        QueueState owner = letters == null || queue.contains(sequence)
                 ? queue
                 : state.queues().get(letters).get();
         long now = state.time();
         long expiry = owner.expiry(sequence);
-        long ttl = expiry == DeliveryRecord.NO_END
+        long ttl = expiry == DeliveryRecord.NO_DEADLINE
                 ? RestoreAction.DEFAULT_TTL
                 : Math.max(1, Math.min(expiry - now, owner.ttlNanos()));
         DeliveryRecord record = owner.deliveries().records().get(sequence);
         if (record == null) {
             return new SavedElement(body, 0, 0, false, ttl, null, null);
         }
-        boolean retry = record.place() == DeliveryRecord.Status.RETURNED;
-        boolean waits = retry || record.place() == DeliveryRecord.Status.DELAYED;
-        DeliveryRecord.DeadLetter letter = record.letter();
+        boolean retry = record.status() == DeliveryRecord.Status.RETURNED;
+        boolean waits = retry || record.status() == DeliveryRecord.Status.DELAYED;
+        DeliveryRecord.DeadLetter letter = record.deadLetter();
         return new SavedElement(
                 body,
                 Math.min(record.attempts(), SavedElement.MAX_ATTEMPTS),
-                waits ? Math.max(1, Math.min(record.end() - now, DeliveryAction.MAX_DELAY_NANOS)) : 0,
+                waits ? Math.max(1, Math.min(record.deadline() - now, DeliveryAction.MAX_DELAY_NANOS)) : 0,
                 retry,
-                record.lasting() ? RestoreAction.NO_TTL : ttl,
+                record.ttlExempt() ? RestoreAction.NO_TTL : ttl,
                 record.node(),
                 letter == null
                         ? null
@@ -62,7 +62,7 @@ public final class SavedItems {
                 delayNanos == 0 ? DeliveryRecord.Status.READY : waiting,
                 element.attempts(),
                 0,
-                delayNanos == 0 ? DeliveryRecord.NO_END : Deadlines.roundUp(now + delayNanos),
+                delayNanos == 0 ? DeliveryRecord.NO_DEADLINE : Deadlines.roundUp(now + delayNanos),
                 element.node(),
                 element.ttlNanos() == RestoreAction.NO_TTL,
                 deadLetter == null
@@ -78,8 +78,8 @@ public final class SavedItems {
     public static void forEachEntry(GridState state, MapState map, Consumer<SavedEntry> to) {
         long permanent = map.settings().ttl() == null ? RestoreAction.DEFAULT_TTL : RestoreAction.NO_TTL;
         map.entries().forEach(entry -> {
-            long end = entry.getValue().end();
-            long ttl = end == StoredValue.NO_END
+            long end = entry.getValue().deadline();
+            long ttl = end == StoredValue.NO_DEADLINE
                     ? permanent
                     : Math.max(1, Math.min(end - state.time(), DeliveryAction.MAX_DELAY_NANOS));
             to.accept(new SavedEntry(entry.getKey().bytes(), entry.getValue().value(), ttl));
@@ -90,7 +90,7 @@ public final class SavedItems {
     public static List<SavedProducer> producers(GridState state) {
         List<SavedProducer> all = new ArrayList<>();
         for (SequenceTree.Node<String> used : state.producers().byUse()) {
-            Producers.Producer last = state.producers().known(used.value);
+            Producers.Producer last = state.producers().require(used.value);
             long idle = state.time() - last.time();
             if (idle < Producers.RETENTION_NANOS) {
                 all.add(new SavedProducer(used.value, last.sequence(), last.target(), last.result(), idle));

@@ -77,7 +77,7 @@ final class SettingsCompatibility {
     }
 
     /** Returns the reason why a queue cannot change to the requested settings, or null if it can. */
-    static @Nullable String obstacle(QueueSettings existing, QueueSettings requested, long size) {
+    static @Nullable String changeConflict(QueueSettings existing, QueueSettings requested, long size) {
         boolean readable = existing.codec().equals(requested.codec())
                 && classes("", "classes", existing.classes(), requested.classes()) == null
                 && requested.classes().size() >= existing.classes().size();
@@ -92,7 +92,7 @@ final class SettingsCompatibility {
     }
 
     /** Returns the reason why a map cannot change to the requested settings, or null if it can. */
-    static @Nullable String obstacle(MapSettings existing, MapSettings requested, long size) {
+    static @Nullable String changeConflict(MapSettings existing, MapSettings requested, long size) {
         boolean readable = difference(existing, requested) == null
                 && merge(existing, requested).withTtl(requested.ttl()).equals(requested);
         return size > 0 && !readable
@@ -102,12 +102,12 @@ final class SettingsCompatibility {
     }
 
     /** Whether the request would be a no-op. */
-    static boolean holds(QueueSettings existing, QueueSettings requested) {
+    static boolean isSatisfied(QueueSettings existing, QueueSettings requested) {
         return difference(existing, requested) == null
                 && merge(existing, requested).equals(existing);
     }
 
-    static boolean holds(MapSettings existing, MapSettings requested) {
+    static boolean isSatisfied(MapSettings existing, MapSettings requested) {
         return difference(existing, requested) == null
                 && merge(existing, requested).equals(existing);
     }
@@ -146,8 +146,8 @@ final class SettingsCompatibility {
     private static @Nullable String difference(String what, String setting, Object existing, Object requested) {
         return existing.equals(requested)
                 ? null
-                : what + " exists with " + setting + " = " + RejectionMessages.shortened(existing.toString())
-                        + ", but the request has " + RejectionMessages.shortened(requested.toString());
+                : what + " exists with " + setting + " = " + RejectionMessages.truncate(existing.toString())
+                        + ", but the request has " + RejectionMessages.truncate(requested.toString());
     }
 
     private static String policy(FullPolicy policy) {

@@ -13,7 +13,7 @@ import io.vavr.collection.TreeMap;
  */
 public record Tombstones(Map<String, Long> queues, Map<String, Long> maps, long changedIndex) {
     /** The oldest tombstones are evicted, so that a program that keeps generating names cannot exhaust the heap. */
-    static final int MOST = 10_000;
+    static final int MAX_NAMES = 10_000;
 
     public static final Tombstones NONE = new Tombstones(TreeMap.empty(), TreeMap.empty(), 0);
 
@@ -40,7 +40,7 @@ public record Tombstones(Map<String, Long> queues, Map<String, Long> maps, long 
 
     private static Map<String, Long> with(Map<String, Long> names, String name, long index) {
         Map<String, Long> more = names.put(name, index);
-        return more.size() <= MOST
+        return more.size() <= MAX_NAMES
                 ? more
                 : more.remove(more.minBy(entry -> entry._2).get()._1);
     }

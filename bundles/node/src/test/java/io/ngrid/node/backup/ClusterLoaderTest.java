@@ -246,7 +246,7 @@ class ClusterLoaderTest {
                 ? new Result.Failed(Result.Reason.STORAGE_FULL, "full")
                 : cluster.execute(action);
         ClusterLoader load = new ClusterLoader(cluster.state(), failing, false, new ProgressReporter(line -> {}));
-        assertThatThrownBy(() -> JsonLinesReader.send(file(PRODUCER + QUEUE + ELEMENT + MAP + ENTRY), load))
+        assertThatThrownBy(() -> JsonLinesReader.readInto(file(PRODUCER + QUEUE + ELEMENT + MAP + ENTRY), load))
                 .hasMessageContaining("map m: full");
         assertThat(load.counts()).isEqualTo("queue q = 1, map m = 0");
         assertThat(SavedItems.producers(cluster.state())).isEmpty();
@@ -270,7 +270,7 @@ class ClusterLoaderTest {
         GridState state = emptyAt(level);
         ClusterLoader load = new ClusterLoader(
                 state, RestoreTarget.dryRun(state, new MemoryLimits(1_000)), false, new ProgressReporter(line -> {}));
-        JsonLinesReader.send(file(lines), load);
+        JsonLinesReader.readInto(file(lines), load);
         return load.counts();
     }
 }

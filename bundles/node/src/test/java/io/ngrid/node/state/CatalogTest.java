@@ -145,10 +145,10 @@ class CatalogTest {
 
     @Test
     void theOldestDeletionsAreForgotten() {
-        Tombstones names = IntStream.rangeClosed(1, Tombstones.MOST + 1)
+        Tombstones names = IntStream.rangeClosed(1, Tombstones.MAX_NAMES + 1)
                 .boxed()
                 .reduce(Tombstones.NONE, (all, i) -> all.withQueue("q" + i, i), (a, b) -> b);
-        assertThat(names.queues().size()).isEqualTo(Tombstones.MOST);
+        assertThat(names.queues().size()).isEqualTo(Tombstones.MAX_NAMES);
         assertThat(names.queues().containsKey("q1")).isFalse();
         assertThat(names.queues().containsKey("q2")).isTrue();
     }

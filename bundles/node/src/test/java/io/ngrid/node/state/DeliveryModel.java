@@ -86,7 +86,7 @@ final class DeliveryModel {
     private boolean isBlocked(boolean dead) {
         return strict
                 && !dead
-                && elements.values().stream().anyMatch(element -> !element.dead && element.place.isInOrder());
+                && elements.values().stream().anyMatch(element -> !element.dead && element.place.blocksStrictQueue());
     }
 
     private long present() {

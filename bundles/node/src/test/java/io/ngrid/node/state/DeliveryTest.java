@@ -101,7 +101,7 @@ class DeliveryTest {
         grid.apply(EntryKind.NO_OP, new byte[0]);
         assertThat(receive(1).sequences()).isEmpty();
         assertThat(grid.run(ack(received))).isEqualTo(YES);
-        assertThat(grid.state.nextDeadline()).isEqualTo(grid.state.agenda().quietUntil());
+        assertThat(grid.state.nextDeadline()).isEqualTo(grid.state.agenda().graceEnd());
         grid.pass(5 * SECOND);
         assertThat(grid.run(new DeliveryAction.Ack(id(received, 1)))).isEqualTo(NO);
     }
@@ -109,7 +109,7 @@ class DeliveryTest {
     @Test
     void moreThanAnEntryMovesIsMovedByTheNextTicks() {
         create(null, null, FullPolicy.REJECT);
-        int many = 3 * Execution.MAX_MOVED + 1;
+        int many = 3 * Execution.MAX_TRANSITIONS + 1;
         grid.run(new QueueAction.OfferDelayed("q", Collections.nCopies(many, new byte[1]), SECOND));
         grid.pass(2 * SECOND);
         int entries = grid.log.size();
@@ -181,7 +181,7 @@ class DeliveryTest {
     @Test
     void thereAreALimitedNumberOfProducersAndTheOldestMakeRoomAfterAWeek() {
         grid.createQueue("small", 1, FullPolicy.DROP_OLDEST);
-        for (int i = 0; i < Producers.MOST; i++) {
+        for (int i = 0; i < Producers.MAX_PRODUCERS; i++) {
             grid.run(new CompositeAction.Idempotent("producer-" + i, 1, offer("small", "a")));
         }
         Action another = new CompositeAction.Idempotent("another", 1, offer("small", "b"));
@@ -236,7 +236,7 @@ class DeliveryTest {
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")));
         create(null, null, FullPolicy.REJECT);
         grid.run(new CatalogAction.CreateQueue(QueueSettings.of("q", "bytes")));
-        assertThat(grid.state.queues().get("q").get().mostDeliveries()).isEqualTo(2);
+        assertThat(grid.state.queues().get("q").get().maxDeliveries()).isEqualTo(2);
         DeliverySettings other = new DeliverySettings(3, null, null, null, null);
         assertThat(reason(new CatalogAction.CreateQueue(
                         QueueSettings.of("q", "bytes").with(other))))

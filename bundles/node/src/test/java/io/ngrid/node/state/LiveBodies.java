@@ -86,7 +86,7 @@ final class LiveBodies implements Bodies {
     static TreeSet<String> referencesOf(GridState state) {
         TreeSet<String> references = new TreeSet<>();
         for (QueueState queue : state.queues().values()) {
-            queue.forEachRow((first, last) -> {
+            queue.forEachRange((first, last) -> {
                 for (long sequence = first; sequence <= last; sequence++) {
                     if (!references.add(queue.created() + "/" + sequence)) {
                         throw new AssertionError("in two places: " + queue.created() + "/" + sequence);

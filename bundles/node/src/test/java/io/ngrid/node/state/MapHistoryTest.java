@@ -132,13 +132,13 @@ class MapHistoryTest {
     void removalsThatAreForgottenAreToldAsAWhole() {
         grid.run(put("m", "stays", "1"));
         long first = grid.state.appliedIndex();
-        for (int i = 0; i <= MapHistory.MOST_REMOVED; i++) {
+        for (int i = 0; i <= MapHistory.MAX_REMOVALS; i++) {
             grid.run(put("m", "k" + i, ""));
             grid.run(new MapAction.Remove("m", bytes("k" + i), null));
         }
-        assertThat(map().history().removed().size()).isEqualTo(MapHistory.MOST_REMOVED);
-        assertThat(behind(first)).containsExactly(map().history().forgotten() + " -=-", first + " stays=1");
-        assertThat(behind(map().history().forgotten())).hasSize(MapHistory.MOST_REMOVED);
+        assertThat(map().history().removed().size()).isEqualTo(MapHistory.MAX_REMOVALS);
+        assertThat(behind(first)).containsExactly(map().history().compactedIndex() + " -=-", first + " stays=1");
+        assertThat(behind(map().history().compactedIndex())).hasSize(MapHistory.MAX_REMOVALS);
         grid.run(new MapAction.ClearMap("m"));
         assertThat(behind(first)).containsExactly(grid.state.appliedIndex() + " -=-");
     }
@@ -151,6 +151,6 @@ class MapHistoryTest {
             grid.run(new MapAction.Remove("m", bytes(text + i), null));
         }
         assertThat(map().history().removed().size()).isEqualTo(3);
-        assertThat(map().history().forgotten()).isEqualTo(grid.state.appliedIndex() - 6);
+        assertThat(map().history().compactedIndex()).isEqualTo(grid.state.appliedIndex() - 6);
     }
 }

@@ -72,15 +72,15 @@ class RestoreActionTest {
 
     @Test
     void producersAreMergedUpToTheirLimitAndForgottenAfterTheirRetention() {
-        for (int first = 0; first < Producers.MOST; first += RestoreAction.MAX_ITEMS) {
+        for (int first = 0; first < Producers.MAX_PRODUCERS; first += RestoreAction.MAX_ITEMS) {
             assertThat(merge(first, RestoreAction.MAX_ITEMS)).isEqualTo(new Result.Done());
         }
         assertThat(grid.run(new CompositeAction.Idempotent("p5", 2, TestGrid.offer("q", "next"))))
                 .isEqualTo(new Result.Flag(true));
-        assertThat(SavedItems.producers(grid.state)).hasSize(Producers.MOST);
-        assertThat(((Result.Failed) merge(Producers.MOST, 1)).reason()).isEqualTo(Result.Reason.TOO_MANY);
+        assertThat(SavedItems.producers(grid.state)).hasSize(Producers.MAX_PRODUCERS);
+        assertThat(((Result.Failed) merge(Producers.MAX_PRODUCERS, 1)).reason()).isEqualTo(Result.Reason.TOO_MANY);
         grid.pass(Producers.RETENTION_NANOS);
-        assertThat(merge(Producers.MOST, 1)).isEqualTo(new Result.Done());
+        assertThat(merge(Producers.MAX_PRODUCERS, 1)).isEqualTo(new Result.Done());
     }
 
     private Result merge(int first, int count) {

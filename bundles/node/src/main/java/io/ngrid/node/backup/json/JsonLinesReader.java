@@ -62,7 +62,7 @@ public final class JsonLinesReader {
      *
      * @throws IllegalArgumentException if it is invalid; the lines before the error have been passed on
      */
-    public static void send(Path file, ContentSink sink) {
+    public static void readInto(Path file, ContentSink sink) {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file
                     + (Files.exists(file)
@@ -148,7 +148,7 @@ public final class JsonLinesReader {
         } else {
             throw new IllegalArgumentException("a line needs one of the members queue, map, producer and export");
         }
-        line.refuseUnknown();
+        line.rejectUnknown();
     }
 
     private void header(JsonMembers line) {

@@ -138,7 +138,7 @@ final class JsonMembers {
     }
 
     /** Fails if the line has a member that was never requested. */
-    void refuseUnknown() {
+    void rejectUnknown() {
         for (String name : members.keySet()) {
             if (!known.contains(name)) {
                 throw new IllegalArgumentException("unknown member " + Printable.value(name)

@@ -39,7 +39,7 @@ final class QueueCodec {
         DeliveryState deliveries = queue.deliveries();
         StateCodec.block(out, ByteWriter.encode(block -> {
             block.varint(queue.created());
-            SettingsCodec.writeAll(block, queue.settings());
+            SettingsCodec.writeExtended(block, queue.settings());
             block.varint(queue.head());
             block.varint(queue.tail());
             block.varint(queue.offered());
@@ -51,9 +51,9 @@ final class QueueCodec {
             block.varint(deliveries.totals().expired());
             block.varint(deliveries.totals().redelivered());
             block.varint(deliveries.expiredBelow());
-            block.varint(deliveries.stamps().grain());
-            block.longs(boxed(deliveries.stamps().sequences()));
-            block.longs(boxed(deliveries.stamps().times()));
+            block.varint(deliveries.offerTimes().resolution());
+            block.longs(boxed(deliveries.offerTimes().sequences()));
+            block.longs(boxed(deliveries.offerTimes().times()));
             block.varint(deliveries.early().lengths().size());
             block.varint(deliveries.records().size());
             block.varint(deliveries.sizes().blocks().size());
@@ -78,13 +78,13 @@ final class QueueCodec {
 
     private static void write(ByteWriter out, long sequence, DeliveryRecord record) {
         out.varint(sequence);
-        out.u8(code(record.place()));
+        out.u8(code(record.status()));
         out.varint(record.attempts());
         out.varint(record.receipt());
-        out.varint(record.end());
+        out.varint(record.deadline());
         out.optionalString(record.node());
-        out.bool(record.lasting());
-        DeadLetter letter = record.letter();
+        out.bool(record.ttlExempt());
+        DeadLetter letter = record.deadLetter();
         out.bool(letter != null);
         if (letter != null) {
             out.string(letter.reason());
@@ -143,7 +143,7 @@ final class QueueCodec {
         for (long left = header.records(); left > 0; left--) {
             ByteReader record = StateCodec.block(in);
             record.varint();
-            size += place(record.u8()) == Status.READY ? 0 : 1;
+            size += status(record.u8()) == Status.READY ? 0 : 1;
         }
         for (long left = header.sizes(); left > 0; left--) {
             StateCodec.block(in);
@@ -153,7 +153,7 @@ final class QueueCodec {
 
     private static Header header(ByteReader block) {
         long created = block.varint();
-        QueueSettings settings = SettingsCodec.readAllOfQueue(block);
+        QueueSettings settings = SettingsCodec.readExtendedQueue(block);
         long head = block.varint();
         long tail = block.varint();
         long offered = block.varint();
@@ -185,7 +185,7 @@ final class QueueCodec {
     }
 
     private DeliveryRecord record(ByteReader block) {
-        Status place = place(block.u8());
+        Status place = status(block.u8());
         int attempts = block.integer();
         long receipt = block.varint();
         long end = block.varint();
@@ -206,7 +206,7 @@ final class QueueCodec {
         };
     }
 
-    private static Status place(int code) {
+    private static Status status(int code) {
         return switch (code) {
             case IN_FLIGHT -> Status.IN_FLIGHT;
             case DELAYED -> Status.DELAYED;

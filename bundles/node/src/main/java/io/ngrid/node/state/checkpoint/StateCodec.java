@@ -75,8 +75,8 @@ public final class StateCodec {
                 header.varint(state.deleted().changedIndex());
             }
             if (format == THIRD_FORMAT) {
-                header.varint(state.agenda().quietSince());
-                header.varint(state.agenda().quietUntil());
+                header.varint(state.agenda().graceStart());
+                header.varint(state.agenda().graceEnd());
                 header.varint(state.producers().last().size());
             }
         }));
@@ -101,7 +101,7 @@ public final class StateCodec {
             }));
         }
         for (var used : state.producers().byUse()) {
-            Producers.Producer producer = state.producers().known(used.value);
+            Producers.Producer producer = state.producers().require(used.value);
             block(out, ByteWriter.encode(block -> {
                 block.string(used.value);
                 block.varint(producer.sequence());
@@ -133,8 +133,8 @@ public final class StateCodec {
             long sessions,
             long ended,
             Tombstones deleted,
-            long quietSince,
-            long quietUntil,
+            long graceStart,
+            long graceEnd,
             long producers) {
         /** Whether maps record the feature level of their keys. */
         boolean hasKeyLevels() {
@@ -185,7 +185,7 @@ public final class StateCodec {
     public static GridState read(DataInput in) throws IOException {
         Header header = readHeader(in);
         Map<String, QueueState> queues = TreeMap.empty();
-        ExpiryIndex agenda = new ExpiryIndex(ExpiryIndex.EMPTY.dues(), header.quietSince(), header.quietUntil(), 0);
+        ExpiryIndex agenda = new ExpiryIndex(ExpiryIndex.EMPTY.dues(), header.graceStart(), header.graceEnd(), 0);
         QueueCodec queueCodec = new QueueCodec();
         for (long i = 0; i < header.queues(); i++) {
             QueueState queue = header.hasDeliveries() ? queueCodec.read(in) : readQueue(block(in));
@@ -290,7 +290,7 @@ public final class StateCodec {
         block(out, ByteWriter.encode(block -> {
             block.varint(map.created());
             if (history) {
-                SettingsCodec.writeAll(block, map.settings());
+                SettingsCodec.writeExtended(block, map.settings());
             } else {
                 SettingsCodec.write(block, map.settings());
             }
@@ -301,7 +301,7 @@ public final class StateCodec {
                 block.varint(map.keyLevel());
             }
             if (history) {
-                block.varint(map.history().forgotten());
+                block.varint(map.history().compactedIndex());
                 block.varint(map.history().removed().size());
             }
         }));
@@ -311,7 +311,7 @@ public final class StateCodec {
                 block.bytes(entry.getValue().value());
                 block.varint(entry.getValue().version());
                 if (history) {
-                    block.varint(entry.getValue().end());
+                    block.varint(entry.getValue().deadline());
                 }
             }));
         }
@@ -333,14 +333,14 @@ public final class StateCodec {
             long removes,
             long entries,
             int keyLevel,
-            long forgotten,
+            long compactedIndex,
             long removed) {}
 
     static MapHeader readMapHeader(DataInput in, Header state) throws IOException {
         ByteReader header = block(in);
         MapHeader read = new MapHeader(
                 header.varint(),
-                state.hasDeliveries() ? SettingsCodec.readAllOfMap(header) : SettingsCodec.readMap(header),
+                state.hasDeliveries() ? SettingsCodec.readExtendedMap(header) : SettingsCodec.readMap(header),
                 header.varint(),
                 header.varint(),
                 header.varint(),
@@ -353,23 +353,23 @@ public final class StateCodec {
 
     private static MapState readMap(DataInput in, Header state) throws IOException {
         MapHeader header = readMapHeader(in, state);
-        MapHistory history = MapHistory.from(state.hasDeliveries() ? header.forgotten() : header.created());
+        MapHistory history = MapHistory.from(state.hasDeliveries() ? header.compactedIndex() : header.created());
         OrderedMap<ByteKey, StoredValue> entries = OrderedMap.empty();
         long bytes = 0;
         for (long i = 0; i < header.entries(); i++) {
             ByteReader block = block(in);
             ByteKey key = new ByteKey(block.bytes());
             StoredValue value = new StoredValue(
-                    block.bytes(), block.varint(), state.hasDeliveries() ? block.varint() : StoredValue.NO_END);
+                    block.bytes(), block.varint(), state.hasDeliveries() ? block.varint() : StoredValue.NO_DEADLINE);
             block.end();
-            history = history.put(key, StoredValue.NO_END, value.end());
+            history = history.put(key, StoredValue.NO_DEADLINE, value.deadline());
             entries = entries.put(key, value);
             bytes += key.length() + value.value().length;
         }
         for (long i = 0; i < header.removed(); i++) {
             ByteReader block = block(in);
             long index = block.varint();
-            history = history.remove(new ByteKey(block.bytes()), StoredValue.NO_END, index);
+            history = history.remove(new ByteKey(block.bytes()), StoredValue.NO_DEADLINE, index);
             block.end();
         }
         return new MapState(

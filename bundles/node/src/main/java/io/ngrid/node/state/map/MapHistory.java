@@ -7,16 +7,19 @@ import java.util.Map;
 /**
  * A map's expiry schedule and its recent removals, from which a listener can resume. Immutable.
  *
- * @param ends entries with a TTL, earliest deadline first
+ * @param deadlines entries with a TTL, earliest deadline first
  * @param removed recent removals, by ascending index
  * @param removedBytes total size of their keys
- * @param forgotten removals at or below this index may be missing
+ * @param compactedIndex removals at or below this index may be missing
  */
 public record MapHistory(
-        OrderedMap<KeyEvent, Boolean> ends, OrderedMap<KeyEvent, Boolean> removed, long removedBytes, long forgotten) {
-    public static final int MOST_REMOVED = 10_000;
+        OrderedMap<KeyEvent, Boolean> deadlines,
+        OrderedMap<KeyEvent, Boolean> removed,
+        long removedBytes,
+        long compactedIndex) {
+    public static final int MAX_REMOVALS = 10_000;
 
-    static final long MOST_REMOVED_BYTES = 1 << 20;
+    static final long MAX_REMOVAL_BYTES = 1 << 20;
 
     /** A key with the log time of its expiry, or the index of its removal. */
     public record KeyEvent(long at, ByteKey key) implements Comparable<KeyEvent> {
@@ -37,36 +40,36 @@ public record MapHistory(
             return this;
         }
         OrderedMap<KeyEvent, Boolean> changed =
-                oldDeadline == StoredValue.NO_END ? ends : ends.remove(new KeyEvent(oldDeadline, key));
-        if (newDeadline != StoredValue.NO_END) {
+                oldDeadline == StoredValue.NO_DEADLINE ? deadlines : deadlines.remove(new KeyEvent(oldDeadline, key));
+        if (newDeadline != StoredValue.NO_DEADLINE) {
             changed = changed.put(new KeyEvent(newDeadline, key), true);
         }
-        return new MapHistory(changed, removed, removedBytes, forgotten);
+        return new MapHistory(changed, removed, removedBytes, compactedIndex);
     }
 
     public MapHistory remove(ByteKey key, long oldDeadline, long index) {
-        MapHistory before = put(key, oldDeadline, StoredValue.NO_END);
+        MapHistory before = put(key, oldDeadline, StoredValue.NO_DEADLINE);
         OrderedMap<KeyEvent, Boolean> retained = removed.put(new KeyEvent(index, key), true);
         long bytes = removedBytes + (retained.size() == removed.size() ? 0 : key.length());
-        long evictedUpTo = forgotten;
-        while (retained.size() > MOST_REMOVED || bytes > MOST_REMOVED_BYTES) {
+        long evictedUpTo = compactedIndex;
+        while (retained.size() > MAX_REMOVALS || bytes > MAX_REMOVAL_BYTES) {
             KeyEvent oldest = retained.iterator().next().getKey();
             retained = retained.remove(oldest);
             bytes -= oldest.key.length();
             evictedUpTo = oldest.at;
         }
-        return new MapHistory(before.ends, retained, bytes, evictedUpTo);
+        return new MapHistory(before.deadlines, retained, bytes, evictedUpTo);
     }
 
     /** The earliest deadline; {@link Long#MAX_VALUE} if there is none. */
-    public long earliestEnd() {
-        var first = ends.iterator();
+    public long earliestDeadline() {
+        var first = deadlines.iterator();
         return first.hasNext() ? first.next().getKey().at : Long.MAX_VALUE;
     }
 
     /** The key with the earliest deadline, which must exist. */
-    public ByteKey firstToEnd() {
-        Map.Entry<KeyEvent, Boolean> first = ends.iterator().next();
+    public ByteKey firstToExpire() {
+        Map.Entry<KeyEvent, Boolean> first = deadlines.iterator().next();
         return first.getKey().key;
     }
 }

@@ -47,7 +47,7 @@ public record MapState(
     }
 
     /** Whether a put's condition holds for the current value, which is null if the key is absent. */
-    public static boolean takes(MapAction.Put put, @Nullable StoredValue before) {
+    public static boolean conditionHolds(MapAction.Put put, @Nullable StoredValue before) {
         return switch (put.condition()) {
             case ALWAYS -> true;
             case ABSENT -> before == null;
@@ -76,7 +76,7 @@ public record MapState(
                 puts + 1,
                 removes,
                 keyLevel,
-                history.put(key, before == null ? StoredValue.NO_END : before.end(), value.end()));
+                history.put(key, before == null ? StoredValue.NO_DEADLINE : before.deadline(), value.deadline()));
     }
 
     public MapState remove(ByteKey key, StoredValue before, long index) {
@@ -89,7 +89,7 @@ public record MapState(
                 puts,
                 removes + 1,
                 keyLevel,
-                history.remove(key, before.end(), index));
+                history.remove(key, before.deadline(), index));
     }
 
     public MapState clear(long index) {
@@ -109,10 +109,10 @@ public record MapState(
      *
      * @param tracksRemovals whether removals are recorded at the current feature level
      */
-    public List<MapChange> changesBehind(long index, boolean tracksRemovals) {
+    public List<MapChange> changesAfter(long index, boolean tracksRemovals) {
         String name = settings.name();
         List<MapChange> changes = new ArrayList<>();
-        boolean fullResync = index > 0 && (!tracksRemovals || index < history.forgotten());
+        boolean fullResync = index > 0 && (!tracksRemovals || index < history.compactedIndex());
         long from = fullResync ? 0 : index;
         if (!fullResync) {
             for (Map.Entry<MapHistory.KeyEvent, Boolean> removal : history.removed()) {
@@ -130,13 +130,13 @@ public record MapState(
         }
         changes.sort(Comparator.comparingLong(MapChange::index));
         if (fullResync) {
-            changes.add(0, new MapChange(name, Math.max(index, history.forgotten()), null, null));
+            changes.add(0, new MapChange(name, Math.max(index, history.compactedIndex()), null, null));
         }
         return changes;
     }
 
     /** Discards the history up to an index, which the older checkpoint formats cannot store. */
-    public MapState forgetting(long index) {
+    public MapState withoutHistory(long index) {
         return new MapState(created, settings, entries, bytes, puts, removes, keyLevel, MapHistory.from(index));
     }
 }

@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value must not be modified
  * @param version index of the log entry that wrote it
- * @param end log time at which it expires, or {@link #NO_END}
+ * @param deadline log time at which it expires, or {@link #NO_DEADLINE}
  */
-public record StoredValue(byte[] value, long version, long end) {
-    public static final long NO_END = 0;
+public record StoredValue(byte[] value, long version, long deadline) {
+    public static final long NO_DEADLINE = 0;
 
     public StoredValue(byte[] value, long version) {
-        this(value, version, NO_END);
+        this(value, version, NO_DEADLINE);
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof StoredValue stored
                 && version == stored.version
-                && end == stored.end
+                && deadline == stored.deadline
                 && Arrays.equals(value, stored.value);
     }
 

@@ -7,20 +7,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attempts number of counted deliveries [Q10]
  * @param receipt receipt of the current lease; 0 unless in flight
- * @param end deadline of its lease or delay; {@link #NO_END} if it is ready
+ * @param deadline deadline of its lease or delay; {@link #NO_DEADLINE} if it is ready
  * @param node the node that holds it or last held it, if any
- * @param lasting whether it is exempt from the TTL because it was redriven [Q14]
- * @param letter set if it is a dead letter
+ * @param ttlExempt whether it is exempt from the TTL because it was redriven [Q14]
+ * @param deadLetter set if it is a dead letter
  */
 public record DeliveryRecord(
-        Status place,
+        Status status,
         int attempts,
         long receipt,
-        long end,
+        long deadline,
         @Nullable String node,
-        boolean lasting,
-        @Nullable DeadLetter letter) {
-    public static final long NO_END = Long.MAX_VALUE;
+        boolean ttlExempt,
+        @Nullable DeadLetter deadLetter) {
+    public static final long NO_DEADLINE = Long.MAX_VALUE;
 
     public enum Status {
         /** Available for delivery. */
@@ -33,7 +33,7 @@ public record DeliveryRecord(
         RETURNED;
 
         /** Whether the element keeps its position in the order, and so blocks a strict queue [Q6]. */
-        public boolean isInOrder() {
+        public boolean blocksStrictQueue() {
             return this == IN_FLIGHT || this == RETURNED;
         }
     }
@@ -58,35 +58,36 @@ public record DeliveryRecord(
                 receipt,
                 end,
                 node,
-                before != null && before.lasting,
-                before == null ? null : before.letter);
+                before != null && before.ttlExempt,
+                before == null ? null : before.deadLetter);
     }
 
     public DeliveryRecord extended(long later) {
-        return new DeliveryRecord(place, attempts, receipt, Math.max(end, later), node, lasting, letter);
+        return new DeliveryRecord(status, attempts, receipt, Math.max(deadline, later), node, ttlExempt, deadLetter);
     }
 
     /** The record after a nack, or after a delay has expired. */
     public DeliveryRecord ready(int counted) {
-        return new DeliveryRecord(Status.READY, counted, 0, NO_END, node, lasting, letter);
+        return new DeliveryRecord(Status.READY, counted, 0, NO_DEADLINE, node, ttlExempt, deadLetter);
     }
 
     public DeliveryRecord returned(int counted, long until) {
-        return new DeliveryRecord(Status.RETURNED, counted, 0, until, node, lasting, letter);
+        return new DeliveryRecord(Status.RETURNED, counted, 0, until, node, ttlExempt, deadLetter);
     }
 
     /** Resets the attempts, because deliveries from the dead-letter queue are counted separately. */
     public DeliveryRecord dead(String reason, long now, int size) {
-        return new DeliveryRecord(Status.READY, 0, 0, NO_END, node, false, new DeadLetter(reason, now, attempts, size));
+        return new DeliveryRecord(
+                Status.READY, 0, 0, NO_DEADLINE, node, false, new DeadLetter(reason, now, attempts, size));
     }
 
     /** The record of a dead letter that is back in its source queue. */
     public static DeliveryRecord redriven() {
-        return new DeliveryRecord(Status.READY, 0, 0, NO_END, null, true, null);
+        return new DeliveryRecord(Status.READY, 0, 0, NO_DEADLINE, null, true, null);
     }
 
     /** Whether the element is simply ready for its first delivery, and needs no record. */
     public boolean isTrivial() {
-        return place == Status.READY && attempts == 0 && !lasting && letter == null;
+        return status == Status.READY && attempts == 0 && !ttlExempt && deadLetter == null;
     }
 }

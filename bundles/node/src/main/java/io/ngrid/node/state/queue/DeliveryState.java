@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param held counts of the elements that are not ready
  * @param totals counters since the queue was created
  * @param expiredBelow the TTL has expired for all lower sequences
- * @param stamps the offer times
+ * @param offerTimes the offer times
  * @param sizes element sizes, if the queue has a capacity in bytes
  */
 public record DeliveryState(
@@ -24,7 +24,7 @@ public record DeliveryState(
         Held held,
         Totals totals,
         long expiredBelow,
-        OfferTimes stamps,
+        OfferTimes offerTimes,
         ElementSizes sizes) {
     /**
      * Counts of the elements that are not ready.
@@ -48,8 +48,8 @@ public record DeliveryState(
         }
 
         private static int difference(Status status, @Nullable DeliveryRecord before, @Nullable DeliveryRecord after) {
-            return (after != null && after.place() == status ? 1 : 0)
-                    - (before != null && before.place() == status ? 1 : 0);
+            return (after != null && after.status() == status ? 1 : 0)
+                    - (before != null && before.status() == status ? 1 : 0);
         }
     }
 
@@ -67,20 +67,20 @@ public record DeliveryState(
 
     /** Records are aggregated by their earliest deadline. */
     private static final SequenceTree<DeliveryRecord> NO_RECORDS =
-            SequenceTree.empty(new SequenceTree.Measure<DeliveryRecord>() {
+            SequenceTree.empty(new SequenceTree.Aggregator<DeliveryRecord>() {
                 @Override
                 public long of(DeliveryRecord element) {
-                    return element.end();
+                    return element.deadline();
                 }
 
                 @Override
-                public long join(long a, long b) {
+                public long combine(long a, long b) {
                     return Math.min(a, b);
                 }
 
                 @Override
-                public long none() {
-                    return DeliveryRecord.NO_END;
+                public long identity() {
+                    return DeliveryRecord.NO_DEADLINE;
                 }
             });
 
@@ -92,18 +92,18 @@ public record DeliveryState(
         return held.inFlight() + held.returned() > 0;
     }
 
-    /** The earliest deadline of a lease or delay; {@link DeliveryRecord#NO_END} if there is none. */
-    long earliestEnd() {
-        return records.measured();
+    /** The earliest deadline of a lease or delay; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
+    long earliestDeadline() {
+        return records.aggregate();
     }
 
     /** The lowest element whose lease or delay expires by the given time, or null. */
     public @Nullable Node<DeliveryRecord> firstDue(long time) {
         Node<DeliveryRecord> node = records.root();
-        while (node != null && node.measured <= time) {
-            if (records.measured(node.left) <= time) {
+        while (node != null && node.aggregate <= time) {
+            if (records.aggregate(node.left) <= time) {
                 node = node.left;
-            } else if (node.value.end() <= time) {
+            } else if (node.value.deadline() <= time) {
                 return node;
             } else {
                 node = node.right;
@@ -125,12 +125,14 @@ public record DeliveryState(
                 held.moved(before, record),
                 totals,
                 expiredBelow,
-                stamps,
+                offerTimes,
                 sizes);
     }
 
     public DeliveryState withEarly(SequenceSet changed) {
-        return changed == early ? this : new DeliveryState(changed, records, held, totals, expiredBelow, stamps, sizes);
+        return changed == early
+                ? this
+                : new DeliveryState(changed, records, held, totals, expiredBelow, offerTimes, sizes);
     }
 
     /** Counts a receive that returned elements. */
@@ -145,11 +147,11 @@ public record DeliveryState(
     }
 
     private DeliveryState with(Totals changed) {
-        return new DeliveryState(early, records, held, changed, expiredBelow, stamps, sizes);
+        return new DeliveryState(early, records, held, changed, expiredBelow, offerTimes, sizes);
     }
 
     public DeliveryState expiredBelow(long sequence) {
-        return new DeliveryState(early, records, held, totals, sequence, stamps, sizes);
+        return new DeliveryState(early, records, held, totals, sequence, offerTimes, sizes);
     }
 
     DeliveryState with(OfferTimes changed) {
@@ -157,7 +159,7 @@ public record DeliveryState(
     }
 
     public DeliveryState with(ElementSizes changed) {
-        return new DeliveryState(early, records, held, totals, expiredBelow, stamps, changed);
+        return new DeliveryState(early, records, held, totals, expiredBelow, offerTimes, changed);
     }
 
     public DeliveryState withoutSizes(long first, long count) {

@@ -14,19 +14,19 @@ public record ElementSizes(SequenceTree<Block> blocks) {
     public static final int LENGTH = 256;
     private static final int UNKNOWN = -1;
 
-    public static final ElementSizes NONE = new ElementSizes(SequenceTree.empty(new SequenceTree.Measure<>() {
+    public static final ElementSizes NONE = new ElementSizes(SequenceTree.empty(new SequenceTree.Aggregator<>() {
         @Override
         public long of(Block block) {
             return block.bytes;
         }
 
         @Override
-        public long join(long a, long b) {
+        public long combine(long a, long b) {
             return a + b;
         }
 
         @Override
-        public long none() {
+        public long identity() {
             return 0;
         }
     }));
@@ -62,7 +62,7 @@ public record ElementSizes(SequenceTree<Block> blocks) {
 
     /** The total size of all elements. */
     public long bytes() {
-        return blocks.measured();
+        return blocks.aggregate();
     }
 
     ElementSizes with(long sequence, int size) {

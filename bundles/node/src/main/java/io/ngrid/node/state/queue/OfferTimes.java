@@ -18,12 +18,12 @@ public final class OfferTimes {
 
     private final long[] sequences;
     private final long[] times;
-    private final long grain;
+    private final long resolution;
 
-    private OfferTimes(long[] sequences, long[] times, long grain) {
+    private OfferTimes(long[] sequences, long[] times, long resolution) {
         this.sequences = sequences;
         this.times = times;
-        this.grain = grain;
+        this.resolution = resolution;
     }
 
     public static OfferTimes of(long[] sequences, long[] times, long grain) {
@@ -42,8 +42,8 @@ public final class OfferTimes {
         return times;
     }
 
-    public long grain() {
-        return grain;
+    public long resolution() {
+        return resolution;
     }
 
     /** Whether elements offered now need a new timestamp. */
@@ -53,7 +53,7 @@ public final class OfferTimes {
 
     /** Whether the last timestamp is accurate for an element that was offered at the given time. */
     boolean covers(long time) {
-        return !isDue(time) && times[times.length - 1] - time <= grain;
+        return !isDue(time) && times[times.length - 1] - time <= resolution;
     }
 
     /**
@@ -66,7 +66,7 @@ public final class OfferTimes {
      */
     OfferTimes with(long sequence, long now, long lowest, long ttl) {
         int from = Math.max(0, at(lowest));
-        long spacing = ttl > 0 ? Math.max(1, ttl / 1_000) : grain;
+        long spacing = ttl > 0 ? Math.max(1, ttl / 1_000) : resolution;
         long[] kept = Arrays.copyOfRange(sequences, from, sequences.length);
         long[] until = Arrays.copyOfRange(times, from, times.length);
         if (kept.length > 0 && kept[kept.length - 1] == sequence) { // no element was offered since the last timestamp
@@ -110,7 +110,7 @@ public final class OfferTimes {
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof OfferTimes stamps
-                && grain == stamps.grain
+                && resolution == stamps.resolution
                 && Arrays.equals(sequences, stamps.sequences)
                 && Arrays.equals(times, stamps.times);
     }

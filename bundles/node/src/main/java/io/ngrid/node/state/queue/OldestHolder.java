@@ -20,7 +20,7 @@ public final class OldestHolder {
                 queue.deliveries().records().from(0);
         for (int i = 0; i < MAX_SCANNED && records.hasNext(); i++) {
             DeliveryRecord record = records.next().value;
-            if (record.place() == Status.IN_FLIGHT) {
+            if (record.status() == Status.IN_FLIGHT) {
                 return record.node() == null ? "" : record.node();
             }
         }

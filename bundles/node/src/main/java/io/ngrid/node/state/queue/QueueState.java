@@ -90,7 +90,7 @@ public record QueueState(
      * The number of elements that a poll or receive could take; 0 while a strict queue is blocked by an unfinished
      * delivery [Q6].
      */
-    public long takeable() {
+    public long available() {
         return isBlocked() ? 0 : size();
     }
 
@@ -99,7 +99,7 @@ public record QueueState(
     }
 
     /** The number of deliveries after which an element is dead-lettered; 0 for no limit [Q10]. */
-    public int mostDeliveries() {
+    public int maxDeliveries() {
         Integer limit = settings.deliveries().maxDeliveries();
         return deadLetters == null ? 0 : limit == null ? DeliverySettings.DEFAULT_MAX_DELIVERIES : limit;
     }
@@ -109,7 +109,7 @@ public record QueueState(
      * redelivered [Q10].
      */
     public @Nullable String deadLettersAfter(long attempts) {
-        int limit = mostDeliveries();
+        int limit = maxDeliveries();
         return limit > 0 && attempts >= limit ? deadLetters : null;
     }
 
@@ -118,16 +118,16 @@ public record QueueState(
         return ttl == null ? 0 : ttl.toNanos();
     }
 
-    /** The log time at which an element's TTL expires; {@link DeliveryRecord#NO_END} if it has none. */
+    /** The log time at which an element's TTL expires; {@link DeliveryRecord#NO_DEADLINE} if it has none. */
     public long expiry(long sequence) {
         long ttl = ttlNanos();
-        long offered = ttl == 0 ? Long.MAX_VALUE : deliveries.stamps().offeredBy(sequence);
-        return offered == Long.MAX_VALUE ? DeliveryRecord.NO_END : Deadlines.roundUp(offered + ttl);
+        long offered = ttl == 0 ? Long.MAX_VALUE : deliveries.offerTimes().offeredBy(sequence);
+        return offered == Long.MAX_VALUE ? DeliveryRecord.NO_DEADLINE : Deadlines.roundUp(offered + ttl);
     }
 
-    /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_END} if there is none. */
+    /** The earliest deadline of a lease, delay or TTL; {@link DeliveryRecord#NO_DEADLINE} if there is none. */
     public long deadline() {
-        long end = deliveries.earliestEnd();
+        long end = deliveries.earliestDeadline();
         if (settings.deliveries().elementTtl() == null) {
             return end;
         }
@@ -180,7 +180,7 @@ public record QueueState(
     }
 
     /** Consumes sequences at the tail without making them ready. */
-    public QueueState passed(int count) {
+    public QueueState skip(int count) {
         DeliveryState more = deliveries.withEarly(deliveries.early().with(head, tail - head));
         return new QueueState(
                 created, settings, tail + count, tail + count, offered + count, polled, more, deadLetters, origin);
@@ -188,7 +188,7 @@ public record QueueState(
 
     /** Appends elements that become ready at the given time. */
     public QueueState appendDelayed(int count, long end) {
-        QueueState after = passed(count);
+        QueueState after = skip(count);
         DeliveryState more = after.deliveries;
         for (int i = 0; i < count; i++) {
             more = more.with(tail + i, DeliveryRecord.delayed(end));
@@ -265,18 +265,18 @@ public record QueueState(
 
     /** Records the offer time of the next elements, unless the last timestamp covers them [Q11]. */
     public QueueState stamped(long now) {
-        return deliveries.stamps().isDue(now) ? withStamp(now) : this;
+        return deliveries.offerTimes().isDue(now) ? withStamp(now) : this;
     }
 
     /** Records the offer time of restored elements, which can be older than the elements before them. */
     public QueueState backdated(long offeredAt) {
-        return deliveries.stamps().covers(offeredAt) ? this : withStamp(offeredAt);
+        return deliveries.offerTimes().covers(offeredAt) ? this : withStamp(offeredAt);
     }
 
     private QueueState withStamp(long now) {
         Node<DeliveryRecord> firstRecord = deliveries.records().ceiling(0);
         long lowest = Math.min(readyFrom(0), firstRecord == null ? tail : firstRecord.key);
-        return with(deliveries.with(deliveries.stamps().with(tail, now, Math.min(lowest, tail), ttlNanos())));
+        return with(deliveries.with(deliveries.offerTimes().with(tail, now, Math.min(lowest, tail), ttlNanos())));
     }
 
     /** After a change of settings, gives a timestamp to elements that have none and restarts the expiry scan. */
@@ -284,7 +284,7 @@ public record QueueState(
         if (settings.deliveries().elementTtl() == null) {
             return this;
         }
-        QueueState stamped = deliveries.stamps().isDue(now) ? stamped(now) : this;
+        QueueState stamped = deliveries.offerTimes().isDue(now) ? stamped(now) : this;
         return stamped.with(stamped.deliveries.expiredBelow(0));
     }
 
@@ -294,7 +294,7 @@ public record QueueState(
     }
 
     /** Whether all elements of a receive are still in flight under its receipt. */
-    public boolean isWith(Result.Received received) {
+    public boolean isLeasedTo(Result.Received received) {
         return received.sequences().stream().allMatch(sequence -> {
             DeliveryRecord record = deliveries.records().get(sequence);
             return record != null && record.receipt() == received.receipt();
@@ -302,31 +302,31 @@ public record QueueState(
     }
 
     /** Whether the queue contains an element, ready or not. */
-    public boolean has(long sequence) {
+    public boolean contains(long sequence) {
         return sequence >= head && sequence < tail
                 || deliveries.records().get(sequence) != null
                 || deliveries.early().contains(sequence);
     }
 
     /** Reports the sequences of all elements as inclusive ranges, ready ones first. */
-    public void forEachRow(RowConsumer consumer) {
+    public void forEachRange(RangeConsumer consumer) {
         for (Iterator<Node<Long>> runs = deliveries.early().from(0); runs.hasNext(); ) {
             Node<Long> run = runs.next();
-            consumer.row(run.key, run.key + run.value - 1);
+            consumer.accept(run.key, run.key + run.value - 1);
         }
         if (head < tail) {
-            consumer.row(head, tail - 1);
+            consumer.accept(head, tail - 1);
         }
         for (Node<DeliveryRecord> node : deliveries.records()) {
-            if (node.value.place() != DeliveryRecord.Status.READY) {
-                consumer.row(node.key, node.key);
+            if (node.value.status() != DeliveryRecord.Status.READY) {
+                consumer.accept(node.key, node.key);
             }
         }
     }
 
     /** Receives an inclusive range of sequences. */
     @FunctionalInterface
-    public interface RowConsumer {
-        void row(long first, long last);
+    public interface RangeConsumer {
+        void accept(long first, long last);
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) {
     /** New producers are rejected once this limit is reached. */
-    public static final int MOST = 100_000;
+    public static final int MAX_PRODUCERS = 100_000;
 
     /** A producer expires 7 days of log time after its last use. */
     public static final long RETENTION_NANOS = 7L * 24 * 3_600 * 1_000_000_000;
@@ -22,19 +22,19 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
     private static final int MAX_EVICTIONS = 100;
 
     public static final Producers NONE =
-            new Producers(HashMap.empty(), SequenceTree.empty(new SequenceTree.Measure<String>() {
+            new Producers(HashMap.empty(), SequenceTree.empty(new SequenceTree.Aggregator<String>() {
                 @Override
                 public long of(String name) {
                     return 0;
                 }
 
                 @Override
-                public long join(long a, long b) {
+                public long combine(long a, long b) {
                     return 0;
                 }
 
                 @Override
-                public long none() {
+                public long identity() {
                     return 0;
                 }
             }));
@@ -53,7 +53,7 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
     }
 
     /** Returns a producer that must exist. */
-    public Producer known(String name) {
+    public Producer require(String name) {
         return last.get(name).get();
     }
 
@@ -70,7 +70,7 @@ public record Producers(Map<String, Producer> last, SequenceTree<String> byUse) 
     }
 
     /** Evicts a bounded number of producers whose retention has expired. */
-    public Producers forget(long now) {
+    public Producers evictExpired(long now) {
         Producers rest = this;
         for (int i = 0; i < MAX_EVICTIONS; i++) {
             SequenceTree.Node<String> oldest = rest.byUse.ceiling(0);

@@ -70,7 +70,7 @@ public record SessionState(Member owner, long start, long floor, long next, Set<
     }
 
     /** The outcome of a sequence that must not be executed now, or null if it is next. */
-    public @Nullable Outcome judge(long sequence) {
+    public @Nullable Outcome deduplicate(long sequence) {
         if (sequence < floor || closed.contains(sequence)) {
             return new Outcome.Settled();
         }

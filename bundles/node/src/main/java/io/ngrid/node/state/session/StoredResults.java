@@ -19,7 +19,7 @@ public final class StoredResults {
         }
 
         private boolean isContinuedBy(Run next) {
-            return end() == next.first && result.isShort() && result.equals(next.result);
+            return end() == next.first && result.isMergeable() && result.equals(next.result);
         }
 
         private Run upTo(long end) {
