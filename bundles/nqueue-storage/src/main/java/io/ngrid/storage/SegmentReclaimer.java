@@ -116,13 +116,13 @@ final class SegmentReclaimer {
     private boolean compact(QueueSegment sparse, Cursor durable) throws IOException {
         QueueSegment copy;
         try {
-            copy = store.sparse().compactInPlace(sparse, sequence -> !durable.isConsumed(sequence));
+            copy = store.compactor().compactInPlace(sparse, sequence -> !durable.isConsumed(sequence));
         } catch (IOException e) { // harmless: the segment just keeps its space
             LOG.warn("event=copy_failed file={} reason=\"{}\"", sparse.path(), Printable.message(e.getMessage()));
             return false;
         } catch (CorruptionException e) { // only readers of the damaged elements see the error
             LOG.warn("event=copy_failed file={} offset={} reason=\"{}\"", e.file(), e.offset(), e.detail());
-            store.sparse().markCorrupt(e.file());
+            store.compactor().markCorrupt(e.file());
             return true;
         }
         recount(copy);

@@ -204,7 +204,8 @@ class CheckpointTest {
             for (int at = 0; at < length; at += body ? 5 : 1) {
                 MemoryDisk corrupted = disk.copy();
                 corrupted.flipBit(path, at, at % 8);
-                FileLayout.assertTold(catchThrowable(() -> openAndReadAll(corrupted)), path, disk.content(path), at);
+                FileLayout.assertCorruptionAt(
+                        catchThrowable(() -> openAndReadAll(corrupted)), path, disk.content(path), at);
             }
         }
     }

@@ -335,7 +335,7 @@ class DirectoryCheckTest {
             int[] left = {nth};
             StorageReport report = node.group.verify(path -> {
                 if (left[0]-- == 0) {
-                    node.cut(10);
+                    node.truncate(10);
                 }
                 if (left[0] == -1 && checkpointsAfterwards) {
                     node.append(150);

@@ -41,7 +41,7 @@ class FaultAtEveryOperationTest {
             checkpoint();
             model.pollMost();
             checkpoint();
-            model.cut(model.append(5));
+            model.truncate(model.append(5));
             model.offer(40);
             vote();
             model.storage.close();

@@ -40,7 +40,7 @@ public final class FileLayout {
     }
 
     /** Asserts that the exception reports corruption with the right file and offset. */
-    public static void assertTold(Throwable thrown, String path, byte[] intact, long at) {
+    public static void assertCorruptionAt(Throwable thrown, String path, byte[] intact, long at) {
         assertThat(thrown).as("%s byte %s", path, at).isInstanceOf(CorruptionException.class);
         CorruptionException corruption = (CorruptionException) thrown;
         assertThat(corruption.file()).as("%s byte %s", path, at).isEqualTo(path);

@@ -162,7 +162,7 @@ final class GroupModel {
     }
 
     /** Truncates unapplied entries from the end of the log. */
-    void cut(int count) {
+    void truncate(int count) {
         int remaining = appended.size() - count;
         assertThat((long) remaining).isGreaterThanOrEqualTo(applied);
         appended.subList(remaining, appended.size()).clear();

@@ -26,7 +26,7 @@ class GroupShortageTest {
         model.flush();
         model.applyAll();
         model.checkpoint(false);
-        model.cut(model.append(5));
+        model.truncate(model.append(5));
         model.group.close();
         model.group = model.storage.openGroup();
         model.group.checkpoints().load();

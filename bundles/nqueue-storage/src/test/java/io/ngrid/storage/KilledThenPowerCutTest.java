@@ -85,7 +85,7 @@ class KilledThenPowerCutTest {
             node.checkpoint(i % 2 == 0);
             node.append(40);
             node.flush();
-            node.cut(20);
+            node.truncate(20);
             node.append(10);
             node.flush();
             node.seal();

@@ -278,7 +278,7 @@ class NQueueFilesTest {
         corrupted.flipBit(rolled, forced - 20, 1);
         Throwable thrown = catchThrowable(() -> open(corrupted, Durability.OS));
         assertThat(thrown).hasMessageContaining("had been synced");
-        FileLayout.assertTold(thrown, rolled, disk.content(rolled), forced - 20);
+        FileLayout.assertCorruptionAt(thrown, rolled, disk.content(rolled), forced - 20);
         MemoryDisk torn = disk.copy();
         torn.flipBit(rolled, forced + 20, 1);
         assertThat(sequences(open(torn, Durability.OS))).containsExactly(1L, 2L, 3L, 4L, 5L);
@@ -299,7 +299,8 @@ class NQueueFilesTest {
         String rolled = segments.get(segments.size() - 2);
         byte[] intact = disk.content(rolled);
         disk.flipBit(rolled, 150, 1);
-        FileLayout.assertTold(catchThrowable(() -> sequences(open(disk, Durability.INTERVAL))), rolled, intact, 150);
+        FileLayout.assertCorruptionAt(
+                catchThrowable(() -> sequences(open(disk, Durability.INTERVAL))), rolled, intact, 150);
     }
 
     /** The truncation is visible but not durable. Startup must repeat it, or the old tail could reappear. */

@@ -874,7 +874,7 @@ class NQueueTest {
                         bad.iterate(1);
                     }
                 });
-                FileLayout.assertTold(thrown, path, disk.content(path), at);
+                FileLayout.assertCorruptionAt(thrown, path, disk.content(path), at);
             }
         }
     }

@@ -272,7 +272,7 @@ class NodeStorageTest {
             disk.flipBit("group-0/vote", at % 30, at % 8);
             disk.flipBit("group-0/vote", 4096 + at % 30, at % 8);
             Throwable thrown = catchThrowable(() -> open().openGroup());
-            FileLayout.assertTold(thrown, "group-0/vote", good.content("group-0/vote"), at % 30);
+            FileLayout.assertCorruptionAt(thrown, "group-0/vote", good.content("group-0/vote"), at % 30);
         }
     }
 
@@ -283,7 +283,7 @@ class NodeStorageTest {
         for (int at = 0; at < good.content("identity").length; at++) {
             disk = good.copy();
             disk.flipBit("identity", at, at % 8);
-            FileLayout.assertTold(catchThrowable(this::open), "identity", good.content("identity"), at);
+            FileLayout.assertCorruptionAt(catchThrowable(this::open), "identity", good.content("identity"), at);
         }
     }
 

@@ -5,35 +5,34 @@ import io.ngrid.testkit.MutationCase;
 import java.util.List;
 
 /**
- * Faults of what is written, synced, renamed and read back, each with a test that finds it. Those below 101 are in the
- * simulator's list too, in docs/testing.md.
+ * Mutations of the storage's write, fsync, rename and recovery paths, each with a test that must detect it. Those
+ * numbered below 101 are also in the simulator's list.
  */
 final class StorageMutants {
     private static final String STORAGE = "nqueue-storage/src/main/java/io/ngrid/storage/";
 
-    private static final String KILLED = "KilledThenPowerCutTest#"
-            + "H42_whatAQueueHoldsAfterAKillIsStillThereAfterAPowerCut(io.ngrid.storage.NQueueOptions$Durability)";
+    private static final String KILL_THEN_POWER_FAILURE_TEST = "KilledThenPowerCutTest#"
+            + "H42_queueContentAfterKillSurvivesPowerFailure(io.ngrid.storage.NQueueOptions$Durability)";
 
-    /** All of them. */
     static final List<MutationCase> ALL = List.of(
-            in(
+            mutant(
                     "101",
                     "a checkpoint published before the fsync of its bodies",
-                    "CheckpointTest#aStateLargerThanABlockComesBack",
+                    "CheckpointTest#restoresStateLargerThanOneBlock",
                     "checkpoint/BodyStore.java",
                     "queue.store.force();",
                     "queue.store.write();"),
-            in(
+            mutant(
                     "102",
                     "a checkpoint published before the fsync of its file",
-                    "CheckpointTest#aStateLargerThanABlockComesBack",
+                    "CheckpointTest#restoresStateLargerThanOneBlock",
                     "checkpoint/CheckpointFile.java",
                     "StorageFailures.force(file, path);",
                     ""),
-            in(
+            mutant(
                     "103",
                     "a checkpoint published before the fsync of its directory",
-                    "CheckpointTest#aStateLargerThanABlockComesBack",
+                    "CheckpointTest#restoresStateLargerThanOneBlock",
                     "checkpoint/CheckpointStore.java",
                     """
                                 StorageFailures.forceDirectory(disk, directory());
@@ -42,25 +41,25 @@ final class StorageMutants {
                     """
                                 written = new Written(at, queues, size);
                     """),
-            in(
+            mutant(
                     "104",
                     "files deleted before CURRENT is durable",
-                    "CheckpointTest#nothingIsDeletedBeforeCurrentIsForced",
+                    "CheckpointTest#deletesNothingBeforeCurrentIsSynced",
                     "checkpoint/CheckpointStore.java",
                     """
                                 named.write(disk, group);
                     """,
                     """
-                                bodies.published(at, next.queues);
+                                bodies.onPublished(at, next.queues);
                                 if (old != null) {
                                     delete(old.path);
                                 }
                                 named.write(disk, group);
                     """),
-            in(
+            mutant(
                     "105",
                     "the log may be released before CURRENT is durable",
-                    "CheckpointTest#theLogIsNotReleasedBeforeCurrentIsForced",
+                    "CheckpointTest#doesNotReleaseLogBeforeCurrentIsSynced",
                     "checkpoint/CheckpointStore.java",
                     """
                                 named.write(disk, group);
@@ -69,31 +68,31 @@ final class StorageMutants {
                                 index.set(at.index());
                                 named.write(disk, group);
                     """),
-            in(
+            mutant(
                     "106",
-                    "replay from one too late",
-                    "CheckpointTest#whatCurrentDoesNotNameIsDeletedAtTheStart",
+                    "replay starts one entry too late",
+                    "CheckpointTest#startupDeletesUnpublishedCheckpoint",
                     "checkpoint/CheckpointStore.java",
                     "new Loaded(file.index,",
                     "new Loaded(file.index + 1,"),
-            in(
+            mutant(
                     "107",
-                    "replay from one too early",
-                    "CheckpointTest#whatCurrentDoesNotNameIsDeletedAtTheStart",
+                    "replay starts one entry too early",
+                    "CheckpointTest#startupDeletesUnpublishedCheckpoint",
                     "checkpoint/CheckpointStore.java",
                     "new Loaded(file.index,",
                     "new Loaded(file.index - 1,"),
-            in(
+            mutant(
                     "108",
-                    "a queue's segment not cut to its listed length",
-                    "DirectoryCheckTest#whatACrashLeavesIsTornOrLeftOverNeverCorrupt",
+                    "queue segment not truncated to its checkpointed length",
+                    "DirectoryCheckTest#crashRemainsAreNeverReportedAsCorrupt",
                     "segment/QueueStore.java",
-                    "cutFile(segment, entry.length);",
+                    "truncateFile(segment, entry.length);",
                     ""),
-            in(
+            mutant(
                     "24",
                     "CURRENT and identity: no fsync of the directory",
-                    "NodeStorageTest#H24_epochsNeverGoBackAcrossCrashes",
+                    "NodeStorageTest#H24_epochNeverDecreasesAcrossCrashes",
                     "file/SmallFile.java",
                     """
                             StorageFailures.rename(disk, directory, temporary, path);
@@ -101,10 +100,10 @@ final class StorageMutants {
                     """
                             disk.rename(temporary, path);
                     """),
-            in(
+            mutant(
                     "109",
                     "CURRENT and identity renamed before their fsync",
-                    "SparseSegmentsTest#H40_aCrashAtAnyForceLeavesTheOldFilesOrTheCopy",
+                    "SparseSegmentsTest#H40_crashAtAnyFsyncLeavesOriginalsOrCopy",
                     "file/SmallFile.java",
                     """
                                 StorageFailures.force(file, temporary);
@@ -116,10 +115,10 @@ final class StorageMutants {
                                 StorageFailures.force(file, temporary);
                             }
                     """),
-            in(
+            mutant(
                     "110",
-                    "the slots of vote and cursor renamed before their fsync",
-                    "file.SlotFileTest#H24_aCrashAtAnyForceOfItsMakingLeavesNoneOrAWholeOne",
+                    "slot file renamed before its fsync",
+                    "file.SlotFileTest#H24_creationIsAtomicAcrossCrashAtAnyFsync",
                     "file/SlotFile.java",
                     """
                                 StorageFailures.force(file, temporary);
@@ -131,24 +130,24 @@ final class StorageMutants {
                                 StorageFailures.force(file, temporary);
                             }
                     """),
-            in(
+            mutant(
                     "111",
-                    "the slots of vote and cursor without an fsync when they are made",
-                    "file.SlotFileTest#H24_aCrashAtAnyForceOfItsMakingLeavesNoneOrAWholeOne",
+                    "slot file not synced on creation",
+                    "file.SlotFileTest#H24_creationIsAtomicAcrossCrashAtAnyFsync",
                     "file/SlotFile.java",
                     "            StorageFailures.force(file, temporary);\n",
                     ""),
-            in(
+            mutant(
                     "112",
-                    "the slots of vote and cursor: no fsync of the directory",
-                    "file.SlotFileTest#H24_aCrashAtAnyForceOfItsMakingLeavesNoneOrAWholeOne",
+                    "slot file: no fsync of the directory",
+                    "file.SlotFileTest#H24_creationIsAtomicAcrossCrashAtAnyFsync",
                     "file/SlotFile.java",
                     "StorageFailures.rename(disk, directory, temporary, path);",
                     "disk.rename(temporary, path);"),
-            in(
+            mutant(
                     "1",
-                    "vote and cursor without an fsync",
-                    "TornWritesTest#aVoteIsTheOldOneOrTheNewOne",
+                    "vote and cursor writes not synced",
+                    "TornWritesTest#tornVoteIsOldOrNew",
                     "file/SlotFile.java",
                     """
                             file.write(new ByteBuffer[] {encode(magic, slotBytes, slot)}, (long) index * slotBytes);
@@ -157,19 +156,19 @@ final class StorageMutants {
                     """
                             file.write(new ByteBuffer[] {encode(magic, slotBytes, slot)}, (long) index * slotBytes);
                     """),
-            in(
+            mutant(
                     "113",
-                    "one slot only of vote and cursor",
-                    "TornWritesTest#aVoteIsTheOldOneOrTheNewOne",
+                    "only one slot of vote and cursor written",
+                    "TornWritesTest#tornVoteIsOldOrNew",
                     "file/SlotFile.java",
                     "        store(1, new Slot(counter, value));\n",
                     "",
                     "        store(1, slot);\n",
                     ""),
-            in(
+            mutant(
                     "114",
                     "both slots written before the fsync of the first one",
-                    "FaultAtEveryOperationTest#H42_aQueueLosesNothingThatItAcknowledged",
+                    "FaultAtEveryOperationTest#H42_queueLosesNoAcknowledgedData",
                     "file/SlotFile.java",
                     """
                             file.force();
@@ -181,10 +180,10 @@ final class StorageMutants {
                             }
                         }
                     """),
-            in(
+            mutant(
                     "115",
-                    "a segment of the log without an fsync",
-                    "SnapshotTest#H16_H17_aCrashAtAnyForceLeavesTheOldStateOrTheNewOne",
+                    "new log segment not synced",
+                    "SnapshotTest#H16_H17_installIsAtomicAcrossCrashAtAnyFsync",
                     "log/LogFiles.java",
                     """
                             segment.file.write(new ByteBuffer[] {segment.header.encode()}, 0);
@@ -193,10 +192,10 @@ final class StorageMutants {
                     """
                             segment.file.write(new ByteBuffer[] {segment.header.encode()}, 0);
                     """),
-            in(
+            mutant(
                     "116",
-                    "a segment of the log renamed before its fsync",
-                    "log.SegmentedLogTest#H42_aSegmentWhoseForceFailedWhileItWasMadeIsMadeAnew",
+                    "log segment renamed before its fsync",
+                    "log.SegmentedLogTest#H42_recreatesSegmentAfterFailedFsyncDuringCreation",
                     "log/LogFiles.java",
                     """
                             StorageFailures.force(segment.file, segment.path);
@@ -208,10 +207,10 @@ final class StorageMutants {
                             StorageFailures.rename(disk, directory, segment.path, path);
                             StorageFailures.force(segment.file, path);
                     """),
-            in(
+            mutant(
                     "117",
-                    "a segment of the log: no fsync of the directory",
-                    "log.SegmentedLogTest#aLogGoesOnOverManySegmentsAndReopens",
+                    "log segment: no fsync of the directory",
+                    "log.SegmentedLogTest#reopensLogWithManySegments",
                     "log/LogFiles.java",
                     """
                             StorageFailures.rename(disk, directory, segment.path, path);
@@ -219,63 +218,63 @@ final class StorageMutants {
                     """
                             disk.rename(segment.path, path);
                     """),
-            in(
+            mutant(
                     "118",
-                    "a segment of a queue renamed before its fsync",
-                    "NQueueTest#H42_whatAFailedForceLeftInTheCacheIsOnDiskBeforeItIsBelieved",
+                    "queue segment renamed before its fsync",
+                    "NQueueTest#H42_recoveryRewritesDataCachedAfterFailedFsync",
                     "segment/QueueSegment.java",
                     """
-                                StorageFailures.force(file, unfinished);
-                                StorageFailures.rename(disk, directory, unfinished, path);
+                                StorageFailures.force(file, temporary);
+                                StorageFailures.rename(disk, directory, temporary, path);
                     """,
                     """
-                                StorageFailures.rename(disk, directory, unfinished, path);
+                                StorageFailures.rename(disk, directory, temporary, path);
                                 StorageFailures.force(file, path);
                     """),
-            in(
+            mutant(
                     "119",
-                    "a segment of a queue: no fsync of the directory",
-                    "FaultAtEveryOperationTest#H42_aQueueLosesNothingThatItAcknowledged",
+                    "queue segment: no fsync of the directory",
+                    "FaultAtEveryOperationTest#H42_queueLosesNoAcknowledgedData",
                     "segment/QueueSegment.java",
                     """
-                            StorageFailures.rename(disk, directory, unfinished, path);
+                            StorageFailures.rename(disk, directory, temporary, path);
                     """,
                     """
-                            disk.rename(unfinished, path);
+                            disk.rename(temporary, path);
                     """),
-            in(
+            mutant(
                     "120",
-                    "a copy of a sparse segment without an fsync",
-                    "SparseSegmentsTest#H40_aCrashAtAnyForceLeavesTheOldFilesOrTheCopy",
+                    "compacted segment not synced",
+                    "SparseSegmentsTest#H40_crashAtAnyFsyncLeavesOriginalsOrCopy",
                     "segment/SegmentCopy.java",
-                    "            StorageFailures.force(file, unfinished);\n",
+                    "            StorageFailures.force(file, temporary);\n",
                     ""),
-            in(
+            mutant(
                     "121",
-                    "a copy of a sparse segment: no fsync of the directory",
-                    "SparseSegmentsTest#H40_aCrashAtAnyForceLeavesTheOldFilesOrTheCopy",
+                    "compacted segment: no fsync of the directory",
+                    "SparseSegmentsTest#H40_crashAtAnyFsyncLeavesOriginalsOrCopy",
                     "segment/SegmentCopy.java",
-                    "StorageFailures.rename(disk, directory, unfinished, path);",
-                    "disk.rename(unfinished, path);"),
-            in(
+                    "StorageFailures.rename(disk, directory, temporary, path);",
+                    "disk.rename(temporary, path);"),
+            mutant(
                     "122",
-                    "sparse segments gone before the checkpoint that lists their copy counts",
-                    "SparseSegmentsTest#H40_aCrashAtAnyForceLeavesTheOldFilesOrTheCopy",
+                    "sparse segments deleted before the checkpoint that lists their copy is published",
+                    "SparseSegmentsTest#H40_crashAtAnyFsyncLeavesOriginalsOrCopy",
                     "checkpoint/BodyStore.java",
-                    "frozen meanwhile\");\n                }\n",
-                    "frozen meanwhile\");\n                }\n"
-                            + "for (QueueSegment old : copied.run()) {\n    store.sparse().drop(old);\n}\n"),
-            in(
+                    "freeze occurred\");\n                }\n",
+                    "freeze occurred\");\n                }\n"
+                            + "for (QueueSegment old : copied.run()) {\n    store.compactor().drop(old);\n}\n"),
+            mutant(
                     "20",
-                    "a bad record in the middle of the log taken for a torn tail",
-                    "log.SegmentedLogTest#H37_everyByteFlippedBeforeTheLastProofIsCorruption",
+                    "corrupt record in the middle of the log treated as a torn tail",
+                    "log.SegmentedLogTest#H37_bitFlipBeforeLastProofIsCorruption",
                     "log/LogChain.java",
                     "if (proof >= 0) {",
                     "if (proof >= 0 && badOffset < 0) {"),
-            in(
+            mutant(
                     "123",
-                    "a bad record in the middle of the log skipped, and reading goes on behind it",
-                    "log.SegmentedLogTest#H37_everyByteFlippedBeforeTheLastProofIsCorruption",
+                    "corrupt record in the middle of the log skipped",
+                    "log.SegmentedLogTest#H37_bitFlipBeforeLastProofIsCorruption",
                     "log/LogChain.java",
                     """
                                         && reader.read(at)
@@ -305,99 +304,105 @@ final class StorageMutants {
                         }
 
                         private boolean follows("""),
-            in(
+            mutant(
                     "21",
-                    "a torn batch with a valid record behind it taken for corruption",
-                    "log.SegmentedLogTest#anUnflushedBadRecordBeforeAGoodOneIsATornTail",
+                    "torn batch followed by a valid record treated as corruption",
+                    "log.SegmentedLogTest#unsyncedBadRecordBeforeGoodOneIsTornTail",
                     "file/RecordReader.java",
-                    "&& view.getLong(at + 16) > badPosition && read(offset)",
+                    "&& view.getLong(recordStart + 16) > badPosition && read(offset)",
                     "&& read(offset)"),
-            in(
+            mutant(
                     "124",
-                    "damage in a queue's last segment taken for a torn tail where it had been on disk",
-                    "NQueueTest#H37_everyByteFlippedIsCorruptionNeverWrongData",
+                    "damage to synced data in a queue's last segment treated as a torn tail",
+                    "NQueueTest#H37_bitFlipIsCorruptionNeverWrongData",
                     "segment/QueueRecovery.java",
                     "if (proof >= 0) {",
                     "if (proof >= 0 && bad < 0) {"),
-            in(
+            mutant(
                     "125",
-                    "the same in a segment that was left without an fsync",
-                    "NQueueFilesTest#H37_damageInASegmentThatWasLeftUnforcedIsNoTornTailWhereItHadBeenForcedBefore",
+                    "damage to synced data in a segment rolled without an fsync treated as a torn tail",
+                    "NQueueFilesTest#H37_damageInSyncedPartOfUnsyncedSegmentIsCorruption",
                     "segment/QueueRecovery.java",
                     "if (proven > segment.header.base() + torn) {",
                     "if (proven < 0) {"),
-            in(
+            mutant(
                     "126",
-                    "the same before a segment that was begun when all was durable",
-                    "NQueueFilesTest#H37_damageBeforeASegmentThatWasBegunWhenAllWasForcedIsNoTornTail",
+                    "damage before a segment created after a full sync treated as a torn tail",
+                    "NQueueFilesTest#H37_damageBeforeSegmentCreatedAfterFullSyncIsCorruption",
                     "segment/QueueRecovery.java",
                     "if (!next.isAfterUnsynced() || proven >= next.header.base()) {",
                     "if (proven >= next.header.base()) {"),
-            in(
+            mutant(
                     "127",
-                    "a queue's segment that a killed process left without an fsync believed",
-                    KILLED,
+                    "unsynced queue segment trusted after a kill",
+                    KILL_THEN_POWER_FAILURE_TEST,
                     "segment/QueueRecovery.java",
                     "                makeDurable(segment, SegmentHeader.BYTES);\n",
                     ""),
-            in("128", "the same of the last one, sealed", KILLED, "segment/QueueStore.java", """
+            mutant(
+                    "128",
+                    "unsynced, sealed last segment trusted after a kill",
+                    KILL_THEN_POWER_FAILURE_TEST,
+                    "segment/QueueStore.java",
+                    """
                             } else if (isLast) {
                                 QueueRecovery.makeDurable(segment, SegmentHeader.BYTES);
-                            }
-                    """, """
-                            }
-                    """),
-            in(
-                    "129",
-                    "the same of the last one, open",
-                    "NQueueTest#H42_whatAFailedForceLeftInTheCacheIsOnDiskBeforeItIsBelieved",
-                    "segment/QueueRecovery.java",
-                    "makeDurable(segment, Math.max(SegmentHeader.BYTES, tail.flushed() - segment.header.base()));",
-                    ""),
-            in(
-                    "130",
-                    "what a killed process left without an fsync in the log believed",
-                    "log.SegmentedLogTest#H42_whatAFailedForceLeftInTheCacheIsOnDiskBeforeItIsBelieved",
-                    "log/LogRecovery.java",
-                    "        rewriteUnproven();\n",
-                    ""),
-            in(
-                    "131",
-                    "what a killed process left made durable, but not written again",
-                    "NQueueTest#H42_whatAFailedForceLeftInTheCacheIsOnDiskBeforeItIsBelieved",
-                    "file/Segments.java",
-                    """
-                                file.write(new ByteBuffer[] {bytes.flip()}, at);
                             }
                     """,
                     """
                             }
                     """),
-            in(
+            mutant(
+                    "129",
+                    "unsynced active segment trusted after a kill",
+                    "NQueueTest#H42_recoveryRewritesDataCachedAfterFailedFsync",
+                    "segment/QueueRecovery.java",
+                    "makeDurable(segment, Math.max(SegmentHeader.BYTES, tail.flushed() - segment.header.base()));",
+                    ""),
+            mutant(
+                    "130",
+                    "unsynced log tail trusted after a kill",
+                    "log.SegmentedLogTest#H42_recoveryRewritesDataCachedAfterFailedFsync",
+                    "log/LogRecovery.java",
+                    "        rewriteUnproven();\n",
+                    ""),
+            mutant(
+                    "131",
+                    "data left by a killed process synced but not rewritten",
+                    "NQueueTest#H42_recoveryRewritesDataCachedAfterFailedFsync",
+                    "file/Segments.java",
+                    """
+                                file.write(new ByteBuffer[] {bytes.flip()}, offset);
+                            }
+                    """,
+                    """
+                            }
+                    """),
+            mutant(
                     "132",
-                    "the same written again, but without an fsync",
-                    "NQueueTest#H42_whatAFailedForceLeftInTheCacheIsOnDiskBeforeItIsBelieved",
+                    "data left by a killed process rewritten but not synced",
+                    "NQueueTest#H42_recoveryRewritesDataCachedAfterFailedFsync",
                     "segment/QueueRecovery.java",
                     "        StorageFailures.force(segment.file, segment.path);\n",
                     ""),
-            in(
+            mutant(
                     "133",
-                    "a cut of a queue whose fsync failed taken for made",
-                    "NQueueFilesTest#H42_aCutWhoseForceFailedIsMadeAgainByTheNextStart",
+                    "queue truncation trusted although its fsync failed",
+                    "NQueueFilesTest#H42_startupRepeatsTruncationAfterFailedFsync",
                     "segment/QueueRecovery.java",
                     "if (size == tail.offset() &&",
                     "if (size < tail.offset() &&"),
-            in(
+            mutant(
                     "27",
-                    "an older snapshot swapped in",
-                    "SnapshotTest#anOlderSnapshotIsNotInstalled",
+                    "older snapshot installed",
+                    "SnapshotTest#rejectsOlderSnapshot",
                     "node/NodeGroup.java",
-                    "!received.isWhole() || index <= checkpoints.index()",
-                    "!received.isWhole()"),
-            in(
+                    "!received.isComplete() || index <= checkpoints.index()",
+                    "!received.isComplete()"),
+            mutant(
                     "31",
-                    "the log discarded before CURRENT says so",
-                    "SnapshotTest#H16_H17_aCrashAtAnyForceLeavesTheOldStateOrTheNewOne",
+                    "log discarded before CURRENT is updated",
+                    "SnapshotTest#H16_H17_installIsAtomicAcrossCrashAtAnyFsync",
                     "node/NodeGroup.java",
                     """
                                 received.current(!keepsLog).write(disk, DIRECTORY);
@@ -409,25 +414,27 @@ final class StorageMutants {
                                 }
                                 received.current(!keepsLog).write(disk, DIRECTORY);
                     """),
-            in(
+            mutant(
                     "134",
-                    "what is cut while it is verified taken for corruption",
-                    "DirectoryCheckTest#whatIsCutReplacedOrReleasedMeanwhileIsNeverCalledCorrupt",
+                    "truncation during verification reported as corruption",
+                    "DirectoryCheckTest#concurrentChangesAreNotReportedAsCorruption",
                     "log/SegmentedLog.java",
-                    "if (flush.cuts() == then) {",
-                    "if (flush.cuts() >= then) {"),
-            in(
+                    "if (flusher.truncations() == truncationsBefore) {",
+                    "if (flusher.truncations() >= truncationsBefore) {"),
+            mutant(
                     "135",
-                    "files of an older checkpoint deleted though somebody reads them",
-                    "DirectoryCheckTest#whatIsCutReplacedOrReleasedMeanwhileIsNeverCalledCorrupt",
+                    "files of an older checkpoint deleted while being read",
+                    "DirectoryCheckTest#concurrentChangesAreNotReportedAsCorruption",
                     "checkpoint/PinnedSnapshot.java",
                     "        pins.pin(paths);\n",
                     ""));
 
     private StorageMutants() {}
 
-    /** @param edit pairs of what was and what is */
-    private static MutationCase in(String number, String name, String test, String file, String... edit) {
+    /**
+     * @param edit pairs of original and replacement source text
+     */
+    private static MutationCase mutant(String number, String name, String test, String file, String... edit) {
         Mutant mutant = Mutant.of(number, name, STORAGE + file, edit[0], edit[1]);
         for (int i = 2; i < edit.length; i += 2) {
             mutant = mutant.and(STORAGE + file, edit[i], edit[i + 1]);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each planted fault turns the test red that is named for it. Some by themselves: {@code -Pfull -Dngrid.mutants=27,101}. */
+/** Checks that each mutant fails its designated test. To run a subset: {@code -Pfull -Dngrid.mutants=27,101}. */
 class StorageMutantsTest {
     @TempDir
     Path directory;
@@ -21,29 +21,29 @@ class StorageMutantsTest {
     @Test
     void everyMutantStillMatchesTheSources() {
         assertThat(StorageMutants.ALL)
-                .allSatisfy(planted -> assertThat(planted.mutant().sources()).isNotEmpty());
+                .allSatisfy(mutation -> assertThat(mutation.mutant().sources()).isNotEmpty());
     }
 
     @Tag("full")
     @ParameterizedTest
-    @MethodSource("planted")
-    void itIsFound(MutationCase planted) throws IOException {
-        assertThat(planted.isDetected(directory)).as(planted.toString()).isTrue();
+    @MethodSource("mutations")
+    void mutantIsDetected(MutationCase mutation) throws IOException {
+        assertThat(mutation.isDetected(directory)).as(mutation.toString()).isTrue();
     }
 
-    /** One that fails without a fault, too, would find every one. */
+    /** A test that also fails on unmodified code would appear to detect every mutant. */
     @Tag("full")
     @ParameterizedTest
     @MethodSource("tests")
-    void theTestIsGreenWithoutIt(String test) {
+    void testPassesWithoutMutation(String test) {
         assertThat(MutationCase.failure(test, directory)).isEmpty();
     }
 
-    static List<MutationCase> planted() {
+    static List<MutationCase> mutations() {
         return MutationCase.selected(StorageMutants.ALL);
     }
 
     static Stream<String> tests() {
-        return planted().stream().map(MutationCase::test).distinct();
+        return mutations().stream().map(MutationCase::test).distinct();
     }
 }

@@ -6,7 +6,6 @@ import io.ngrid.api.Durability;
 import io.ngrid.api.NodeId;
 import io.ngrid.spi.election.Vote;
 import io.ngrid.spi.storage.DiskFile;
-import io.ngrid.storage.log.SegmentedLogTest;
 import io.ngrid.storage.node.DirectoryCheck;
 import io.ngrid.storage.node.NodeStorage;
 import io.ngrid.storage.node.VoteFile;
@@ -20,31 +19,31 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * The last write of each kind of file, torn at every byte: its first bytes are on disk, or its last ones, as its pages get
- * there in any order. For the changelog {@link SegmentedLogTest} does so.
+ * Tears the last write to each kind of file at every byte. Either a prefix or a suffix reaches the disk, because pages
+ * are written back in any order. {@code SegmentedLogTest} covers the log.
  */
 class TornWritesTest {
     private static final NQueueOptions QUEUE = NQueueOptions.defaults().withSizes(3_000, 2_000);
 
-    private interface Found {
-        void check(MemoryDisk torn, boolean isWhole) throws IOException;
+    private interface TornCheck {
+        void check(MemoryDisk torn, boolean isComplete) throws IOException;
     }
 
-    /** Tears what differs between two contents of a file. */
-    private static void tear(MemoryDisk before, String path, byte[] now, Found found) throws IOException {
+    /** Checks every prefix and suffix of the difference between two versions of a file. */
+    private static void tear(MemoryDisk before, String path, byte[] updated, TornCheck found) throws IOException {
         byte[] old = before.content(path);
-        assertThat(now).hasSameSizeAs(old);
-        int from = Arrays.mismatch(old, now);
-        int to = now.length;
-        while (old[to - 1] == now[to - 1]) {
+        assertThat(updated).hasSameSizeAs(old);
+        int from = Arrays.mismatch(old, updated);
+        int to = updated.length;
+        while (old[to - 1] == updated[to - 1]) {
             to--;
         }
         for (int at = from; at <= to; at++) {
             MemoryDisk first = before.copy();
-            first.overwrite(path, from, Arrays.copyOfRange(now, from, at));
+            first.overwrite(path, from, Arrays.copyOfRange(updated, from, at));
             found.check(first, at == to);
             MemoryDisk last = before.copy();
-            last.overwrite(path, at, Arrays.copyOfRange(now, at, to));
+            last.overwrite(path, at, Arrays.copyOfRange(updated, at, to));
             found.check(last, at == from);
         }
     }
@@ -56,7 +55,7 @@ class TornWritesTest {
     }
 
     @Test
-    void anElementOfAQueueIsThereOrNot() throws IOException {
+    void tornElementIsCompleteOrAbsent() throws IOException {
         MemoryDisk disk = new MemoryDisk(1);
         QueueCore core = QueueCore.open(disk, QUEUE, 3);
         core.append(1, new byte[30]);
@@ -67,23 +66,23 @@ class TornWritesTest {
         core.append(4, new byte[] {4, 5, 6});
         core.commit(2);
         String path = "segments/0000000000000001.seg";
-        tear(before, path, disk.content(path), (torn, isWhole) -> {
+        tear(before, path, disk.content(path), (torn, isComplete) -> {
             assertThat(NQueue.verify(torn).problems()).isEmpty();
-            QueueCore again = QueueCore.open(torn, QUEUE, 3);
-            List<Long> there = sequences(again);
-            assertThat(there).isEqualTo(List.of(1L, 2L, 3L, 4L).subList(0, there.size()));
-            assertThat(there).hasSizeGreaterThanOrEqualTo(isWhole ? 4 : 2);
-            long next = again.append(5, new byte[7]);
-            again.commit(3);
-            assertThat(next).isEqualTo(there.size() + 1L);
-            again.close();
+            QueueCore reopened = QueueCore.open(torn, QUEUE, 3);
+            List<Long> present = sequences(reopened);
+            assertThat(present).isEqualTo(List.of(1L, 2L, 3L, 4L).subList(0, present.size()));
+            assertThat(present).hasSizeGreaterThanOrEqualTo(isComplete ? 4 : 2);
+            long next = reopened.append(5, new byte[7]);
+            reopened.commit(3);
+            assertThat(next).isEqualTo(present.size() + 1L);
+            reopened.close();
             assertThat(sequences(QueueCore.open(torn.copyAfterPowerCut(), QUEUE, 3)))
-                    .hasSize(there.size() + 1);
+                    .hasSize(present.size() + 1);
         });
     }
 
     @Test
-    void aCursorIsTheOldOneOrTheNewOne() throws IOException {
+    void tornCursorIsOldOrNew() throws IOException {
         MemoryDisk disk = new MemoryDisk(1);
         QueueCore core = QueueCore.open(disk, QUEUE, 3);
         for (int i = 0; i < 9; i++) {
@@ -97,20 +96,20 @@ class TornWritesTest {
         assertThat(core.release(5)).isTrue();
         byte[] old = before.content("cursor");
         core.commit(3);
-        byte[] now = disk.content("cursor");
-        List<Long> without = List.of(1L, 2L, 4L, 5L, 6L, 7L, 8L, 9L);
-        List<Long> withIt = List.of(2L, 4L, 6L, 7L, 8L, 9L);
-        inSlots(
+        byte[] updated = disk.content("cursor");
+        List<Long> oldContent = List.of(1L, 2L, 4L, 5L, 6L, 7L, 8L, 9L);
+        List<Long> newContent = List.of(2L, 4L, 6L, 7L, 8L, 9L);
+        tearSlots(
                 before,
                 "cursor",
                 old,
-                now,
+                updated,
                 Cursor.SLOT_BYTES,
-                torn -> assertThat(sequences(QueueCore.open(torn, QUEUE, 3))).isIn(without, withIt));
+                torn -> assertThat(sequences(QueueCore.open(torn, QUEUE, 3))).isIn(oldContent, newContent));
     }
 
     @Test
-    void aVoteIsTheOldOneOrTheNewOne() throws IOException {
+    void tornVoteIsOldOrNew() throws IOException {
         GroupModel model = new GroupModel(new MemoryDisk(1), new Random(5));
         Vote first = new Vote(7, new NodeId("node-2"));
         Vote second = new Vote(900, new NodeId("node-3"));
@@ -120,7 +119,7 @@ class TornWritesTest {
         model.group.votes().write(second);
         model.group.votes().writeCopy();
         String path = "group-0/vote";
-        inSlots(before, path, before.content(path), model.disk.content(path), 4096, torn -> {
+        tearSlots(before, path, before.content(path), model.disk.content(path), 4096, torn -> {
             VoteFile votes = VoteFile.open(torn, "group-0");
             assertThat(votes.read()).isIn(first, second);
             votes.write(new Vote(901, null));
@@ -129,23 +128,24 @@ class TornWritesTest {
         });
     }
 
-    private interface Opened {
+    private interface SlotCheck {
         void check(MemoryDisk torn) throws IOException;
     }
 
-    /** The first slot is torn while the second is the old one; then the second, while the first is the new one. */
-    private static void inSlots(MemoryDisk before, String path, byte[] old, byte[] now, int slot, Opened opened)
+    /** Tears the first slot while the second has the old value, then the second while the first has the new value. */
+    private static void tearSlots(
+            MemoryDisk before, String path, byte[] old, byte[] updated, int slot, SlotCheck checker)
             throws IOException {
         byte[] firstWritten = old.clone();
-        System.arraycopy(now, 0, firstWritten, 0, slot);
-        tear(before, path, firstWritten, (torn, isWhole) -> opened.check(torn));
+        System.arraycopy(updated, 0, firstWritten, 0, slot);
+        tear(before, path, firstWritten, (torn, isComplete) -> checker.check(torn));
         MemoryDisk between = before.copy();
         between.overwrite(path, 0, firstWritten);
-        tear(between, path, now, (torn, isWhole) -> opened.check(torn));
+        tear(between, path, updated, (torn, isComplete) -> checker.check(torn));
     }
 
     @Test
-    void aCheckpointOrCurrentThatIsNotWholeDoesNotCount() throws IOException {
+    void ignoresIncompleteCheckpointOrCurrent() throws IOException {
         GroupModel model = new GroupModel(new MemoryDisk(1), new Random(5));
         model.append(30);
         model.flush();
@@ -158,15 +158,15 @@ class TornWritesTest {
         model.checkpoint(false);
         MemoryDisk after = model.disk.copy();
         String checkpoint = "group-0/gen-1/checkpoint-000000000041";
-        tearNew(before, checkpoint, after.content(checkpoint));
-        tearNew(before, "group-0/CURRENT.tmp", after.content("group-0/CURRENT"));
+        tearNewFile(before, checkpoint, after.content(checkpoint));
+        tearNewFile(before, "group-0/CURRENT.tmp", after.content("group-0/CURRENT"));
     }
 
-    private static void tearNew(MemoryDisk before, String path, byte[] whole) throws IOException {
-        for (int kept = 0; kept <= whole.length; kept++) {
+    private static void tearNewFile(MemoryDisk before, String path, byte[] content) throws IOException {
+        for (int kept = 0; kept <= content.length; kept++) {
             MemoryDisk torn = before.copy();
             try (DiskFile file = torn.open(path, true)) {
-                file.write(new ByteBuffer[] {ByteBuffer.wrap(whole, 0, kept)}, 0);
+                file.write(new ByteBuffer[] {ByteBuffer.wrap(content, 0, kept)}, 0);
             }
             assertThat(new DirectoryCheck(torn, p -> {})
                             .verifyOffline()

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command, as a process of its own, with nothing but the three jars that its documentation names. */
+/** Runs the command in a separate process with only the three documented jars on the class path. */
 class VerifyDirectoryTest {
     private static final StorageOptions OPTIONS =
             new StorageOptions(new NodeId("node-1"), Durability.FSYNC, 16 << 10, 4 << 10, 1 << 10);
@@ -49,7 +49,7 @@ class VerifyDirectoryTest {
     private Path data;
 
     @BeforeEach
-    void aNodeThatHasRun() throws IOException {
+    void createDataDirectory() throws IOException {
         data = home.resolve("data");
         try (Storage storage = NodeStorage.open(new NioDisk(data), OPTIONS, new Random(1))) {
             Group group = storage.form(entry(1), GroupModel.CLUSTER);
@@ -108,7 +108,7 @@ class VerifyDirectoryTest {
     }
 
     @Test
-    void aSoundDirectoryIsOkAndAsItWas() throws Exception {
+    void acceptsIntactDirectoryWithoutModifyingIt() throws Exception {
         List<String> before = state();
         Result result = verify(data);
         assertThat(result.exit).as("%s", result.lines).isZero();
@@ -119,7 +119,7 @@ class VerifyDirectoryTest {
     }
 
     @Test
-    void corruptionIsToldByFileAndOffsetWithTheWaysOut() throws Exception {
+    void reportsCorruptionWithFileOffsetAndAdvice() throws Exception {
         Path log = data.resolve("group-0/log/0000000000000001.log");
         byte[] bytes = Files.readAllBytes(log);
         long offset = FileLayout.start(log.toString(), bytes, 200);
@@ -135,9 +135,9 @@ class VerifyDirectoryTest {
         assertThat(result.last()).startsWith("verify: CORRUPT corrupt=1 files=");
     }
 
-    /** A file system's own directory has a name that the disk does not know, and no rights for others. */
+    /** lost+found has a name that the disk rejects, and is usually unreadable for other users. */
     @Test
-    void aForeignNameIsLeftOver() throws Exception {
+    void reportsUnknownFilesAsLeftOver() throws Exception {
         Files.createDirectory(data.resolve("lost+found"));
         Files.writeString(data.resolve("read me"), "x");
         try (Storage running = NodeStorage.open(new NioDisk(data), OPTIONS, new Random(1))) {
@@ -150,24 +150,24 @@ class VerifyDirectoryTest {
             assertThat(result.lines)
                     .anyMatch(line -> line.startsWith(name + " ")
                             && line.contains("LEFT_OVER")
-                            && line.contains("no start looks at it"));
+                            && line.contains("ignored by the node"));
         }
     }
 
     @Test
-    void aRunningNodesDirectoryIsRefused() throws Exception {
+    void rejectsDirectoryOfRunningNode() throws Exception {
         try (Storage running = NodeStorage.open(new NioDisk(data), OPTIONS, new Random(1))) {
             assertThat(running.identity().start()).isEqualTo(2);
             Result result = verify(data);
             assertThat(result.exit).isEqualTo(1);
             assertThat(result.lines).hasSize(1);
-            assertThat(result.last()).contains("verify: FAILED", "is in use: stop its node", "ngrid:log-verify");
+            assertThat(result.last()).contains("verify: FAILED", "is in use: stop the node", "ngrid:log-verify");
         }
     }
 
-    /** On POSIX a process gives up its locks of a file when it closes it, however often it has it open. */
+    /** Under POSIX, closing any descriptor of a file releases all of the process's locks on it. */
     @Test
-    void itIsRefusedToOtherProcessesAlsoAfterThisOneHasTriedAgain() throws Exception {
+    void lockSurvivesSecondOpenInSameProcess() throws Exception {
         try (Storage running = NodeStorage.open(new NioDisk(data), OPTIONS, new Random(1))) {
             assertThatThrownBy(() -> NodeStorage.open(new NioDisk(data), OPTIONS, new Random(1)))
                     .isInstanceOf(ConfigurationException.class)
@@ -180,32 +180,33 @@ class VerifyDirectoryTest {
     }
 
     @Test
-    void whatIsNoNodesDirectoryIsOneLine() throws Exception {
-        assertFails("does not exist: name the data directory of a node", home.resolve("nosuch"));
-        assertFails("is a file: name the data directory", Files.writeString(home.resolve("file"), "x"));
-        assertFails("holds neither identity nor group-0", Files.createDirectory(home.resolve("foreign")));
+    void reportsInvalidArgumentInOneLine() throws Exception {
+        assertFails("does not exist: specify a node's data directory", home.resolve("nosuch"));
+        assertFails("is a file: specify a node's data directory", Files.writeString(home.resolve("file"), "x"));
+        assertFails("contains neither identity nor group-0", Files.createDirectory(home.resolve("foreign")));
         NQueue.open(home.resolve("queue"), NQueueOptions.defaults()).close();
-        assertFails("it is an NQueue's, which NQueue.verify reads", home.resolve("queue"));
+        assertFails("it is an NQueue directory, so use NQueue.verify", home.resolve("queue"));
         assertFails("usage: one argument");
         assertFails("usage: one argument", "--help");
         assertThat(home.resolve("nosuch")).doesNotExist();
         assertThat(home.resolve("foreign")).isEmptyDirectory();
     }
 
-    private void assertFails(String sentence, Object... arguments) throws Exception {
+    private void assertFails(String message, Object... arguments) throws Exception {
         Result result = verify(arguments);
         assertThat(result.exit).isEqualTo(1);
         assertThat(result.lines).hasSize(1);
-        assertThat(result.last()).startsWith("verify: FAILED").contains(sentence);
+        assertThat(result.last()).startsWith("verify: FAILED").contains(message);
     }
 
     @Test
-    void pathsAndFileNamesCannotSteerATerminal() throws IOException {
-        String nasty = "a\u001b[31m\nverify: OK\u202eb";
+    void escapesControlCharactersInPaths() throws IOException {
+        String hostileName = "a\u001b[31m\nverify: OK\u202eb";
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        assertThat(VerifyDirectory.run(new String[] {nasty}, false, out, out)).isFalse();
-        Files.createFile(data.resolve("group-0").resolve(nasty));
+        assertThat(VerifyDirectory.run(new String[] {hostileName}, false, out, out))
+                .isFalse();
+        Files.createFile(data.resolve("group-0").resolve(hostileName));
         VerifyDirectory.run(new String[] {data.toString()}, true, out, out);
         assertThat(printed.toString(StandardCharsets.UTF_8)
                         .replace("\r\u001b[K", "")

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class CoreReplicationFactoryTest {
     @Test
-    void itIsFoundByServiceLoader() {
+    void serviceLoaderFindsFactory() {
         assertThat(ServiceLoader.load(ReplicationFactory.class))
                 .hasOnlyElementsOfType(CoreReplicationFactory.class)
                 .hasSize(1);

@@ -37,17 +37,17 @@ public final class BackupWriter {
     private static final long FSYNC_INTERVAL_BYTES = 8L << 20;
 
     private final PinnedSnapshot snapshot;
-    private final BackupRequest order;
+    private final BackupRequest request;
     private long copied;
 
-    private BackupWriter(PinnedSnapshot snapshot, BackupRequest order) {
+    private BackupWriter(PinnedSnapshot snapshot, BackupRequest request) {
         this.snapshot = snapshot;
-        this.order = order;
+        this.request = request;
     }
 
     /** Creates the backup directory and writes the backup into it. */
-    public static Backup write(PinnedSnapshot snapshot, Identity identity, BackupRequest order) {
-        Path directory = order.directory();
+    public static Backup write(PinnedSnapshot snapshot, Identity identity, BackupRequest request) {
+        Path directory = request.directory();
         try {
             Files.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
@@ -63,17 +63,17 @@ public final class BackupWriter {
         try (NioDisk disk = new NioDisk(directory);
                 NioDisk parent = NioDisk.readOnly(directory.resolveSibling(""))) {
             StorageFailures.forceDirectory(parent, "");
-            return write(disk, snapshot, identity, order);
+            return write(disk, snapshot, identity, request);
         } catch (IOException e) {
             throw new UnfinishedException("cannot write the backup " + directory + ": " + e.getMessage(), e);
         }
     }
 
     /** Writes the backup to an empty disk. */
-    public static Backup write(Disk disk, PinnedSnapshot snapshot, Identity identity, BackupRequest order) {
+    public static Backup write(Disk disk, PinnedSnapshot snapshot, Identity identity, BackupRequest request) {
         boolean done = false;
         try {
-            Backup backup = new BackupWriter(snapshot, order).write(disk, identity);
+            Backup backup = new BackupWriter(snapshot, request).write(disk, identity);
             done = true;
             return backup;
         } catch (IOException e) {
@@ -99,10 +99,10 @@ public final class BackupWriter {
 
     private Backup write(Disk disk, Identity identity) throws IOException {
         long spare = disk.usableBytes() - snapshot.length();
-        if (spare < order.spareBytes()) {
+        if (spare < request.spareBytes()) {
             throw new IOException("it needs " + mebibytes(snapshot.length()) + " MiB"
-                    + (order.spareBytes() > 0
-                            ? ", and " + mebibytes(order.spareBytes())
+                    + (request.spareBytes() > 0
+                            ? ", and " + mebibytes(request.spareBytes())
                                     + " MiB must stay free for the node on the same disk"
                             : "")
                     + ", but " + mebibytes(disk.usableBytes()) + " MiB are free");
@@ -124,15 +124,15 @@ public final class BackupWriter {
                     disk,
                     snapshot.parts().get(0).name(),
                     "queues",
-                    file -> order.progress().copied(copied, snapshot.length()));
+                    file -> request.progress().copied(copied, snapshot.length()));
         } catch (CorruptionException e) {
             throw new CorruptionException(
                     e.file(), e.offset(), e.detail() + ", or the node's own file is damaged: see ngrid:log-verify");
         }
-        List<String> content = List.copyOf(order.describer()
+        List<String> content = List.copyOf(request.describer()
                 .describe(new Checkpoints.Loaded(written.index, written.epoch, written.time, written.state())));
         LogPosition at = new LogPosition(snapshot.epoch(), snapshot.index());
-        new Manifest(identity, order.cluster(), at, order.taken().toString(), order.logTime(), content, files)
+        new Manifest(identity, request.cluster(), at, request.taken().toString(), request.logTime(), content, files)
                 .write(disk);
         return new Backup(at, position, content);
     }
@@ -152,7 +152,7 @@ public final class BackupWriter {
                     StorageFailures.force(file, part.name());
                     forced = at;
                 }
-                order.progress().copied(copied, snapshot.length());
+                request.progress().copied(copied, snapshot.length());
             }
             StorageFailures.force(file, part.name());
         }

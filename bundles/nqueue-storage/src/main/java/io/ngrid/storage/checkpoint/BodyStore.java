@@ -264,12 +264,12 @@ public final class BodyStore implements Bodies {
         }
         LongPredicate isLive = live.of(number);
         try {
-            for (QueueSegment sparse = store.sparse().first(isLive);
+            for (QueueSegment sparse = store.compactor().first(isLive);
                     sparse != null;
-                    sparse = store.sparse().first(isLive)) {
-                Compaction copied = store.sparse().compactToNewFile(sparse, isLive);
+                    sparse = store.compactor().first(isLive)) {
+                Compaction copied = store.compactor().compactToNewFile(sparse, isLive);
                 if (!replace(frozen, store, copied)) {
-                    store.sparse().drop(copied.copy());
+                    store.compactor().drop(copied.copy());
                     throw new IllegalStateException("queue " + number + ": of " + copied.run() + " "
                             + copied.copy().count() + " elements are live, or a concurrent freeze occurred");
                 }
@@ -282,7 +282,7 @@ public final class BodyStore implements Bodies {
     private synchronized boolean replace(FrozenBounds frozen, QueueStore store, Compaction copied) {
         boolean valid = activeFreeze == frozen && copied.isComplete(); // releases are deferred while frozen
         if (valid) {
-            store.sparse().replace(copied);
+            store.compactor().replace(copied);
         }
         return valid;
     }
@@ -345,15 +345,15 @@ public final class BodyStore implements Bodies {
                     queue.store.delete(segment);
                 }
             }
-            for (QueueSegment segment : queue.store.sparse().replaced()) {
+            for (QueueSegment segment : queue.store.compactor().replaced()) {
                 if (!pins.contains(segment.path())) {
-                    queue.store.sparse().drop(segment);
+                    queue.store.compactor().drop(segment);
                 }
             }
             boolean empty;
             synchronized (this) {
                 empty = queue.store.segments().isEmpty()
-                        && queue.store.sparse().replaced().isEmpty()
+                        && queue.store.compactor().replaced().isEmpty()
                         && queue.memory.isEmpty();
                 if (empty) {
                     queues.remove(number);
@@ -373,7 +373,7 @@ public final class BodyStore implements Bodies {
             for (QueueSegment segment : queue.store.segments()) {
                 bytes += segment.length();
             }
-            for (QueueSegment segment : queue.store.sparse().replaced()) {
+            for (QueueSegment segment : queue.store.compactor().replaced()) {
                 bytes += segment.length();
             }
         }

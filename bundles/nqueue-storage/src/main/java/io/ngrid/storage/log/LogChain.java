@@ -160,13 +160,13 @@ public final class LogChain {
     }
 
     /** Finds the end of the log, and distinguishes a torn tail from corruption. */
-    public void follow() throws IOException {
+    public void findEnd() throws IOException {
         scan();
         checkTail();
     }
 
     /** Scans a live log up to a position that is known to be completely written. */
-    void followTo(long position) throws IOException {
+    void verifyUpTo(long position) throws IOException {
         limit = position;
         scan();
         LogSegment end = segments.get(segments.size() - 1);

@@ -34,7 +34,7 @@ public final class LogRecovery {
             SegmentNames names = new SegmentNames(disk, directory);
             names.repair((from, to) -> LOG.info("event=segment_renamed from={} to={}", from, to));
             recovery.chain.open(disk, directory);
-            recovery.chain.follow();
+            recovery.chain.findEnd();
             names.deleteObsolete();
             recovery.repairTail();
             done = true;

@@ -31,7 +31,7 @@ public final class SegmentedLog implements ChangeLog {
     private final LogFiles files;
     private final LogWriter writer;
     private final LongSupplier checkpointIndex;
-    private final LogFlusher flush;
+    private final BatchFlusher flusher;
 
     // Guarded by this.
     private final EpochRuns runs;
@@ -62,7 +62,7 @@ public final class SegmentedLog implements ChangeLog {
         this.firstIndex = found.segments.get(0).firstIndex;
         this.last = new LogPosition(found.lastEpoch, found.lastIndex);
         this.flushedIndex = found.lastIndex;
-        this.flush = new LogFlusher(disk.root(), files, writer, releaseReserve);
+        this.flusher = new BatchFlusher(disk.root(), files, writer, releaseReserve);
     }
 
     /** Durably creates an empty log that starts after the given entry. */
@@ -191,7 +191,7 @@ public final class SegmentedLog implements ChangeLog {
         long kept = files.isLowSpace() ? 0 : keepBytes;
         List<LogSegment> segments = writer.segments();
         for (LogSegment segment : segments.subList(1, segments.size())) {
-            if (segment.firstIndex - 1 <= index && flush.endPosition() - segment.header.base() >= kept) {
+            if (segment.firstIndex - 1 <= index && flusher.endPosition() - segment.header.base() >= kept) {
                 first = Math.max(first, segment.firstIndex);
             }
         }
@@ -206,8 +206,8 @@ public final class SegmentedLog implements ChangeLog {
     @Override
     public long flush(long nowNanos) {
         checkNotFailed();
-        if (flush.isBackingOff(nowNanos)) {
-            return flush.durableTicket();
+        if (flusher.isBackingOff(nowNanos)) {
+            return flusher.durableTicket();
         }
         List<LogChange> changes;
         synchronized (this) {
@@ -216,8 +216,8 @@ public final class SegmentedLog implements ChangeLog {
         }
         try {
             // Publish the result last, so that a failed flush marks nothing as flushed [D1].
-            complete(flush.process(changes, nowNanos));
-            return flush.durableTicket();
+            complete(flusher.process(changes, nowNanos));
+            return flusher.durableTicket();
         } catch (IOException e) {
             failure = e;
             throw StorageFailures.of(disk, "write the log", e);
@@ -229,17 +229,17 @@ public final class SegmentedLog implements ChangeLog {
 
     @Override
     public synchronized boolean hasStaged() {
-        return !staged.isEmpty() && !flush.isStalled();
+        return !staged.isEmpty() && !flusher.isStalled();
     }
 
     @Override
     public boolean isStalled() {
-        return flush.isStalled();
+        return flusher.isStalled();
     }
 
     /** Returns the shortage that stalled the log, or null if there is no stall or it has another cause. Thread-safe. */
     public @Nullable Shortage shortage() {
-        return flush.shortage();
+        return flusher.shortage();
     }
 
     /**
@@ -260,7 +260,7 @@ public final class SegmentedLog implements ChangeLog {
 
     @Override
     public long nextFlushNanos() {
-        return flush.nextNanos();
+        return flusher.nextNanos();
     }
 
     @Override
@@ -289,7 +289,7 @@ public final class SegmentedLog implements ChangeLog {
         }
         LogSegment segment = LogWriter.segmentOf(writer.segments(), index + 1);
         long offset = segment.offsets.floor(index + 1, LogSegment.FIRST_RECORD);
-        return Math.max(0, flush.endPosition() - segment.header.base() - offset) + waiting;
+        return Math.max(0, flusher.endPosition() - segment.header.base() - offset) + waiting;
     }
 
     /**
@@ -307,7 +307,7 @@ public final class SegmentedLog implements ChangeLog {
 
     @Override
     public FlushStats flushStats() {
-        return flush.figures();
+        return flusher.stats();
     }
 
     /** Returns the log's disk usage. Thread-safe. */
@@ -328,23 +328,23 @@ public final class SegmentedLog implements ChangeLog {
             long truncationsBefore = -1;
             long end;
             try {
-                synchronized (flush.truncationLock()) {
-                    flush.setReading(true);
-                    truncationsBefore = flush.truncations();
-                    end = flush.endPosition();
+                synchronized (flusher.truncationLock()) {
+                    flusher.setReading(true);
+                    truncationsBefore = flusher.truncations();
+                    end = flusher.endPosition();
                     chain.open(disk, writer.segments());
                 }
-                chain.followTo(end);
+                chain.verifyUpTo(end);
                 return chain;
             } catch (CorruptionException e) {
-                synchronized (flush.truncationLock()) {
-                    if (flush.truncations() == truncationsBefore) {
+                synchronized (flusher.truncationLock()) {
+                    if (flusher.truncations() == truncationsBefore) {
                         throw e;
                     }
                 }
             } finally {
-                synchronized (flush.truncationLock()) {
-                    flush.setReading(false);
+                synchronized (flusher.truncationLock()) {
+                    flusher.setReading(false);
                 }
                 chain.close();
             }
@@ -360,7 +360,7 @@ public final class SegmentedLog implements ChangeLog {
     public void close() throws IOException {
         try {
             if (failure == null) { // never write to a failed log [D1]
-                flush.sealEnd();
+                flusher.sealEnd();
             }
         } finally {
             closeFiles();
@@ -385,13 +385,13 @@ public final class SegmentedLog implements ChangeLog {
         lastTicket = ticket;
     }
 
-    private synchronized void complete(LogFlusher.Result result) {
-        for (LogFlusher.PendingEntry next : result.written()) {
+    private synchronized void complete(BatchFlusher.Result result) {
+        for (BatchFlusher.PendingEntry next : result.written()) {
             next.slot().written = true;
             stagedBytes -= next.slot().entry.size();
         }
         List<LogChange> first = new ArrayList<>();
-        for (LogFlusher.PendingEntry next : result.remaining()) {
+        for (BatchFlusher.PendingEntry next : result.remaining()) {
             first.add(new LogChange.Append(next.ticket(), List.of(next.slot())));
         }
         staged.addAll(0, first);

@@ -4,7 +4,7 @@
  * <ul>
  *   <li>{@link SegmentedLog} is the entry point. It stages each {@link LogChange} and keeps recent entries in a
  *       {@link TailCache} and their epochs in {@link EpochRuns}.
- *   <li>{@link LogFlusher} processes the staged changes on the log lane.
+ *   <li>{@link BatchFlusher} processes the staged changes on the log lane.
  *   <li>{@link LogWriter} appends, truncates and compacts on disk.
  *   <li>{@link LogFiles} creates, recycles and deletes the {@link LogSegment} files.
  *   <li>{@link LogRecovery} truncates a torn tail after a crash, using {@link LogChain} to distinguish it from

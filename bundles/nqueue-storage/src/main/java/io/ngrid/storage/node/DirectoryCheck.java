@@ -245,7 +245,7 @@ public final class DirectoryCheck {
         LogChain chain = new LogChain(onFile);
         try {
             chain.open(disk, NodeGroup.LOG);
-            chain.follow();
+            chain.findEnd();
             reportLog(chain);
             return chain;
         } catch (CorruptionException e) {

@@ -204,7 +204,7 @@ public final class SavedFiles implements SavedState {
     /** Scans the log and returns the corruption found, if any. The entries before it are intact. */
     private static @Nullable CorruptionException follow(LogChain chain) throws IOException {
         try {
-            chain.follow();
+            chain.findEnd();
             return null;
         } catch (CorruptionException e) {
             return e;

@@ -42,7 +42,7 @@ public final class QueueStore {
     private final long segmentBytes;
     private final ByteBuffer buffer;
     private final SegmentList segments = new SegmentList();
-    private final SegmentCompactor sparse;
+    private final SegmentCompactor compactor;
     private final UnsyncedSegments unsynced;
     private @Nullable RecordWriter writer;
     private boolean directoryExists;
@@ -95,7 +95,7 @@ public final class QueueStore {
         this.seed = seed;
         this.segmentBytes = segmentBytes;
         this.preallocation = new Preallocation(segmentBytes, mode);
-        this.sparse = new SegmentCompactor(files, directory, segmentBytes, segments);
+        this.compactor = new SegmentCompactor(files, directory, segmentBytes, segments);
         this.unsynced = new UnsyncedSegments(maxUnsyncedSegments);
         this.buffer = buffer;
     }
@@ -256,8 +256,8 @@ public final class QueueStore {
         return segments.all();
     }
 
-    public SegmentCompactor sparse() {
-        return sparse;
+    public SegmentCompactor compactor() {
+        return compactor;
     }
 
     /** Returns the last sequence ever appended, or 0. */
@@ -529,7 +529,7 @@ public final class QueueStore {
         for (QueueSegment segment : segments()) {
             segment.file.close();
         }
-        sparse.close();
+        compactor.close();
     }
 
     private QueueSegment current() {

@@ -30,8 +30,8 @@ class ManifestTest {
                 new TreeMap<>(java.util.Map.of("checkpoint-000000001416", HASH, file, HASH)));
     }
 
-    /** With the checksum that it has to have. */
-    private static String signed(String text) {
+    /** Replaces the checksum with a valid one. */
+    private static String withValidChecksum(String text) {
         String lines = text.substring(0, text.lastIndexOf("# end "));
         MessageDigest digest = Manifest.digest();
         digest.update(lines.getBytes(StandardCharsets.UTF_8));
@@ -39,13 +39,15 @@ class ManifestTest {
     }
 
     @Property(tries = 1_000)
-    void whateverItSaysItIsReadOrRefused(@ForAll int at, @ForAll String more, @ForAll boolean isSigned) {
+    void parsesOrCleanlyRejectsAnyText(@ForAll int at, @ForAll String inserted, @ForAll boolean validChecksum) {
         String good = of("queues/1/1.seg").text();
         assertThat(Manifest.parse("there", good).text()).isEqualTo(good);
-        int place = Math.floorMod(at, good.lastIndexOf("# end "));
-        String bad = good.substring(0, place) + more + good.substring(Math.min(place + 3, good.lastIndexOf("# end ")));
+        int position = Math.floorMod(at, good.lastIndexOf("# end "));
+        String bad = good.substring(0, position)
+                + inserted
+                + good.substring(Math.min(position + 3, good.lastIndexOf("# end ")));
         try {
-            Manifest.parse("there", isSigned ? signed(bad) : bad);
+            Manifest.parse("there", validChecksum ? withValidChecksum(bad) : bad);
         } catch (CorruptionException | IllegalArgumentException e) {
             assertThat(e).hasMessageStartingWith("there ");
         }

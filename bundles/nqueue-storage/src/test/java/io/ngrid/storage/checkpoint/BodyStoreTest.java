@@ -16,18 +16,18 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nobody waits for a checkpoint that lets go of many bodies [C2]. */
+/** A checkpoint that releases many bodies does not block other threads [C2]. */
 class BodyStoreTest {
     private static final long QUEUE = 1;
     private static final int MANY = 3 * BodyStore.RELEASE_BATCH_SIZE;
-    private static final Duration SOON = Timeouts.HANG;
+    private static final Duration TIMEOUT = Timeouts.HANG;
 
     private final BodyStore store = new BodyStore(new MemoryDisk(1), "bodies", 7, 1 << 20, new PinnedFiles());
-    private final ExecutorService other = Executors.newSingleThreadExecutor();
+    private final ExecutorService executor = Executors.newSingleThreadExecutor();
 
     @AfterEach
     void stop() {
-        other.shutdownNow();
+        executor.shutdownNow();
     }
 
     private void put(long first, long last) {
@@ -64,102 +64,102 @@ class BodyStoreTest {
     }
 
     @Test
-    void theBytesInMemoryAndABodyAreToldWithoutTheLock() {
+    void readsDoNotTakeTheLock() {
         put(1, 10);
-        synchronized (store) { // as while puts and releases are under way
-            CompletableFuture<Void> told = CompletableFuture.runAsync(
+        synchronized (store) { // as during a put or release
+            CompletableFuture<Void> reads = CompletableFuture.runAsync(
                     () -> {
                         assertThat(store.memoryBytes()).isGreaterThan(10 * PendingBodies.OVERHEAD);
                         assertThat(store.read(QUEUE, 3)).isEqualTo(body(3));
                         assertThat(store.inMemory(QUEUE, 3)).isTrue();
                     },
-                    other);
-            assertThat(told).succeedsWithin(SOON);
+                    executor);
+            assertThat(reads).succeedsWithin(TIMEOUT);
         }
     }
 
     @Test
-    void whatACheckpointHasOnDiskGoesFromMemoryWithoutTheLock() throws IOException {
+    void evictsCheckpointedBodiesWithoutTheLock() throws IOException {
         put(1, MANY);
-        FrozenBounds instant = freeze(1);
-        Map<Long, List<ListedSegment>> listed = store.write(instant, queue -> sequence -> true);
+        FrozenBounds frozen = freeze(1);
+        Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> true);
         CompletableFuture<Void> published;
         synchronized (store) {
-            published = CompletableFuture.runAsync(() -> store.onPublished(instant, listed), other);
-            await().atMost(SOON).until(() -> store.memoryBytes() == 0);
+            published = CompletableFuture.runAsync(() -> store.onPublished(frozen, listed), executor);
+            await().atMost(TIMEOUT).until(() -> store.memoryBytes() == 0);
             assertThat(store.read(QUEUE, 3)).isEqualTo(body(3));
         }
-        assertThat(published).succeedsWithin(SOON);
+        assertThat(published).succeedsWithin(TIMEOUT);
         assertThat(inMemory(1, MANY)).isZero();
         assertThat(store.read(QUEUE, 3)).isEqualTo(body(3));
     }
 
     @Test
-    void releasesPutOffHappenInOrderAFewUnderOneHoldOfTheLock() {
+    void appliesDeferredReleasesInOrderedBatches() {
         put(1, MANY + 1);
-        FrozenBounds instant = freeze(1);
+        FrozenBounds frozen = freeze(1);
         release(1, MANY);
         assertThat(inMemory(1, MANY)).isEqualTo(MANY);
         for (int round = 1; round <= 2; round++) {
-            assertThat(store.releaseDeferredBatch(instant)).isTrue();
-            long gone = round * BodyStore.RELEASE_BATCH_SIZE;
-            assertThat(inMemory(1, gone)).isZero();
-            assertThat(inMemory(gone + 1, MANY)).isEqualTo(MANY - gone);
+            assertThat(store.releaseDeferredBatch(frozen)).isTrue();
+            long released = round * BodyStore.RELEASE_BATCH_SIZE;
+            assertThat(inMemory(1, released)).isZero();
+            assertThat(inMemory(released + 1, MANY)).isEqualTo(MANY - released);
         }
-        release(MANY + 1, MANY + 1); // behind those that are still put off
+        release(MANY + 1, MANY + 1); // queued after the deferred releases
         assertThat(store.inMemory(QUEUE, MANY + 1)).isTrue();
-        assertThat(store.releaseDeferredBatch(instant)).isTrue();
-        assertThat(store.releaseDeferredBatch(instant)).isFalse();
+        assertThat(store.releaseDeferredBatch(frozen)).isTrue();
+        assertThat(store.releaseDeferredBatch(frozen)).isFalse();
         assertThat(inMemory(1, MANY + 1)).isZero();
         assertThat(store.memoryBytes()).isZero();
     }
 
     @Test
-    void ofARunThatIsReleasedOnlyWhatWasLiveAtTheInstantIsPutOff() {
+    void defersOnlyBodiesThatWereLiveAtFreeze() {
         put(1, 10);
-        FrozenBounds instant = freeze(1);
+        FrozenBounds frozen = freeze(1);
         put(11, 20);
         release(5, 15);
         assertThat(inMemory(1, 10)).isEqualTo(10);
         assertThat(inMemory(11, 15)).isZero();
-        assertThat(store.releaseDeferredBatch(instant)).isFalse();
+        assertThat(store.releaseDeferredBatch(frozen)).isFalse();
         assertThat(inMemory(1, 20)).isEqualTo(inMemory(1, 4) + inMemory(16, 20)).isEqualTo(9);
     }
 
     @Test
-    void aCheckpointThatIsFrozenAmongReleasesPutOffListsNoneOfThem() throws IOException {
+    void newFreezeAppliesDeferredReleasesFirst() throws IOException {
         put(1, MANY + 5);
-        FrozenBounds instant = freeze(1);
-        assertThat(live(store.write(instant, queue -> sequence -> true))).isEqualTo(MANY + 5);
+        FrozenBounds frozen = freeze(1);
+        assertThat(live(store.write(frozen, queue -> sequence -> true))).isEqualTo(MANY + 5);
         release(1, MANY);
-        assertThat(store.releaseDeferredBatch(instant)).isTrue();
+        assertThat(store.releaseDeferredBatch(frozen)).isTrue();
         FrozenBounds next = freeze(2);
-        assertThat(store.releaseDeferredBatch(instant))
-                .as("it is not the open one any more")
+        assertThat(store.releaseDeferredBatch(frozen))
+                .as("the freeze is no longer active")
                 .isFalse();
         assertThat(live(store.write(next, queue -> sequence -> sequence > MANY)))
                 .isEqualTo(5);
     }
 
-    /** One thread applies, another one writes checkpoints: nothing is counted twice, or not at all. */
+    /** One thread applies entries while another publishes checkpoints. Every body must be counted exactly once. */
     @Test
-    void bodiesArePutAndReleasedWhileACheckpointLetsGoOfOthers() throws Exception {
+    void putsAndReleasesConcurrentlyWithPublication() throws Exception {
         long first = 1;
         long last = 0;
         for (int round = 1; round <= 20; round++) {
             put(last + 1, last + MANY);
             last += MANY;
-            FrozenBounds instant = freeze(round);
-            Map<Long, List<ListedSegment>> listed = store.write(instant, queue -> sequence -> true);
+            FrozenBounds frozen = freeze(round);
+            Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> true);
             CompletableFuture<Void> published =
-                    CompletableFuture.runAsync(() -> store.onPublished(instant, listed), other);
+                    CompletableFuture.runAsync(() -> store.onPublished(frozen, listed), executor);
             for (int i = 0; i < MANY; i++) {
                 store.put(QUEUE, ++last, body(last));
                 release(first, first++);
             }
-            assertThat(published).succeedsWithin(SOON);
+            assertThat(published).succeedsWithin(TIMEOUT);
             assertThat(inMemory(first, last)).isEqualTo(MANY);
-            release(first, first + MANY - 1); // at most as many are left as were put meanwhile
+            release(first, first + MANY - 1); // release as many as were put concurrently
             first += MANY;
         }
         assertThat(first).isEqualTo(last + 1);

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The bodies of more queues and segments than there are file descriptors. */
+/** Tests a body store with more queues and segments than there are file descriptors. */
 class ManyQueuesTest {
     private static final int DESCRIPTORS = 80;
     private static final int QUEUES = 3 * DESCRIPTORS;
@@ -34,8 +34,8 @@ class ManyQueuesTest {
         open(disk, Map.of());
     }
 
-    private void open(MemoryDisk on, Map<Long, List<ListedSegment>> listed) throws IOException {
-        disk = on;
+    private void open(MemoryDisk newDisk, Map<Long, List<ListedSegment>> listed) throws IOException {
+        disk = newDisk;
         disk.descriptors(DESCRIPTORS);
         store = new BodyStore(disk, "bodies", 7, SEGMENT_BYTES, new PinnedFiles());
         store.restore(listed);
@@ -53,7 +53,7 @@ class ManyQueuesTest {
         }
     }
 
-    private void assertHolds(int queues, long first, long last) {
+    private void assertContains(int queues, long first, long last) {
         for (long queue = 1; queue <= queues; queue++) {
             for (long sequence = first; sequence <= last; sequence++) {
                 assertThat(store.read(queue, sequence)).isEqualTo(body(queue, sequence));
@@ -66,9 +66,9 @@ class ManyQueuesTest {
     }
 
     private Map<Long, List<ListedSegment>> checkpoint() throws IOException {
-        FrozenBounds instant = freeze();
-        Map<Long, List<ListedSegment>> listed = store.write(instant, queue -> sequence -> true);
-        store.onPublished(instant, listed);
+        FrozenBounds frozen = freeze();
+        Map<Long, List<ListedSegment>> listed = store.write(frozen, queue -> sequence -> true);
+        store.onPublished(frozen, listed);
         return listed;
     }
 
@@ -78,10 +78,10 @@ class ManyQueuesTest {
         checkpoint();
         put(QUEUES, 2, 5);
         Map<Long, List<ListedSegment>> listed = checkpoint();
-        assertHolds(QUEUES, 1, 5);
+        assertContains(QUEUES, 1, 5);
 
         open(disk.crash(Loss.ALL), listed);
-        assertHolds(QUEUES, 1, 5);
+        assertContains(QUEUES, 1, 5);
         for (long queue = 1; queue <= QUEUES; queue++) {
             store.release(queue, 1, 5);
         }
@@ -92,19 +92,19 @@ class ManyQueuesTest {
     }
 
     @Test
-    void aLongBacklogIsWrittenReadAndRecovered() throws IOException {
+    void longBacklogIsWrittenReadAndRecovered() throws IOException {
         put(1, 1, 1_000);
         Map<Long, List<ListedSegment>> listed = checkpoint();
         assertThat(disk.files()).hasSizeGreaterThan(QUEUES);
 
         open(disk.crash(Loss.ALL), listed);
-        assertHolds(1, 1, 1_000);
+        assertContains(1, 1, 1_000);
         store.closeFiles();
         assertThat(disk.openDescriptors()).isZero();
     }
 
     @Test
-    void recoveryCutsEveryQueueThatAnUnfinishedCheckpointExtended() throws IOException {
+    void recoveryTruncatesQueuesExtendedByUnpublishedCheckpoint() throws IOException {
         put(QUEUES, 1, 1);
         Map<Long, List<ListedSegment>> listed = checkpoint();
         long used = disk.usedBytes();
@@ -114,11 +114,11 @@ class ManyQueuesTest {
         open(disk.crash(Loss.NONE), listed);
 
         assertThat(disk.usedBytes()).isEqualTo(used).isLessThan(QUEUES * 400);
-        assertHolds(QUEUES, 1, 1);
+        assertContains(QUEUES, 1, 1);
     }
 
     @Test
-    void aReadWithoutADescriptorNamesTheShortageAndSucceedsLater() throws IOException {
+    void readReportsDescriptorShortageAndSucceedsLater() throws IOException {
         put(QUEUES, 1, 1);
         checkpoint();
         disk.descriptors(0);
@@ -128,14 +128,14 @@ class ManyQueuesTest {
                 .hasMessageContaining("Too many open files");
 
         disk.descriptors(DESCRIPTORS);
-        assertHolds(QUEUES, 1, 1);
+        assertContains(QUEUES, 1, 1);
     }
 
-    /** The shortage lasts, so it also hits the attempt to take back what was written. */
+    /** The shortage persists, so it also hits the rollback. */
     @Test
-    void aCheckpointCanBeRepeatedWhereverAShortageBegins() throws IOException {
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+    void checkpointCanBeRetriedAfterShortageAtAnyOperation() throws IOException {
+        boolean faultInjected = true;
+        for (int nth = 1; faultInjected; nth++) {
             disk = new MemoryDisk(nth);
             create();
             put(3, 1, 2);
@@ -144,7 +144,7 @@ class ManyQueuesTest {
             disk.planShortage(Shortage.SYSTEM_FILES, nth, Integer.MAX_VALUE);
             try {
                 store.write(freeze(), queue -> sequence -> true);
-                struck = false;
+                faultInjected = false;
             } catch (ShortageException e) {
                 assertThat(e.shortage()).isEqualTo(Shortage.SYSTEM_FILES);
             }
@@ -159,14 +159,14 @@ class ManyQueuesTest {
             assertThat(disk.openDescriptors()).as("operation %s", nth).isZero();
 
             open(disk.crash(), after);
-            assertHolds(3, 8, 10);
+            assertContains(3, 8, 10);
             open(interrupted.crash(), before);
-            assertHolds(3, 1, 2);
+            assertContains(3, 1, 2);
         }
     }
 
     @Test
-    void aCheckpointThatDoesNotFitGivesItsSpaceBack() throws IOException {
+    void checkpointThatDoesNotFitFreesItsSpace() throws IOException {
         put(QUEUES, 1, 1);
         checkpoint();
         long used = disk.usedBytes();
@@ -176,11 +176,11 @@ class ManyQueuesTest {
         assertThatThrownBy(this::checkpoint).hasMessageContaining("No space left");
 
         assertThat(disk.usedBytes()).isEqualTo(used);
-        assertHolds(QUEUES, 1, 5);
+        assertContains(QUEUES, 1, 5);
     }
 
     @Test
-    void aFailedFsyncIsNoShortage() throws IOException {
+    void failedFsyncIsFatal() throws IOException {
         put(QUEUES, 1, 1);
         checkpoint();
         put(QUEUES, 2, 2);
@@ -190,16 +190,16 @@ class ManyQueuesTest {
     }
 
     @Test
-    void aRecoveryThatFailsLeavesNoFileOpen() throws IOException {
+    void failedRecoveryLeavesNoFileOpen() throws IOException {
         put(2, 1, 5);
         Map<Long, List<ListedSegment>> listed = checkpoint();
         store.closeFiles();
-        boolean struck = true;
-        for (int nth = 1; struck; nth++) {
+        boolean faultInjected = true;
+        for (int nth = 1; faultInjected; nth++) {
             disk.planShortage(Shortage.MEMORY, nth, 1);
             try {
                 open(disk, listed);
-                struck = false;
+                faultInjected = false;
             } catch (ShortageException e) {
                 assertThat(e.shortage()).isEqualTo(Shortage.MEMORY);
             }

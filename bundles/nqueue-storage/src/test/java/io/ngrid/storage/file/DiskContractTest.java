@@ -39,14 +39,14 @@ class DiskContractTest {
     Path directory;
 
     @Test
-    void withoutLimits() throws IOException {
+    void disksAgreeWithoutLimits() throws IOException {
         assertThat(compare(directory, Limit.NONE))
                 .contains("rename done", "rename IOException", "open NoSuchFileException")
                 .contains("delete DirectoryNotEmptyException");
     }
 
     @Test
-    void onAFullDisk() throws Exception {
+    void disksAgreeWhenFull() throws Exception {
         String mount = "mount -t tmpfs -o size=" + SMALL_DISK + " tmpfs \"$0\"";
         assumeTrue(
                 run(List.of("sh", "-c", "unshare -r -m sh -c '" + mount + "' \"$0\"", data())) == 0,
@@ -57,17 +57,17 @@ class DiskContractTest {
     }
 
     @Test
-    void withoutDescriptors() throws Exception {
+    void disksAgreeWithoutDescriptors() throws Exception {
         assertThat(inChild(List.of(), "ulimit -n 512", Limit.DESCRIPTORS))
                 .contains("create PROCESS_FILES", "list PROCESS_FILES", "forceDirectory PROCESS_FILES");
     }
 
-    /** The child process: compares the disks in a directory under a limit, and prints the outcomes. */
+    /** Entry point of the child process: compares the disks under the given limit and prints the outcomes. */
     public static void main(String[] arguments) throws IOException {
         System.out.println(compare(Path.of(arguments[0]), Limit.valueOf(arguments[1])));
     }
 
-    /** Returns each pair of operation and result that occurred, so that a test can check what it has covered. */
+    /** Returns every observed pair of operation and result, so that tests can check their coverage. */
     private static Set<String> compare(Path root, Limit limit) throws IOException {
         Set<String> outcomes = new TreeSet<>();
         for (int seed = 0; seed < SEEDS; seed++) {
@@ -139,7 +139,7 @@ class DiskContractTest {
         command.addAll(List.of("sh", "-c", setup + " && exec \"$@\"", data()));
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:-UseContainerSupport", // or threads of the JVM open cgroup files at any time
+                "-XX:-UseContainerSupport", // otherwise JVM threads open cgroup files at any time
                 "-XX:-UsePerfData",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -167,7 +167,7 @@ class DiskContractTest {
                 .start();
         try {
             assertThat(process.waitFor(280, TimeUnit.SECONDS))
-                    .as("%s ends", command)
+                    .as("%s exits", command)
                     .isTrue();
             return process.exitValue();
         } finally {

@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/** Runs a seeded random sequence of operations on a disk, and records all that a caller can observe. */
+/** Runs a seeded random sequence of operations on a disk and records everything a caller can observe. */
 final class DiskOperations {
-    /** Takes all free file descriptors away, and gives them back. */
+    /** Exhausts and releases the free file descriptors. */
     interface Descriptors {
         void exhaust();
 
@@ -46,8 +46,8 @@ final class DiskOperations {
     private boolean starved;
 
     /**
-     * @param descriptors null if they never run out
-     * @param ownFileSystem whether nothing else uses the file system, so that its free space can be compared
+     * @param descriptors null if descriptors never run out
+     * @param ownFileSystem whether the file system is dedicated to this disk, so that free space can be compared
      */
     DiskOperations(Disk disk, long seed, Descriptors descriptors, boolean ownFileSystem) {
         this.disk = disk;
@@ -56,15 +56,15 @@ final class DiskOperations {
         this.ownFileSystem = ownFileSystem;
     }
 
-    /** Returns a line for each operation with its result, and leaves the disk empty and closed. */
+    /** Returns one line per operation with its result. Leaves the disk empty and closed. */
     List<String> run() throws IOException {
         try (disk) {
             for (int i = 0; i < STEPS; i++) {
                 starved = random.nextInt(8) == 0 && descriptors != null;
                 if (files.isEmpty() || random.nextBoolean()) {
-                    onNames();
+                    runPathOperation();
                 } else {
-                    onFile(files.size() - 1 - random.nextInt(Math.min(files.size(), 4)));
+                    runFileOperation(files.size() - 1 - random.nextInt(Math.min(files.size(), 4)));
                 }
                 if (ownFileSystem) {
                     observe("space", () -> disk.usableBytes() + " of " + disk.totalBytes());
@@ -83,7 +83,7 @@ final class DiskOperations {
         return trace;
     }
 
-    private void onNames() throws IOException {
+    private void runPathOperation() throws IOException {
         String path = path();
         switch (random.nextInt(16)) {
             case 0, 1, 2 -> observe("create " + path, () -> files.add(disk.open(path, true)));
@@ -116,12 +116,12 @@ final class DiskOperations {
         }
     }
 
-    /** The file may be closed. */
-    private void onFile(int number) throws IOException {
+    /** The file may already be closed. */
+    private void runFileOperation(int number) throws IOException {
         DiskFile file = files.get(number);
         int position = length();
         int count = length();
-        String what = " #" + number + " " + position + " " + count;
+        String description = " #" + number + " " + position + " " + count;
         switch (random.nextInt(14)) {
             case 0, 1, 2, 3, 4 -> {
                 byte[] bytes = new byte[count];
@@ -131,33 +131,33 @@ final class DiskOperations {
                     ByteBuffer.wrap(bytes, 0, split),
                     ByteBuffer.wrap(bytes, split, count - split).asReadOnlyBuffer()
                 };
-                perform("write" + what, () -> file.write(sources, position));
+                perform("write" + description, () -> file.write(sources, position));
                 observe("content", () -> read(file, 0, 16 * BLOCK));
             }
-            case 5, 6 -> observe("read" + what, () -> read(file, position, count));
-            case 7 -> observe("size" + what, file::size);
+            case 5, 6 -> observe("read" + description, () -> read(file, position, count));
+            case 7 -> observe("size" + description, file::size);
             case 8, 9 -> {
-                if (prepared.stream().allMatch(file::equals)) { // another one may have mapped the same file
-                    perform("truncate" + what, () -> file.truncate(position));
+                if (prepared.stream().allMatch(file::equals)) { // another handle may have mapped the same file
+                    perform("truncate" + description, () -> file.truncate(position));
                 }
             }
-            case 10 -> perform("force" + what, file::force);
-            case 11 -> perform("checkPresent" + what, file::checkPresent);
+            case 10 -> perform("force" + description, file::force);
+            case 11 -> perform("checkPresent" + description, file::checkPresent);
             case 12 -> {
                 for (DiskFile other : prepared) { // so that truncation stays possible
                     other.close();
                 }
                 prepared.clear();
-                // Only a range that cannot fit is prepared there: the garbage collector decides when a mapping frees
-                // space.
+                // On a dedicated file system, prepare only ranges that cannot fit, because the garbage collector
+                // decides when a mapping frees its space.
                 long ahead = ownFileSystem ? 100 * BLOCK : count;
-                perform("prepare" + what, () -> file.prepare(position, position + ahead));
+                perform("prepare" + description, () -> file.prepare(position, position + ahead));
                 if (!ownFileSystem) {
                     prepared.add(file);
                 }
             }
             default -> {
-                perform("close" + what, file::close);
+                perform("close" + description, file::close);
                 prepared.removeIf(file::equals);
             }
         }
@@ -195,15 +195,15 @@ final class DiskOperations {
         }
     }
 
-    private void perform(String what, Action action) throws IOException {
-        observe(what, () -> {
+    private void perform(String description, Action action) throws IOException {
+        observe(description, () -> {
             action.run();
             return "done";
         });
     }
 
-    /** Errors are compared as far as callers tell them apart. */
-    private void observe(String what, Operation operation) throws IOException {
+    /** Records errors only in as much detail as callers distinguish. */
+    private void observe(String description, Operation operation) throws IOException {
         Object result;
         if (starved) {
             descriptors.exhaust();
@@ -221,6 +221,6 @@ final class DiskOperations {
                 descriptors.release();
             }
         }
-        trace.add(what + (starved ? " without descriptors: " : ": ") + result);
+        trace.add(description + (starved ? " without descriptors: " : ": ") + result);
     }
 }

@@ -63,7 +63,7 @@ class ErrorTextsTest {
         "Input/output error,",
         "Read-only file system,"
     })
-    void aTextIsRecognizedInEachFormOfException(String text, Shortage expected) {
+    void recognizesMessageInEveryExceptionType(String text, Shortage expected) {
         ErrorTexts texts = texts(Map.of());
 
         assertThat(texts.find(new IOException(text))).isEqualTo(expected);
@@ -73,7 +73,7 @@ class ErrorTextsTest {
     }
 
     @Test
-    void aPathIsNotTakenForTheReason() {
+    void doesNotMistakePathForReason() {
         ErrorTexts texts = texts(Map.of());
 
         assertThat(texts.find(new NoSuchFileException("Too many open files"))).isNull();
@@ -89,7 +89,7 @@ class ErrorTextsTest {
         "LC_MESSAGES, de, de, true",
         "LANGUAGE, fr:de, de, false"
     })
-    void aTranslationIsReadFromTheCatalogOfTheLocale(String variable, String value, String language, boolean bigEndian)
+    void readsTranslationFromLocaleCatalog(String variable, String value, String language, boolean bigEndian)
             throws IOException {
         install(language, catalog(bigEndian ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN));
 
@@ -100,12 +100,12 @@ class ErrorTextsTest {
     }
 
     @Test
-    void aMalformedCatalogLeavesTheEnglishTexts() throws IOException {
-        byte[] whole = catalog(ByteOrder.LITTLE_ENDIAN);
-        for (int at = 0; at < whole.length; at++) {
-            byte[] damaged = whole.clone();
+    void malformedCatalogKeepsEnglishMessages() throws IOException {
+        byte[] intact = catalog(ByteOrder.LITTLE_ENDIAN);
+        for (int at = 0; at < intact.length; at++) {
+            byte[] damaged = intact.clone();
             damaged[at] ^= (byte) 0xff;
-            for (byte[] catalog : List.of(damaged, Arrays.copyOf(whole, at))) {
+            for (byte[] catalog : List.of(damaged, Arrays.copyOf(intact, at))) {
                 install("de", catalog);
                 ErrorTexts texts = texts(Map.of("LANG", "de"));
 
@@ -116,7 +116,7 @@ class ErrorTextsTest {
     }
 
     @Test
-    void aCatalogThatCannotBeReadIsReported() throws IOException {
+    void reportsUnreadableCatalog() throws IOException {
         Files.createDirectories(catalogs.resolve("de/LC_MESSAGES/libc.mo"));
 
         assertThat(texts(Map.of("LANG", "de")).isComplete()).isFalse();

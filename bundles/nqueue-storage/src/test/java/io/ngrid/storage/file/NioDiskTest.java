@@ -39,7 +39,7 @@ class NioDiskTest {
     }
 
     @Test
-    void writesGatheredReadsTruncatesForces() throws IOException {
+    void supportsBasicFileOperations() throws IOException {
         disk.createDirectory("x/y");
         try (DiskFile file = disk.open("x/y/f", true)) {
             file.write(new ByteBuffer[] {bytes("one "), bytes(""), bytes("two"), bytes("")}, 3);
@@ -66,9 +66,9 @@ class NioDiskTest {
         assertThat(disk.usableBytes()).isPositive();
     }
 
-    /** A segment of the log is filled so before it is used, while others write. */
+    /** Log segments are zero-filled while other threads write, so this must not create garbage. */
     @Test
-    void zerosAreWrittenWithoutGarbage() throws IOException {
+    void zeroFillAllocatesLittleMemory() throws IOException {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long length = 16 << 20;
         try (DiskFile file = disk.open("f", true)) {
@@ -81,30 +81,30 @@ class NioDiskTest {
         }
     }
 
-    /** On Windows a file that is written in the one way cannot be renamed, so it is written in the other. */
+    /** Covers both writers, because Windows cannot rename a file that is open in the POSIX one. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anInterruptDoesNotHarmAFileThatIsWrittenAndRenamed(boolean posix) throws IOException {
-        NioDisk either = new NioDisk(directory.resolve("c"), posix);
-        try (DiskFile file = either.open("f", true)) {
+    void interruptedWriteKeepsFileUsable(boolean posix) throws IOException {
+        NioDisk tested = new NioDisk(directory.resolve("c"), posix);
+        try (DiskFile file = tested.open("f", true)) {
             Thread.currentThread().interrupt();
             file.write(new ByteBuffer[] {bytes("one "), bytes("two")}, 2);
             assertThat(Thread.interrupted()).isTrue();
-            either.rename("f", "g");
+            tested.rename("f", "g");
             file.write(new ByteBuffer[] {bytes("ab")}, 0);
             file.force();
-            either.forceDirectory("");
+            tested.forceDirectory("");
             file.prepare(9, 4096);
             file.write(new ByteBuffer[] {bytes("!")}, 9);
             ByteBuffer target = ByteBuffer.allocate(10);
             assertThat(file.read(target, 0)).isEqualTo(10);
             assertThat(new String(target.array(), UTF_8)).isEqualTo("abone two!");
         }
-        assertThat(either.list("")).containsExactly("g");
+        assertThat(tested.list("")).containsExactly("g");
     }
 
     @Test
-    void everythingIsForTheOwnerOnly() throws IOException {
+    void createsOwnerOnlyFilesAndDirectories() throws IOException {
         disk.createDirectory("x");
         disk.open("x/f", true).close();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("a/b"))))
@@ -116,7 +116,7 @@ class NioDiskTest {
     }
 
     @Test
-    void theLockExcludesOtherInstancesInThisProcess() throws IOException {
+    void lockExcludesOtherInstancesInSameProcess() throws IOException {
         NioDisk other = new NioDisk(directory.resolve("a/b"));
         assertThat(disk.lock("lock")).isTrue();
         assertThat(disk.lock("lock")).isFalse();
@@ -137,25 +137,25 @@ class NioDiskTest {
     }
 
     @Test
-    void unusableDirectoriesAreRefusedInPlainWords() throws IOException {
+    void explainsWhyDirectoryIsUnusable() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "x");
         assertThatThrownBy(() -> new NioDisk(file.resolve("below")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(file.resolve("below").toString())
-                .hasMessageContaining("make it");
+                .hasMessageContaining("create it");
         assertThatThrownBy(() -> new NioDisk(file)).isInstanceOf(IOException.class);
     }
 
     @Test
-    void aDirectoryWithoutWritePermissionIsRefused() throws Exception {
-        Path closed = Files.createDirectory(
+    void rejectsReadOnlyDirectory() throws Exception {
+        Path readOnly = Files.createDirectory(
                 directory.resolve("closed"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r-xr-xr-x")));
         List<String> command = new ArrayList<>();
-        if (Files.isWritable(closed)) { // root ignores permissions, unless it drops this capability
+        if (Files.isWritable(readOnly)) { // root ignores permissions, unless it drops this capability
             command.addAll(List.of("setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"));
             assumeTrue(
-                    new ProcessBuilder("sh", "-c", String.join(" ", command) + " test ! -w \"$0\"", closed.toString())
+                    new ProcessBuilder("sh", "-c", String.join(" ", command) + " test ! -w \"$0\"", readOnly.toString())
                                     .start()
                                     .waitFor()
                             == 0,
@@ -166,11 +166,11 @@ class NioDiskTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Open.class.getName(),
-                closed.toString()));
+                readOnly.toString()));
 
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
 
-        assertThat(process.getInputStream()).asString(UTF_8).contains("cannot be written");
+        assertThat(process.getInputStream()).asString(UTF_8).contains("is not writable");
         assertThat(process.waitFor()).isNotZero();
     }
 
@@ -182,11 +182,11 @@ class NioDiskTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"renamed", "moved with its directory", "replaced", "deleted"})
-    void theFirstWriteGoesToTheOpenFileWhateverBecameOfItsName(String fate) throws IOException {
+    void firstWriteReachesOpenFileAfterRenameOrDelete(String change) throws IOException {
         disk.createDirectory("x");
         disk.open("other", true).close();
         try (DiskFile file = disk.open("x/f", true)) {
-            switch (fate) {
+            switch (change) {
                 case "renamed" -> disk.rename("x/f", "x/g");
                 case "replaced" -> disk.rename("other", "x/f");
                 case "deleted" -> disk.delete("x/f");
@@ -195,12 +195,12 @@ class NioDiskTest {
             file.write(new ByteBuffer[] {bytes("one")}, 0);
 
             assertThat(file.size()).isEqualTo(3);
-            assertThat(disk.exists("x/f")).isEqualTo(fate.equals("replaced"));
+            assertThat(disk.exists("x/f")).isEqualTo(change.equals("replaced"));
         }
     }
 
     @Test
-    void aWriteMakesNoFileInThePlaceOfOneThatAnotherProgramHasDeleted() throws IOException {
+    void writeDoesNotRecreateExternallyDeletedFile() throws IOException {
         try (DiskFile file = disk.open("f", true)) {
             Files.delete(directory.resolve("a/b/f"));
 
@@ -213,7 +213,7 @@ class NioDiskTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anFsyncFailsAfterAnotherProgramDeletedTheFile(boolean replaced) throws IOException {
+    void fsyncFailsAfterExternalDeletion(boolean replaced) throws IOException {
         try (DiskFile file = disk.open("f", true)) {
             disk.rename("f", "g");
             disk.delete("f");
@@ -228,7 +228,7 @@ class NioDiskTest {
     }
 
     @Test
-    void aDeletedRootIsNotCreatedAgain() throws IOException {
+    void doesNotRecreateDeletedRoot() throws IOException {
         Files.delete(directory.resolve("a/b"));
 
         assertThatThrownBy(() -> disk.createDirectory("x/y")).hasMessageContaining("deleted, moved or replaced");
@@ -236,7 +236,7 @@ class NioDiskTest {
     }
 
     @Test
-    void anInterruptedThreadCanCreateTheRoot() throws IOException {
+    void interruptedThreadCanCreateRoot() throws IOException {
         Thread.currentThread().interrupt();
         try {
             new NioDisk(directory.resolve("c")).close();
@@ -254,7 +254,7 @@ class NioDiskTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aMappedFileFreesItsSpaceOnceItsDeletionIsDurable(boolean replaced) throws IOException {
+    void freesMappedFileOnceDeletionIsDurable(boolean replaced) throws IOException {
         DiskFile file = mappedFile();
         Path path = directory.resolve("a/b/f");
         try (NioDisk reopened = new NioDisk(directory.resolve("a/b"));
@@ -279,7 +279,7 @@ class NioDiskTest {
     }
 
     @Test
-    void aDeletedMappedFileKeepsItsContentWhileItIsOpen() throws IOException {
+    void deletedMappedFileKeepsContentWhileOpen() throws IOException {
         try (DiskFile file = mappedFile()) {
             disk.delete("f");
             disk.forceDirectory("");
@@ -290,7 +290,7 @@ class NioDiskTest {
     }
 
     @Test
-    void aDeletedMappedFileKeepsItsContentUnderAHardLink() throws IOException {
+    void deletedMappedFileKeepsContentUnderHardLink() throws IOException {
         mappedFile().close();
         Path copy = Files.createLink(directory.resolve("copy"), directory.resolve("a/b/f"));
         disk.delete("f");

@@ -20,10 +20,10 @@ public class SlotFileTest {
         return SlotFile.open(disk, "file", MAGIC, SLOT);
     }
 
-    /** Where there is one, it counts, and has no default: half of one could not be told from rot. */
+    /** An existing file has no default value, so a partly created one would be indistinguishable from corruption. */
     @Test
-    void H24_aCrashAtAnyForceOfItsMakingLeavesNoneOrAWholeOne() throws IOException {
-        int none = 0;
+    void H24_creationIsAtomicAcrossCrashAtAnyFsync() throws IOException {
+        int absent = 0;
         for (int seed = 0; seed < 100; seed++) {
             MemoryDisk disk = new MemoryDisk(seed);
             List<MemoryDisk> atForce = new ArrayList<>();
@@ -34,17 +34,17 @@ public class SlotFileTest {
                 if (crashed.exists("file")) {
                     assertThat(open(crashed).value()).containsExactly(1);
                 } else {
-                    none++;
+                    absent++;
                 }
             }
         }
-        assertThat(none).isGreaterThan(100);
+        assertThat(absent).isGreaterThan(100);
     }
 
-    /** What a killed process has written looks finished to the next one, though it is not on disk yet. */
+    /** A killed process's writes look durable to its successor although they are not on disk yet. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void H24_aKillInAWriteThenAPowerCutInTheNextLeavesASlot(int killedAtForce) throws IOException {
+    void H24_oneSlotSurvivesKillThenPowerFailure(int killedAtForce) throws IOException {
         for (int seed = 0; seed < 500; seed++) {
             MemoryDisk disk = new MemoryDisk(seed);
             SlotFile.create(disk, "", "file", MAGIC, SLOT, new byte[] {1});
@@ -59,10 +59,10 @@ public class SlotFileTest {
         }
     }
 
-    /** A force fails, the process ends, and the operating system takes for written what is not. */
+    /** After a failed fsync and a process exit, the kernel considers the unwritten pages clean. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void H42_aFailedForceThenAPowerCutInTheNextWriteLeavesASlot(int failedForce) throws IOException {
+    void H42_oneSlotSurvivesFailedFsyncThenPowerFailure(int failedForce) throws IOException {
         for (int seed = 0; seed < 500; seed++) {
             MemoryDisk disk = new MemoryDisk(seed);
             SlotFile.create(disk, "", "file", MAGIC, SLOT, new byte[] {1});

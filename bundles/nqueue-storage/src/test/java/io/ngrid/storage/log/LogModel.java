@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** A log on a disk, and what it should hold. */
+/** A log under test, together with its expected content. */
 public final class LogModel {
     static final String DIRECTORY = "log";
     static final int SEGMENT = 8 << 10;
@@ -92,18 +92,18 @@ public final class LogModel {
         assertThat(log.nextFlushNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
-    /** The log holds just what the model does, from its first index on. */
+    /** Checks that the log matches the model from its first index onwards. */
     void check() {
-        assertHolds(expected);
+        assertMatches(expected);
     }
 
-    void assertHolds(List<LogEntry> entries) {
-        List<LogEntry> left =
+    void assertMatches(List<LogEntry> entries) {
+        List<LogEntry> retained =
                 entries.stream().filter(e -> e.index() >= log.firstIndex()).toList();
-        assertSame(readAll(), left);
+        assertSame(readAll(), retained);
         LogEntry end = entries.isEmpty() ? null : entries.get(entries.size() - 1);
         assertThat(log.last()).isEqualTo(end == null ? LogPosition.ZERO : end.position());
-        for (LogEntry entry : left) {
+        for (LogEntry entry : retained) {
             assertThat(log.epochAt(entry.index())).isEqualTo(entry.epoch());
         }
     }
@@ -112,19 +112,19 @@ public final class LogModel {
         List<LogEntry> found = new ArrayList<>();
         long next = log.firstIndex();
         while (next <= log.last().index()) {
-            List<LogEntry> some = log.entries(next, 1500);
-            assertThat(some).isNotEmpty();
-            found.addAll(some);
+            List<LogEntry> page = log.entries(next, 1500);
+            assertThat(page).isNotEmpty();
+            found.addAll(page);
             next = found.get(found.size() - 1).index() + 1;
         }
         return found;
     }
 
-    static void assertSame(List<LogEntry> found, List<LogEntry> wanted) {
-        assertThat(found).hasSameSizeAs(wanted);
+    static void assertSame(List<LogEntry> found, List<LogEntry> expectedEntries) {
+        assertThat(found).hasSameSizeAs(expectedEntries);
         for (int i = 0; i < found.size(); i++) {
             LogEntry a = found.get(i);
-            LogEntry b = wanted.get(i);
+            LogEntry b = expectedEntries.get(i);
             assertThat(a.position()).isEqualTo(b.position());
             assertThat(a.time()).isEqualTo(b.time());
             assertThat(a.kind()).isEqualTo(b.kind());

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Segments that are used again after a start, and those that earlier versions left under their former names. */
+/** Tests segment recycling across restarts, and the repair of segments that older versions left under former names. */
 class SegmentReuseTest {
     private final MemoryDisk disk = new MemoryDisk(1);
 
@@ -33,7 +33,7 @@ class SegmentReuseTest {
     }
 
     @Test
-    void segmentsFromBeforeAStartAreUsedAgainOnARealDisk(@TempDir Path directory) throws IOException {
+    void recyclesSegmentsAcrossRestartsOnRealDisk(@TempDir Path directory) throws IOException {
         try (NioDisk real = new NioDisk(directory)) {
             LogModel model = LogModel.create(real, 42);
             for (int start = 0; start < 4; start++) {
@@ -48,7 +48,7 @@ class SegmentReuseTest {
         }
     }
 
-    /** A log of segments 5 to 7. The last two have the names 2 and 3, and segment 4, which has left, has the name 1. */
+    /** Creates a log of segments 5 to 7. Segments 6 and 7 are named 2 and 3, and the compacted segment 4 is named 1. */
     private LogModel logWithFormerNames() throws IOException {
         LogModel model = LogModel.create(disk, 42);
         append(model, 44);
@@ -68,37 +68,37 @@ class SegmentReuseTest {
     }
 
     @Test
-    void aStartRepairsFormerNamesWhereverThePowerFails() throws IOException {
+    void startupRepairsNamesDespitePowerFailures() throws IOException {
         LogModel model = logWithFormerNames();
-        List<MemoryDisk> cuts = new ArrayList<>();
-        disk.onForce(path -> cuts.add(disk.copyAfterPowerCut()));
+        List<MemoryDisk> crashedDisks = new ArrayList<>();
+        disk.onForce(path -> crashedDisks.add(disk.copyAfterPowerCut()));
         model.open(disk);
 
-        assertThat(cuts).hasSizeGreaterThan(5);
-        for (MemoryDisk cut : cuts) {
-            model.open(cut);
+        assertThat(crashedDisks).hasSizeGreaterThan(5);
+        for (MemoryDisk crashed : crashedDisks) {
+            model.open(crashed);
             model.check();
-            assertThat(Segments.numbers(cut, LogModel.DIRECTORY, LogFiles.SUFFIX))
+            assertThat(Segments.numbers(crashed, LogModel.DIRECTORY, LogFiles.SUFFIX))
                     .containsExactly(5L, 6L, 7L);
-            assertThat(cut.content(path(7))).hasSize(LogModel.SEGMENT);
+            assertThat(crashed.content(path(7))).hasSize(LogModel.SEGMENT);
         }
     }
 
     @Test
-    void toolsReadFormerNamesAndChangeNothing() throws IOException {
+    void toolsReadMisnamedSegmentsWithoutRenaming() throws IOException {
         LogModel model = logWithFormerNames();
         List<String> before = disk.files();
 
         LogChain chain = new LogChain();
         chain.open(disk, LogModel.DIRECTORY);
-        chain.follow();
+        chain.findEnd();
 
         assertThat(chain.lastIndex).isEqualTo(model.lastIndex());
         assertThat(disk.files()).isEqualTo(before);
     }
 
     @Test
-    void theEndOfTheLogIsNeverDeletedForItsName() throws IOException {
+    void neverDeletesMisnamedEndOfLog() throws IOException {
         LogModel model = logWithFormerNames();
         disk.delete(path(7));
 
@@ -107,7 +107,7 @@ class SegmentReuseTest {
     }
 
     @Test
-    void noFileOfACorruptLogIsDeleted() throws IOException {
+    void deletesNothingFromCorruptLog() throws IOException {
         LogModel model = logWithFormerNames();
         disk.flipBit(path(7), 20, 1);
 

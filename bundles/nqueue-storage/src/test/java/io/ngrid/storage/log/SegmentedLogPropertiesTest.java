@@ -48,25 +48,28 @@ class SegmentedLogPropertiesTest {
         }
     }
 
-    /** [D3] The disk fills up at any moment: what there is no space for waits, acknowledged is what is on disk. */
+    /**
+     * [D3] The disk may fill up at any time. Entries that do not fit stay pending, and only entries on disk are
+     * acknowledged.
+     */
     @Property(tries = 50, shrinking = ShrinkingMode.OFF)
-    void onAFullDiskTheLogWaitsForSpaceAndLosesNothing(@ForAll long seed) throws IOException {
+    void stallsOnFullDiskWithoutLosingEntries(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         MemoryDisk disk = new MemoryDisk(seed);
         LogModel log = LogModel.create(disk, random.nextLong());
         for (int round = 0; round < 4; round++) {
-            MemoryDisk present = disk;
-            long used = present.files().stream()
-                    .mapToLong(f -> present.content(f).length)
+            MemoryDisk current = disk;
+            long used = current.files().stream()
+                    .mapToLong(f -> current.content(f).length)
                     .sum();
             disk.capacity(used + random.nextInt(40_000));
             long acknowledged = log.ticket;
             List<LogEntry> durable = List.copyOf(log.expected);
-            boolean cutPending = false;
+            boolean truncationPending = false;
             for (int step = 0; step < 40; step++) {
                 if (random.nextInt(8) == 0 && log.lastIndex() > log.log.firstIndex()) {
                     log.truncate(log.lastIndex() - random.nextInt(2));
-                    cutPending = true;
+                    truncationPending = true;
                 } else {
                     log.appendRandom(random);
                 }
@@ -75,8 +78,8 @@ class SegmentedLogPropertiesTest {
                 try {
                     ticket = log.log.flush(log.now);
                 } catch (UnfinishedException e) {
-                    assertThat(cutPending)
-                            .as("only a cut cannot wait for space: %s", e)
+                    assertThat(truncationPending)
+                            .as("only a truncation may fail instead of waiting for space: %s", e)
                             .isTrue();
                     assertReopensWith(disk, log, durable);
                     return;
@@ -85,7 +88,7 @@ class SegmentedLogPropertiesTest {
                 assertThat(log.log.isStalled() || ticket == log.ticket).isTrue();
                 if (ticket == log.ticket) {
                     durable = List.copyOf(log.expected);
-                    cutPending = false;
+                    truncationPending = false;
                 }
                 acknowledged = ticket;
                 log.check();
@@ -101,11 +104,11 @@ class SegmentedLogPropertiesTest {
     }
 
     @Example
-    void aCutThatFindsNoSpaceLosesNothing() throws IOException {
-        onAFullDiskTheLogWaitsForSpaceAndLosesNothing(1653394);
+    void truncationOnFullDiskLosesNothing() throws IOException {
+        stallsOnFullDiskWithoutLosingEntries(1653394);
     }
 
-    /** [D3] The node is suspended and opens its log again, which has every durable entry that was not to be cut. */
+    /** [D3] Reopens the log as a suspended node does. It must hold every durable entry that was not being truncated. */
     private static void assertReopensWith(MemoryDisk disk, LogModel log, List<LogEntry> durable) throws IOException {
         int kept = (int) commonLength(durable, log.expected);
         log.log.close();
@@ -114,12 +117,15 @@ class SegmentedLogPropertiesTest {
         LogModel.assertSame(log.readAll().stream().limit(kept).toList(), durable.subList(0, kept));
     }
 
-    /** A crash, at some force of a flush or between flushes, leaves the durable entries, cut or followed by staged ones. */
+    /**
+     * Crashes during or between flushes. The durable entries must survive, possibly truncated or followed by staged
+     * ones.
+     */
     private static MemoryDisk crash(MemoryDisk disk, LogModel log, Random random, List<LogEntry> durable)
             throws IOException {
         MemoryDisk[] after = new MemoryDisk[1];
         int atForce = random.nextInt(6);
-        Loss loss = Loss.values()[random.nextInt(3)]; // a power cut may follow a kill
+        Loss loss = Loss.values()[random.nextInt(3)]; // a power failure may follow a kill
         int[] forces = new int[1];
         disk.onForce(path -> {
             if (forces[0]++ == atForce) {
@@ -132,32 +138,33 @@ class SegmentedLogPropertiesTest {
             assertThat(after[0]).isNotNull();
         }
         MemoryDisk reopened = after[0] != null ? after[0] : disk.crash(loss);
-        List<LogEntry> wanted = new ArrayList<>(log.expected);
+        List<LogEntry> expectedEntries = new ArrayList<>(log.expected);
         log.open(reopened);
         List<LogEntry> found = log.readAll();
         long last = log.log.last().index();
         if (after[0] == null) {
-            log.check(); // the flush came to its end
+            log.check(); // the flush completed
         } else {
-            boolean prefixOfNew = isPrefix(last, log, found, wanted);
+            boolean prefixOfNew = isPrefix(last, log, found, expectedEntries);
             boolean prefixOfOld = isPrefix(last, log, found, durable);
             assertThat(prefixOfNew || prefixOfOld).isTrue();
-            long kept = commonLength(durable, wanted);
+            long kept = commonLength(durable, expectedEntries);
             assertThat(last).isGreaterThanOrEqualTo(kept);
         }
         log.expected.clear();
-        log.expected.addAll(prefixOf(last, found, wanted, durable));
+        log.expected.addAll(prefixOf(last, found, expectedEntries, durable));
         return reopened;
     }
 
     private static List<LogEntry> prefixOf(
-            long last, List<LogEntry> found, List<LogEntry> wanted, List<LogEntry> durable) {
-        List<LogEntry> source = last <= wanted.size()
+            long last, List<LogEntry> found, List<LogEntry> expectedEntries, List<LogEntry> durable) {
+        List<LogEntry> source = last <= expectedEntries.size()
                         && (found.isEmpty()
-                                || wanted.get((int) last - 1)
+                                || expectedEntries
+                                        .get((int) last - 1)
                                         .position()
                                         .equals(found.get(found.size() - 1).position()))
-                ? wanted
+                ? expectedEntries
                 : durable;
         return new ArrayList<>(source.subList(0, (int) last));
     }
@@ -176,12 +183,12 @@ class SegmentedLogPropertiesTest {
         if (last > of.size()) {
             return false;
         }
-        List<LogEntry> wanted = of.subList((int) Math.min(last, log.log.firstIndex() - 1), (int) last);
-        if (found.size() != wanted.size()) {
+        List<LogEntry> expectedEntries = of.subList((int) Math.min(last, log.log.firstIndex() - 1), (int) last);
+        if (found.size() != expectedEntries.size()) {
             return false;
         }
         for (int i = 0; i < found.size(); i++) {
-            if (!found.get(i).position().equals(wanted.get(i).position())) {
+            if (!found.get(i).position().equals(expectedEntries.get(i).position())) {
                 return false;
             }
         }

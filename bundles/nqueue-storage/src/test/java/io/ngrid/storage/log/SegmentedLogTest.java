@@ -36,7 +36,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void whatIsStagedIsReadableAtOnceAndDurableAfterFlush() throws IOException {
+    void stagedEntriesAreReadableImmediatelyAndDurableAfterFlush() throws IOException {
         model.append(10, 20, 30);
         model.check();
         assertThat(model.log.flushedIndex()).isZero();
@@ -50,7 +50,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void aLogGoesOnOverManySegmentsAndReopens() throws IOException {
+    void reopensLogWithManySegments() throws IOException {
         for (int i = 0; i < 200; i++) {
             model.append(i, 2 * i);
             model.flush();
@@ -63,7 +63,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void anEntryLargerThanASegmentFits() throws IOException {
+    void storesEntryLargerThanSegment() throws IOException {
         model.append(10, 50_000, 10);
         model.flush();
         model.append(70_000);
@@ -97,7 +97,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void compactionDropsWholeSegmentsAndKeepsTheEpochBefore() throws IOException {
+    void compactionDropsWholeSegmentsAndKeepsPrecedingEpoch() throws IOException {
         for (int i = 0; i < 100; i++) {
             model.epoch = 1 + i / 10;
             model.append(300);
@@ -118,8 +118,8 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void D3_withLittleSpaceTheLogKeepsNothingInAnyCaseAndPreparesLess() throws IOException {
-        while (model.log.diskBytes() < 4 * LogModel.SEGMENT) { // until there is a spare
+    void D3_lowSpaceModeRetainsNothingAndPreallocatesLess() throws IOException {
+        while (model.log.diskBytes() < 4 * LogModel.SEGMENT) { // until a spare segment exists
             model.append(300);
             model.flush();
         }
@@ -152,20 +152,20 @@ public class SegmentedLogTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 60})
-    void segmentsThatLeftAreUsedAgainInsteadOfZeros(int entriesBetweenCompactions) throws IOException {
+    void recyclesCompactedSegmentsWithoutZeroFill(int entriesBetweenCompactions) throws IOException {
         long before = 0;
         long entries = 0;
         for (int i = 1; i <= 600; i++) {
             model.append(300);
             model.flush();
-            if (i % entriesBetweenCompactions == 0) { // then several leave at once
+            if (i % entriesBetweenCompactions == 0) { // may release several segments together
                 model.log.compact(model.lastIndex(), 0);
             }
             MemoryDisk after = disk.copyAfterPowerCut();
-            LogModel again = new LogModel();
-            again.open(after);
-            assertThat(again.log.last()).isEqualTo(model.log.last());
-            if (i == 200) { // by then there are as many as it takes
+            LogModel reopened = new LogModel();
+            reopened.open(after);
+            assertThat(reopened.log.last()).isEqualTo(model.log.last());
+            if (i == 200) { // by now enough segments are being recycled
                 before = disk.counters().bytesWritten();
             }
             entries += i > 200 ? 300 : 0;
@@ -175,13 +175,13 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void theLogIsNotCompactedBeyondTheCheckpoint() {
+    void rejectsCompactionBeyondCheckpoint() {
         model.checkpoint = 5;
         assertThatThrownBy(() -> model.log.compact(6, 0)).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
-    void flushReturnsOnlyAfterTheForce() throws Exception {
+    void flushWaitsForFsync() throws Exception {
         model.append(10);
         disk.holdForces(path -> path.endsWith(".log"));
         ExecutorService writer = Executors.newSingleThreadExecutor();
@@ -198,7 +198,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void withDurabilityOsNothingIsForcedUntilTheSeal() throws IOException {
+    void osDurabilityFlushDoesNotFsync() throws IOException {
         model.open(disk, Durability.OS);
         long before = disk.counters().forces();
         model.append(10);
@@ -209,7 +209,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void H42_withDurabilityOsCompactionLeavesALogThatAPowerCutDoesNotBreak() throws IOException {
+    void H42_compactionSurvivesPowerFailureWithOsDurability() throws IOException {
         model.open(disk, Durability.OS);
         for (int i = 0; i < 200; i++) {
             model.append(500);
@@ -218,15 +218,15 @@ public class SegmentedLogTest {
             model.log.flush(model.now);
             long first = model.log.firstIndex();
             MemoryDisk after = disk.copyAfterPowerCut();
-            LogModel again = new LogModel();
-            again.open(after);
-            assertThat(again.log.firstIndex()).isEqualTo(first);
+            LogModel reopened = new LogModel();
+            reopened.open(after);
+            assertThat(reopened.log.firstIndex()).isEqualTo(first);
         }
-        assertThat(model.log.firstIndex()).as("some segments are gone").isGreaterThan(100);
+        assertThat(model.log.firstIndex()).as("some segments were compacted").isGreaterThan(100);
     }
 
     @Test
-    void oneForceCoversAllThatIsStaged() {
+    void oneFsyncCoversAllStagedEntries() {
         long before = disk.counters().forces();
         for (int i = 0; i < 10; i++) {
             model.append(10);
@@ -237,7 +237,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void anIdleLogIsSealedOnceAndThenSilent() {
+    void sealsIdleLogOnlyOnce() {
         model.append(10);
         model.flush();
         assertThat(model.log.nextFlushNanos()).isEqualTo(model.now + 1_000_000_000L);
@@ -248,7 +248,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void H42_aFailedForcePoisonsTheLogForGood() throws IOException {
+    void H42_failedFsyncStopsLogPermanently() throws IOException {
         model.append(10);
         model.flush();
         disk.failForce(path -> path.endsWith(".log"), 1);
@@ -263,9 +263,9 @@ public class SegmentedLogTest {
         assertThat(disk.counters().forces()).isEqualTo(forces);
     }
 
-    /** What was staged is neither written nor staged any more: no later flush may take it for flushed. */
+    /** The staged entries are lost, so no later flush may report them as flushed. */
     @Test
-    void H42_anErrorPoisonsTheLogAsAFailureDoes() {
+    void H42_errorDuringFlushStopsLog() {
         model.append(10);
         model.flush();
         disk.onForce(path -> {
@@ -279,7 +279,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void H42_anErrorInTheForceForACheckpointPoisonsTheLog() throws IOException {
+    void H42_errorDuringCheckpointFsyncStopsLog() throws IOException {
         model.open(disk, Durability.OS);
         model.append(10);
         model.flush();
@@ -291,10 +291,11 @@ public class SegmentedLogTest {
         assertThatThrownBy(() -> model.log.flush(1)).hasMessageContaining("stopped after an earlier failure");
     }
 
-    /** Found by simulated seed 307980: what a flush wrote counted as flushed although its compaction had failed. */
-    /** With durability os a checkpoint forces the log from its own lane, perhaps before anybody has heard of a failure. */
+    /**
+     * With durability os, a checkpoint syncs the log from its own lane, possibly before the failure has been reported.
+     */
     @Test
-    void H42_aLogWhoseSealCouldNotBeForcedIsNotForcedAgainForACheckpoint() throws IOException {
+    void H42_checkpointDoesNotRetryFailedSealFsync() throws IOException {
         model.open(disk, Durability.OS);
         model.append(40);
         model.flush();
@@ -305,8 +306,9 @@ public class SegmentedLogTest {
         assertThat(disk.counters().forces()).isEqualTo(forces);
     }
 
+    /** Regression from simulation seed 307980: written entries counted as flushed although compaction had failed. */
     @Test
-    void H42_nothingCountsAsFlushedByAFlushThatFails() {
+    void H42_failedFlushMarksNothingAsFlushed() {
         model.append(500, 500, 500);
         model.flush();
         for (int i = 0; i < 200; i++) {
@@ -321,9 +323,9 @@ public class SegmentedLogTest {
         assertThat(model.log.flushedIndex()).isEqualTo(flushed);
     }
 
-    /** A force fails, the process ends, and the operating system takes for written what is not. */
+    /** After a failed fsync and a process exit, the kernel considers the unwritten pages clean. */
     @Test
-    void H42_whatAFailedForceLeftInTheCacheIsOnDiskBeforeItIsBelieved() throws IOException {
+    void H42_recoveryRewritesDataCachedAfterFailedFsync() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             disk = new MemoryDisk(seed);
             model = LogModel.create(disk, 42);
@@ -336,43 +338,45 @@ public class SegmentedLogTest {
             disk = disk.crash(Loss.NONE);
             model.open(disk);
             model.check();
-            long believed = model.log.flushedIndex();
-            assertThat(believed).as("seed " + seed).isEqualTo(5);
+            long recovered = model.log.flushedIndex();
+            assertThat(recovered).as("seed " + seed).isEqualTo(5);
 
             disk = disk.crash(Loss.RANDOM);
             model.open(disk);
-            assertThat(model.log.last().index()).as("seed " + seed).isEqualTo(believed);
+            assertThat(model.log.last().index()).as("seed " + seed).isEqualTo(recovered);
             model.check();
         }
     }
 
-    /** Found by simulated seed 906746: once that segment was full, the node did not start any more. */
+    /** Regression from simulation seed 906746: the node could not restart once the short segment was full. */
     @Test
-    void H42_aSegmentWhoseLengthAFailedForceHasLostIsMadeWhole() throws IOException {
+    void H42_recoversSegmentWhoseLengthWasLostByFailedFsync() throws IOException {
         model.append(300, 300, 300, 300);
         model.flush();
         model.truncate(3);
         disk.failForce(
-                path -> path.endsWith(".log"), 2); // the first one was for the cut, this one is for the zeros behind
+                // the first fsync is for the truncation, the second for the zero fill
+                path -> path.endsWith(".log"),
+                2);
         assertThatThrownBy(model::flush).isInstanceOf(StorageException.class);
         disk = disk.crash(Loss.NONE);
         model.open(disk);
-        int shortOnes = 0;
+        int shortSegments = 0;
         for (int i = 0; i < 40; i++) {
             model.append(500);
             model.flush();
             MemoryDisk found = disk.copyAfterPowerCut();
-            shortOnes += found.content("log/" + found.list("log").get(0)).length < LogModel.SEGMENT ? 1 : 0;
+            shortSegments += found.content("log/" + found.list("log").get(0)).length < LogModel.SEGMENT ? 1 : 0;
             LogModel after = new LogModel();
             after.open(found);
-            after.assertHolds(model.expected);
+            after.assertMatches(model.expected);
         }
-        assertThat(shortOnes).isPositive();
+        assertThat(shortSegments).isPositive();
     }
 
-    /** Had it its name already, the next start would put entries behind a header that is not on disk. */
+    /** If the segment already had its final name, a restart would append after a header that is not on disk. */
     @Test
-    void H42_aSegmentWhoseForceFailedWhileItWasMadeIsMadeAnew() throws IOException {
+    void H42_recreatesSegmentAfterFailedFsyncDuringCreation() throws IOException {
         for (int seed = 0; seed < 20; seed++) {
             disk = new MemoryDisk(seed);
             model = LogModel.create(disk, 42);
@@ -396,7 +400,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void aFailedWritePoisonsTheLogForGood() {
+    void failedWriteStopsLogPermanently() {
         disk.failWrite(path -> path.endsWith(".log"), 1);
         model.append(10);
         assertThatThrownBy(() -> model.log.flush(1)).isInstanceOf(StorageException.class);
@@ -404,7 +408,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void noSpaceForTheNextSegmentIsNoFailureUntilItIsNeeded() throws IOException {
+    void toleratesFailedPreallocationUntilSegmentIsNeeded() throws IOException {
         disk.capacity(LogModel.SEGMENT + 100);
         model.append(3000, 3000);
         model.flush();
@@ -417,19 +421,19 @@ public class SegmentedLogTest {
         model.check();
     }
 
-    private static void takeAllThatIsFree(MemoryDisk disk) {
+    private static void useUpFreeSpace(MemoryDisk disk) {
         disk.capacity(disk.files().stream()
                 .mapToLong(path -> disk.content(path).length)
                 .sum());
     }
 
     @Test
-    void D3_withoutAReserveACutWhoseBlocksAreTakenEndsTheLogUntilThereIsSpace() throws IOException {
+    void D3_truncationThatLosesItsBlocksStopsLogUntilSpaceIsFree() throws IOException {
         for (int i = 0; i < 10; i++) {
             model.append(300);
             model.flush();
         }
-        disk.onForce(path -> takeAllThatIsFree(disk));
+        disk.onForce(path -> useUpFreeSpace(disk));
         model.truncate(5);
         assertThatThrownBy(() -> model.log.flush(1)).isInstanceOf(StorageException.class);
         disk = disk.crash(Loss.ALL);
@@ -450,7 +454,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void H37_everyByteFlippedBeforeTheLastProofIsCorruption() throws IOException {
+    void H37_bitFlipBeforeLastProofIsCorruption() throws IOException {
         for (int i = 0; i < 12; i++) {
             model.append(40);
             model.flush();
@@ -460,31 +464,32 @@ public class SegmentedLogTest {
         String file = "log/0000000000000001.log";
         long end = SegmentHeader.BYTES + Records.HEADER + 12 * Records.size(40);
         for (long at = 0; at < end; at++) {
-            MemoryDisk rotten = disk.copy();
-            rotten.flipBit(file, at, (int) (at % 8));
-            FileLayout.assertTold(catchThrowable(() -> model.open(rotten)), file, disk.content(file), at);
+            MemoryDisk corrupted = disk.copy();
+            corrupted.flipBit(file, at, (int) (at % 8));
+            FileLayout.assertCorruptionAt(catchThrowable(() -> model.open(corrupted)), file, disk.content(file), at);
         }
     }
 
-    /** No second without writes comes before a clean stop. */
+    /** A clean shutdown must seal the log itself, because no idle period precedes it. */
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void H37_rotInTheLastBatchIsFoundAfterACleanStop(Durability durability) throws IOException {
+    void H37_detectsCorruptLastBatchAfterCleanShutdown(Durability durability) throws IOException {
         model.log.close();
         model.open(disk, durability);
-        for (int batch = 0; batch < 80; batch++) { // on the way a segment is full but for its last record
+        for (int batch = 0; batch < 80; batch++) { // at some point, a segment has space only for its final record
             MemoryDisk before = disk.copy();
             model.append(20, 40 + 8 * (batch % 5));
             model.flush();
             model.log.close();
             for (String file : disk.files()) {
-                byte[] sound = disk.content(file);
-                byte[] old = before.files().contains(file) ? before.content(file) : new byte[sound.length];
-                long first = Arrays.mismatch(old, sound);
+                byte[] intact = disk.content(file);
+                byte[] old = before.files().contains(file) ? before.content(file) : new byte[intact.length];
+                long first = Arrays.mismatch(old, intact);
                 if (first >= SegmentHeader.BYTES) {
-                    MemoryDisk rotten = disk.copy();
-                    rotten.flipBit(file, first + 9, batch % 8);
-                    FileLayout.assertTold(catchThrowable(() -> model.open(rotten, durability)), file, sound, first + 9);
+                    MemoryDisk corrupted = disk.copy();
+                    corrupted.flipBit(file, first + 9, batch % 8);
+                    FileLayout.assertCorruptionAt(
+                            catchThrowable(() -> model.open(corrupted, durability)), file, intact, first + 9);
                 }
             }
             model.open(disk.copyAfterPowerCut(), durability);
@@ -495,7 +500,7 @@ public class SegmentedLogTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
-    void aCleanStopWhoseSealFailsLeavesTheLogAsItIs(Durability durability) throws IOException {
+    void failedSealOnShutdownLeavesLogIntact(Durability durability) throws IOException {
         model.log.close();
         for (int operation = 1; operation < 4; operation++) {
             model.open(disk, durability);
@@ -516,7 +521,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void H37_aMissingSegmentIsCorruption() throws IOException {
+    void H37_missingSegmentIsCorruption() throws IOException {
         for (int i = 0; i < 100; i++) {
             model.append(400);
             model.flush();
@@ -527,12 +532,12 @@ public class SegmentedLogTest {
             without.delete("log/" + name);
             assertThatThrownBy(() -> model.open(without))
                     .isInstanceOf(CorruptionException.class)
-                    .hasMessageContaining("is missing, but later segments are there");
+                    .hasMessageContaining("is missing although later segments exist");
         }
     }
 
     @Test
-    void aTornLastWriteIsCutAtEveryByte() throws IOException {
+    void truncatesLastWriteTornAtAnyByte() throws IOException {
         model.append(40);
         model.flush();
         MemoryDisk before = disk.copy();
@@ -550,7 +555,7 @@ public class SegmentedLogTest {
             torn.overwrite("log/0000000000000001.log", from, part);
             model.open(torn);
             assertThat(model.log.last().index()).isBetween(1L, 3L);
-            model.assertHolds(model.expected.subList(0, (int) model.log.last().index()));
+            model.assertMatches(model.expected.subList(0, (int) model.log.last().index()));
             model.log.append(1, List.of(LogModel.entry(model.log.last().index() + 1, 1, 100)));
             model.log.flush(0);
             model.open(torn.crash(Loss.ALL));
@@ -558,7 +563,7 @@ public class SegmentedLogTest {
     }
 
     @Test
-    void anUnflushedBadRecordBeforeAGoodOneIsATornTail() throws IOException {
+    void unsyncedBadRecordBeforeGoodOneIsTornTail() throws IOException {
         model.append(40);
         model.flush();
         model.append(50, 60); // one write, whose pages reach the disk in any order
@@ -567,6 +572,6 @@ public class SegmentedLogTest {
         long second = SegmentHeader.BYTES + Records.HEADER + Records.size(40);
         disk.flipBit(file, second + Records.HEADER + 5, 3);
         model.open(disk);
-        model.assertHolds(model.expected.subList(0, 1));
+        model.assertMatches(model.expected.subList(0, 1));
     }
 }

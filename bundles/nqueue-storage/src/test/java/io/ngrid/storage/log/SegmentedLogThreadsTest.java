@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The event loop stages and reads while the log-writer thread flushes, on a real disk. */
 class SegmentedLogThreadsTest {
     @Test
-    void theEventLoopReadsWhatItStagedWhateverTheWriterDoes(@TempDir Path directory) throws Exception {
+    void readsStagedEntriesDuringConcurrentFlushes(@TempDir Path directory) throws Exception {
         NioDisk disk = new NioDisk(directory);
         disk.createDirectory("log");
         SegmentedLog.create(disk, "log", 7, 64 << 10, LogPosition.ZERO);
@@ -58,16 +58,16 @@ class SegmentedLogThreadsTest {
             }
             flush.get();
             assertThat(log.flush(0)).isEqualTo(ticket);
-            log.compact(log.flushedIndex() - 100, 0); // a slow writer may have given the loop no chance before
+            log.compact(log.flushedIndex() - 100, 0); // with a slow writer, the loop may never have compacted
             log.flush(0);
             assertThat(log.firstIndex()).isGreaterThan(1);
         } finally {
             writer.shutdown();
             log.close();
         }
-        SegmentedLog again = SegmentedLog.open(disk, "log", Durability.OS, 64 << 10, 4 << 10, () -> 0, () -> false);
-        List<LogEntry> found = again.entries(again.firstIndex(), Integer.MAX_VALUE);
-        LogModel.assertSame(found, expected.subList((int) again.firstIndex() - 1, expected.size()));
-        again.close();
+        SegmentedLog reopened = SegmentedLog.open(disk, "log", Durability.OS, 64 << 10, 4 << 10, () -> 0, () -> false);
+        List<LogEntry> found = reopened.entries(reopened.firstIndex(), Integer.MAX_VALUE);
+        LogModel.assertSame(found, expected.subList((int) reopened.firstIndex() - 1, expected.size()));
+        reopened.close();
     }
 }

@@ -40,7 +40,7 @@ class SegmentFilesTest {
         file.write(new ByteBuffer[] {ByteBuffer.allocate(4).putInt(0, value)}, 0);
     }
 
-    /** Uses enough other files to evict any idle one, and tells whether the file would have to be reopened. */
+    /** Uses enough other files to evict any idle one, and returns whether the file would have to be reopened. */
     private boolean isEvictable(DiskFile file) throws IOException {
         file();
         file();
@@ -56,7 +56,7 @@ class SegmentFilesTest {
     }
 
     @Test
-    void aChangedFileStaysOpenUntilItsFsync() throws IOException {
+    void dirtyFileStaysOpenUntilSynced() throws IOException {
         DiskFile file = file();
         write(file, 1);
         assertThat(isEvictable(file)).isFalse();
@@ -67,7 +67,7 @@ class SegmentFilesTest {
     }
 
     @Test
-    void aFailedFsyncDoesNotCount() throws IOException {
+    void fileStaysOpenAfterFailedFsync() throws IOException {
         DiskFile file = file();
         write(file, 1);
         disk.failForce(path -> true, 1);
@@ -76,7 +76,7 @@ class SegmentFilesTest {
     }
 
     @Test
-    void aWriteDuringAnFsyncNeedsAnotherOne() throws Exception {
+    void writeDuringFsyncKeepsFileDirty() throws Exception {
         DiskFile file = file();
         disk.holdForces();
         Future<?> fsync = threads.submit(() -> {
@@ -92,7 +92,7 @@ class SegmentFilesTest {
     }
 
     @Test
-    void anFsyncNeverNeedsADescriptor() throws IOException {
+    void fsyncNeverReopensFile() throws IOException {
         DiskFile file = file();
         assertThat(isEvictable(file)).isTrue();
         disk.descriptors(0);
@@ -109,7 +109,7 @@ class SegmentFilesTest {
     }
 
     @Test
-    void aClosedFileIsNotReopened() throws IOException {
+    void closedFileIsNotReopened() throws IOException {
         DiskFile file = file();
         file.close();
         assertThatThrownBy(file::size).isInstanceOf(ClosedChannelException.class);

@@ -1,9 +1,9 @@
 package io.ngrid.replication.core;
 
-import static io.ngrid.replication.core.Solo.LAG;
-import static io.ngrid.replication.core.Solo.PATIENCE;
-import static io.ngrid.replication.core.Solo.THREE;
-import static io.ngrid.replication.core.Solo.TWO;
+import static io.ngrid.replication.core.TestReplica.LAG;
+import static io.ngrid.replication.core.TestReplica.LAG_TIMEOUT;
+import static io.ngrid.replication.core.TestReplica.THREE;
+import static io.ngrid.replication.core.TestReplica.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.spi.replication.ReplicationEvent;
@@ -12,32 +12,34 @@ import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** [R7] How much a leader says that it may propose while a connected voter is behind: the bound here is 64 entries of 100 bytes. */
+/** [R7] Tests the leader's proposal budget while a connected voter lags. The lag bound is 64 entries of 100 bytes. */
 class BackpressureTest {
-    private static final int PAYLOAD = 36; // an entry of 100 bytes
+    private static final int PAYLOAD = 36; // gives an entry of 100 bytes
     private static final int ENTRY = 100;
-    private static final int LAG_ENTRIES = 110; // empty ones, of 64 bytes
+    private static final int LAG_ENTRIES = 110; // empty entries of 64 bytes
 
-    /** What node-2 leaves, which has everything. */
-    private static final long FREE = LAG;
+    /** The budget when only node-2, which is up to date, limits it. */
+    private static final long FULL_BUDGET = LAG;
 
-    private final Solo leader = new Solo(1);
-    private long taken;
+    private final TestReplica leader = new TestReplica(1);
+    private long ackedByThree;
 
-    /** Node-1 leads epoch 2; both others have its no-op at 2; node-2 keeps up, of node-3 the test says what it takes. */
+    /**
+     * Node-1 leads epoch 2, and both followers have its no-op at index 2. Node-2 keeps up; the tests control node-3.
+     */
     @BeforeEach
-    void bothHaveTheNoOp() {
+    void replicateNoOp() {
         leader.connect(TWO, THREE);
         leader.lead(2);
         leader.accept(TWO, 2, 1);
         leader.accept(THREE, 2, 1);
-        upTo(2);
+        commitUpTo(2);
         leader.accept(THREE, 2, 2);
-        taken = 2;
+        ackedByThree = 2;
         assertThat(leader.core.room()).isEqualTo(LAG);
     }
 
-    private void upTo(long index) {
+    private void commitUpTo(long index) {
         leader.flush();
         leader.accept(TWO, 2, index);
     }
@@ -46,12 +48,12 @@ class BackpressureTest {
         int[] sizes = new int[entries];
         Arrays.fill(sizes, PAYLOAD);
         leader.propose(sizes);
-        upTo(leader.log.last().index());
+        commitUpTo(leader.log.last().index());
     }
 
-    private void threeTakes(int entries) {
-        taken += entries;
-        leader.accept(THREE, 2, taken);
+    private void threeAcks(int entries) {
+        ackedByThree += entries;
+        leader.accept(THREE, 2, ackedByThree);
     }
 
     private ReplicationView.Progress three() {
@@ -59,24 +61,26 @@ class BackpressureTest {
     }
 
     @Test
-    void H18_theRoomIsWhatTheSlowestConnectedVoterMayStillLack() {
+    void H18_slowestConnectedVoterLimitsBudget() {
         propose(10);
         assertThat(leader.core.room()).isEqualTo(LAG - 10 * ENTRY);
         propose(54);
         assertThat(leader.core.room()).as("64 entries behind").isZero();
-        threeTakes(3);
+        threeAcks(3);
         assertThat(leader.core.room()).isEqualTo(3 * ENTRY);
         propose(3);
         assertThat(leader.core.room()).isZero();
         assertThat(three().awaited()).isTrue();
     }
 
-    /** It comes from far behind: the input goes on at half its pace until it is within the bound. */
+    /** Writes continue at half the follower's speed until its lag is within the bound. */
     @Test
-    void H18_whoComesFromFarBehindIsWaitedForAtHalfItsPaceSoItCatchesUp() {
+    void H18_throttlesToHalfSpeedUntilLaggingVoterCatchesUp() {
         leader.handle(new ReplicationEvent.Disconnected(THREE));
         propose(200);
-        assertThat(leader.core.room()).as("who is away is not waited for").isEqualTo(FREE);
+        assertThat(leader.core.room())
+                .as("a disconnected voter does not throttle")
+                .isEqualTo(FULL_BUDGET);
         leader.connect(THREE);
         leader.accept(THREE, 2, 2);
         assertThat(leader.core.room()).isZero();
@@ -84,94 +88,98 @@ class BackpressureTest {
         int proposed = 0;
         for (int round = 0; three().awaited(); round++) {
             assertThat(round).as("rounds").isLessThan(40);
-            leader.now += PATIENCE / 2;
-            threeTakes(10);
+            leader.now += LAG_TIMEOUT / 2;
+            threeAcks(10);
             int more = three().awaited() ? (int) (leader.core.room() / ENTRY) : 0;
-            assertThat(more).as("half of what it takes").isLessThanOrEqualTo(5);
+            assertThat(more).as("half of the acknowledged entries").isLessThanOrEqualTo(5);
             propose(more);
             proposed += more;
         }
-        assertThat(proposed).isBetween(120, 140); // 200 - 64 to make up for, at half its pace
+        assertThat(proposed).isBetween(120, 140); // it must make up 200 - 64 entries while writes run at half its speed
     }
 
-    /** Its disk is stuck, its heartbeats go on. */
+    /** The follower's disk hangs, but its heartbeats continue. */
     @Test
-    void H18_whoTakesNothingIsNotWaitedForAndNothingIsKeptForItUntilItGoesOn() {
+    void H18_abandonsStalledVoterUntilItMakesProgress() {
         propose(70);
         long applied = leader.log.last().index();
         assertThat(leader.core.room()).isZero();
         assertThat(leader.core.view().releaseIndex()).isEqualTo(2);
-        leader.now += PATIENCE - 1;
+        leader.now += LAG_TIMEOUT - 1;
         leader.tick();
-        assertThat(leader.core.room()).as("within its patience").isZero();
+        assertThat(leader.core.room()).as("before the timeout").isZero();
         assertThat(leader.core.nextTickNanos()).isLessThanOrEqualTo(leader.now + 1);
         leader.now += 1;
         leader.tick();
-        assertThat(leader.core.room()).isEqualTo(FREE);
+        assertThat(leader.core.room()).isEqualTo(FULL_BUDGET);
         assertThat(three().awaited()).isFalse();
         assertThat(leader.core.view().releaseIndex())
-                .as("nothing is kept for it")
+                .as("no entries are retained for it")
                 .isEqualTo(applied);
         propose(30);
-        threeTakes(1);
-        assertThat(leader.core.room()).as("it has taken a 64th of the bound").isZero();
+        threeAcks(1);
+        assertThat(leader.core.room()).as("it acknowledged 1/64 of the bound").isZero();
         assertThat(three().awaited()).isTrue();
-        threeTakes(2);
+        threeAcks(2);
         assertThat(leader.core.room()).isEqualTo(ENTRY);
     }
 
-    /** Its disk works, but shows that it is slow: it would set the pace for all. */
+    /** The follower reports a slow disk, which would otherwise limit the whole cluster's throughput. */
     @Test
-    void whoHasAWeakDiskIsNotWaitedForUntilThatIsSound() {
+    void doesNotWaitForVoterWithDegradedDisk() {
         propose(70);
         assertThat(leader.core.room()).isZero();
         leader.handle(new ReplicationEvent.DiskReported(THREE, true));
-        assertThat(leader.core.room()).isEqualTo(FREE);
-        threeTakes(2);
-        assertThat(leader.core.room()).as("what it takes changes nothing").isEqualTo(FREE);
+        assertThat(leader.core.room()).isEqualTo(FULL_BUDGET);
+        threeAcks(2);
+        assertThat(leader.core.room())
+                .as("progress is ignored while the disk is degraded")
+                .isEqualTo(FULL_BUDGET);
         leader.handle(new ReplicationEvent.DiskReported(THREE, false));
-        threeTakes(1);
-        assertThat(three().awaited()).as("its disk is sound, and it goes on").isTrue();
+        threeAcks(1);
+        assertThat(three().awaited()).as("healthy disk and new progress").isTrue();
     }
 
-    /** The whole node is stuck: its connections break, and are made again by its network stack. */
+    /** The whole node hangs, while its network stack keeps re-establishing connections. */
     @Test
-    void whoComesAndGoesAndTakesNothingIsWaitedForOnce() {
+    void waitsOnlyOnceForFlappingVoter() {
         propose(70);
         for (int round = 0; round < 2; round++) {
-            leader.now += PATIENCE / 2;
+            leader.now += LAG_TIMEOUT / 2;
             leader.tick();
             leader.handle(new ReplicationEvent.Disconnected(THREE));
-            assertThat(leader.core.room()).as("who is away is not waited for").isEqualTo(FREE);
+            assertThat(leader.core.room())
+                    .as("a disconnected voter does not throttle")
+                    .isEqualTo(FULL_BUDGET);
             leader.connect(THREE);
         }
         leader.tick();
-        assertThat(leader.core.room()).isEqualTo(FREE);
-        threeTakes(1);
-        assertThat(three().awaited()).as("it goes on").isTrue();
+        assertThat(leader.core.room()).isEqualTo(FULL_BUDGET);
+        threeAcks(1);
+        assertThat(three().awaited()).as("it made progress").isTrue();
     }
 
-    /** Its disk is stuck for good: the others wait for it once. */
+    /** The follower's disk hangs permanently, and writes wait for it only once. */
     @Test
-    void H18_whoIsLeftStaysLeftHoweverShortTheLogHasBecomeWithoutIt() {
+    void H18_abandonedVoterStaysAbandonedAfterCompaction() {
         propose(70);
-        leader.now += PATIENCE;
+        leader.now += LAG_TIMEOUT;
         leader.tick();
         for (int round = 0; round < 5; round++) {
             long last = leader.log.last().index();
             leader.log.compact(last - 10);
             leader.tick();
-            assertThat(leader.core.room()).isEqualTo(FREE);
+            assertThat(leader.core.room()).isEqualTo(FULL_BUDGET);
             assertThat(leader.core.view().releaseIndex()).isEqualTo(last);
             propose(70);
-            assertThat(leader.core.room()).as("nobody waits for it").isEqualTo(FREE);
+            assertThat(leader.core.room()).as("it does not throttle").isEqualTo(FULL_BUDGET);
         }
     }
 
-    /** It takes something now and then, but less than a 64th of the bound in the leader's patience. */
+    /** The follower makes some progress, but less than 1/64 of the bound within the timeout. */
     @Test
-    void H18_whoTakesNextToNothingIsNotWaitedForEither() {
-        Solo slow = new Solo(1);
+    void H18_abandonsVoterWithNegligibleProgress() {
+        TestReplica slow = new TestReplica(1);
         slow.connect(THREE);
         slow.lead(2);
         slow.accept(THREE, 2, 1);
@@ -179,24 +187,22 @@ class BackpressureTest {
         int[] tiny = new int[LAG_ENTRIES];
         slow.propose(tiny);
         assertThat(slow.core.room()).isZero();
-        slow.now += PATIENCE - 1;
-        slow.accept(THREE, 2, 3); // 64 of 100 bytes
+        slow.now += LAG_TIMEOUT - 1;
+        slow.accept(THREE, 2, 3); // 64 of the required 100 bytes
         slow.now += 1;
         slow.tick();
         assertThat(slow.core.room()).isEqualTo(Long.MAX_VALUE);
     }
 
-    /** While it is sent a snapshot the log behind that grows; it may, by half of what the follower has written of it. */
+    /** During a snapshot transfer, the log may grow by half of the bytes that the follower has received. */
     @Test
-    void H18_aSnapshotUnderWayLeavesHalfOfItsPaceToTheInput() {
+    void H18_snapshotTransferAllowsWritesAtHalfItsSpeed() {
         leader.handle(new ReplicationEvent.Disconnected(THREE));
         propose(100);
         leader.log.compact(50);
         leader.connect(THREE);
         leader.reject(THREE, 2, 3, 50);
-        assertThat(leader.core.room())
-                .as("which snapshot it gets is not known yet")
-                .isEqualTo(FREE);
+        assertThat(leader.core.room()).as("no snapshot is pinned yet").isEqualTo(FULL_BUDGET);
         leader.handle(new ReplicationEvent.SnapshotPinned(THREE, 60));
         assertThat(leader.core.room()).isEqualTo(LAG - 42 * ENTRY);
         propose(22);
@@ -205,11 +211,11 @@ class BackpressureTest {
         assertThat(leader.core.room()).isEqualTo(5 * ENTRY);
         propose(5);
         assertThat(leader.core.room()).isZero();
-        leader.now += PATIENCE;
+        leader.now += LAG_TIMEOUT;
         leader.tick();
-        assertThat(leader.core.room()).as("the snapshot does not move").isEqualTo(FREE);
+        assertThat(leader.core.room()).as("the snapshot transfer has stalled").isEqualTo(FULL_BUDGET);
         assertThat(leader.core.view().releaseIndex())
-                .as("the log behind it stays")
+                .as("the log after the snapshot is retained")
                 .isEqualTo(60);
     }
 }

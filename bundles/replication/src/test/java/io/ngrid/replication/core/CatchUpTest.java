@@ -1,7 +1,7 @@
 package io.ngrid.replication.core;
 
-import static io.ngrid.replication.core.Solo.at;
-import static io.ngrid.replication.core.Solo.entry;
+import static io.ngrid.replication.core.TestReplica.at;
+import static io.ngrid.replication.core.TestReplica.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,46 +22,46 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** [E4] The log's part of a fetch: what is asked, what is answered, what is taken over. */
+/** [E4] Tests the replication side of a pre-election fetch: the request, the response and the adoption of entries. */
 class CatchUpTest {
-    private static final long MANY = 4 << 20;
+    private static final long MAX_BYTES = 4 << 20;
 
     @Test
-    void whatIsAskedNamesTheEndOfEachEpochDownToTheCommitIndex() {
-        Solo node = new Solo(1, 1, 1, 3, 3, 5).follow(5, Solo.TWO);
+    void fetchListsEpochEndsDownToCommitIndex() {
+        TestReplica node = new TestReplica(1, 1, 1, 3, 3, 5).follow(5, TestReplica.TWO);
         node.request(5, at(1, 2), 2);
 
-        assertThat(ask(node, 7).ends()).containsExactly(at(5, 6), at(3, 5), at(1, 3), at(1, 2));
+        assertThat(sendFetch(node, 7).ends()).containsExactly(at(5, 6), at(3, 5), at(1, 3), at(1, 2));
     }
 
     @Test
-    void theAnswerBeginsBehindTheLastEntryThatBothHave() {
-        Solo ahead = new Solo(1, 1, 2, 2, 2, 4);
+    void responseStartsAfterLastCommonEntry() {
+        TestReplica ahead = new TestReplica(1, 1, 2, 2, 2, 4);
 
-        LogEntries answer = answer(ahead, new LogFetch(7, MANY, List.of(at(3, 6), at(2, 4), at(1, 2))));
+        LogEntries response = respond(ahead, new LogFetch(7, MAX_BYTES, List.of(at(3, 6), at(2, 4), at(1, 2))));
 
-        assertThat(answer.number()).isEqualTo(7);
-        assertThat(answer.last()).isEqualTo(at(4, 6));
-        assertThat(answer.previous()).isEqualTo(at(2, 4));
-        assertThat(positions(answer.entries())).containsExactly(at(2, 5), at(4, 6));
+        assertThat(response.number()).isEqualTo(7);
+        assertThat(response.last()).isEqualTo(at(4, 6));
+        assertThat(response.previous()).isEqualTo(at(2, 4));
+        assertThat(positions(response.entries())).containsExactly(at(2, 5), at(4, 6));
     }
 
     @Test
-    void anEpochThatOnlyTheAskerHasIsPassedOver() {
-        Solo ahead = new Solo(1, 1, 4, 4);
+    void skipsEpochThatOnlyRequesterHas() {
+        TestReplica ahead = new TestReplica(1, 1, 4, 4);
 
-        LogEntries answer = answer(ahead, new LogFetch(1, MANY, List.of(at(3, 5), at(2, 3), at(1, 2))));
+        LogEntries response = respond(ahead, new LogFetch(1, MAX_BYTES, List.of(at(3, 5), at(2, 3), at(1, 2))));
 
-        assertThat(answer.previous()).isEqualTo(at(1, 2));
+        assertThat(response.previous()).isEqualTo(at(1, 2));
     }
 
     @Test
-    void moreThanIsAskedForIsNotSentNorIsAPart() {
-        Solo ahead = new Solo(1, 2, 2, 2);
+    void sendsNothingWhenGapExceedsLimit() {
+        TestReplica ahead = new TestReplica(1, 2, 2, 2);
         long bytes = entry(2, 2).size() + entry(3, 2).size() + entry(4, 2).size();
 
-        LogEntries enough = answer(ahead, new LogFetch(1, bytes, List.of(at(1, 1))));
-        LogEntries tooMuch = answer(ahead, new LogFetch(2, bytes - 1, List.of(at(1, 1))));
+        LogEntries enough = respond(ahead, new LogFetch(1, bytes, List.of(at(1, 1))));
+        LogEntries tooMuch = respond(ahead, new LogFetch(2, bytes - 1, List.of(at(1, 1))));
 
         assertThat(enough.entries()).hasSize(3);
         assertThat(tooMuch.entries()).isEmpty();
@@ -69,22 +69,22 @@ class CatchUpTest {
     }
 
     @Test
-    void whereLogsAreNotKnownToMeetNothingIsSent() {
-        Solo ahead = new Solo(1, 2, 2, 2);
+    void sendsNothingWithoutKnownCommonEntry() {
+        TestReplica ahead = new TestReplica(1, 2, 2, 2);
         ahead.log.compact(3);
 
-        assertThat(answer(ahead, new LogFetch(1, MANY, List.of(at(1, 1)))).entries())
+        assertThat(respond(ahead, new LogFetch(1, MAX_BYTES, List.of(at(1, 1)))).entries())
                 .isEmpty();
-        assertThat(positions(answer(ahead, new LogFetch(2, MANY, List.of(at(2, 3))))
+        assertThat(positions(respond(ahead, new LogFetch(2, MAX_BYTES, List.of(at(2, 3))))
                         .entries()))
                 .containsExactly(at(2, 4));
     }
 
     @Test
-    void aConflictingTailIsCutAndTheOutcomeToldWhenAllIsDurable() {
-        Solo node = new Solo(1, 2, 2, 3).follow(5, Solo.TWO);
+    void truncatesConflictAndReportsOnceDurable() {
+        TestReplica node = new TestReplica(1, 2, 2, 3).follow(5, TestReplica.TWO);
 
-        List<ReplicationEffect> effects = take(node, 4, at(2, 2), at(4, 4), entry(3, 4), entry(4, 4));
+        List<ReplicationEffect> effects = receive(node, 4, at(2, 2), at(4, 4), entry(3, 4), entry(4, 4));
 
         assertThat(effects).hasSize(2).startsWith(new Truncate(1, 3));
         assertThat(positions(((Append) effects.get(1)).entries())).containsExactly(at(4, 3), at(4, 4));
@@ -95,63 +95,70 @@ class CatchUpTest {
     }
 
     @Test
-    void nothingAtOrBelowTheCommitIndexIsCut() {
-        Solo node = new Solo(1, 2, 2).follow(5, Solo.TWO);
+    void neverTruncatesCommittedEntries() {
+        TestReplica node = new TestReplica(1, 2, 2).follow(5, TestReplica.TWO);
         node.request(5, at(2, 2), 2);
 
-        List<ReplicationEffect> effects = take(node, 4, at(1, 1), at(4, 2), entry(2, 4));
+        List<ReplicationEffect> effects = receive(node, 4, at(1, 1), at(4, 2), entry(2, 4));
 
         assertThat(effects).containsExactly(new FetchEnded(9, false));
         assertThat(positions(node.log.all())).containsExactly(at(1, 1), at(2, 2), at(2, 3));
     }
 
     @Test
-    void anAnswerThatDoesNotMeetTheLogOrDoesNotReachTheEndIsRefused() {
-        Solo node = new Solo(1, 2, 2).follow(5, Solo.TWO);
+    void rejectsMismatchedOrIncompleteResponse() {
+        TestReplica node = new TestReplica(1, 2, 2).follow(5, TestReplica.TWO);
 
-        assertThat(take(node, 4, at(3, 3), at(4, 4), entry(4, 4))).containsExactly(new FetchEnded(9, false));
-        assertThat(take(node, 4, at(2, 3), at(4, 5), entry(4, 4))).containsExactly(new FetchEnded(9, false));
-        assertThat(take(node, 4, at(1, 1), at(2, 2), entry(2, 2))).containsExactly(new FetchEnded(9, false));
+        assertThat(receive(node, 4, at(3, 3), at(4, 4), entry(4, 4))).containsExactly(new FetchEnded(9, false));
+        assertThat(receive(node, 4, at(2, 3), at(4, 5), entry(4, 4))).containsExactly(new FetchEnded(9, false));
+        assertThat(receive(node, 4, at(1, 1), at(2, 2), entry(2, 2))).containsExactly(new FetchEnded(9, false));
     }
 
     @Test
-    void whatALeaderHasVerifiedIsNotCutInItsEpoch() {
-        Solo node = new Solo(1, 2, 2).follow(5, Solo.TWO);
+    void neverTruncatesEntriesVerifiedInCurrentEpoch() {
+        TestReplica node = new TestReplica(1, 2, 2).follow(5, TestReplica.TWO);
         assertThat(acks(node.request(5, at(2, 3), 0))).containsExactly(3L);
 
-        assertThat(take(node, 4, at(2, 2), at(4, 4), entry(3, 4), entry(4, 4)))
+        assertThat(receive(node, 4, at(2, 2), at(4, 4), entry(3, 4), entry(4, 4)))
                 .containsExactly(new FetchEnded(9, false));
         assertThat(positions(node.log.all())).containsExactly(at(1, 1), at(2, 2), at(2, 3));
 
-        node.follow(6, Solo.TWO);
-        assertThat(take(node, 4, at(2, 2), at(4, 4), entry(3, 4), entry(4, 4))).contains(new Truncate(1, 3));
-        assertThat(acks(node.flush())).as("entries of nobody that leads").isEmpty();
+        node.follow(6, TestReplica.TWO);
+        assertThat(receive(node, 4, at(2, 2), at(4, 4), entry(3, 4), entry(4, 4)))
+                .contains(new Truncate(1, 3));
+        assertThat(acks(node.flush()))
+                .as("fetched entries are not acknowledged")
+                .isEmpty();
     }
 
     @Test
-    void whatIsTakenOverBehindWhatALeaderHasVerifiedIsNotVerified() {
-        Solo node = new Solo(1, 2, 2).follow(5, Solo.TWO);
+    void fetchedEntriesAreNotVerified() {
+        TestReplica node = new TestReplica(1, 2, 2).follow(5, TestReplica.TWO);
         assertThat(acks(node.request(5, at(2, 3), 0))).containsExactly(3L);
 
-        take(node, 4, at(2, 3), at(4, 4), entry(4, 4));
+        receive(node, 4, at(2, 3), at(4, 4), entry(4, 4));
 
-        assertThat(acks(node.flush())).as("entries of nobody that leads").isEmpty();
+        assertThat(acks(node.flush()))
+                .as("fetched entries are not acknowledged")
+                .isEmpty();
         assertThat(acks(node.request(5, at(2, 3), 0))).containsExactly(3L);
         node.request(5, at(2, 3), 0, entry(4, 5));
-        assertThat(acks(node.flush())).as("in full again").containsExactly(4L);
+        assertThat(acks(node.flush()))
+                .as("acknowledged once the leader sends them")
+                .containsExactly(4L);
     }
 
     @Test
-    void theSendersEpochMustHaveBeenPromised() {
-        Solo node = new Solo(1, 2).follow(3, Solo.TWO);
+    void requiresSendersEpochToBePersisted() {
+        TestReplica node = new TestReplica(1, 2).follow(3, TestReplica.TWO);
 
-        assertThatThrownBy(() -> take(node, 4, at(2, 2), at(4, 3), entry(3, 4)))
+        assertThatThrownBy(() -> receive(node, 4, at(2, 2), at(4, 3), entry(3, 4)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("epoch 4", "epoch 3");
     }
 
     @Test
-    void positionsThatDoNotFallAreNoFetch() {
+    void fetchRequiresDescendingPositions() {
         assertThatThrownBy(() -> new LogFetch(1, 1, List.of())).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new LogFetch(1, 1, List.of(at(1, 1), at(1, 1))))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -159,7 +166,7 @@ class CatchUpTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Any two logs of one cluster: a common part, then whatever leaders of different epochs wrote. */
+    /** Uses any two logs of one cluster: a common prefix followed by entries from different epochs. */
     @Property(tries = 500)
     void oneRoundTripMakesTheLogsEqual(@ForAll long seed) {
         Random random = new Random(seed);
@@ -172,19 +179,21 @@ class CatchUpTest {
         if (end(ahead).compareTo(end(behind)) <= 0) {
             return;
         }
-        Solo asker = new Solo(0, 1 << 20, 8 << 20, behind).follow(end(ahead).epoch(), Solo.TWO);
-        Solo sender = new Solo(0, 1 << 20, 8 << 20, ahead);
+        TestReplica requester =
+                new TestReplica(0, 1 << 20, 8 << 20, behind).follow(end(ahead).epoch(), TestReplica.TWO);
+        TestReplica sender = new TestReplica(0, 1 << 20, 8 << 20, ahead);
 
-        LogEntries answer = answer(sender, ask(asker, 9));
-        List<ReplicationEffect> ended = new ArrayList<>(asker.handle(new ReplicationEvent.EntriesFetched(answer)));
-        ended.addAll(asker.flush());
+        LogEntries response = respond(sender, sendFetch(requester, 9));
+        List<ReplicationEffect> ended =
+                new ArrayList<>(requester.handle(new ReplicationEvent.EntriesFetched(response)));
+        ended.addAll(requester.flush());
 
         assertThat(ended).contains(new FetchEnded(9, true));
-        assertThat(positions(asker.log.all())).isEqualTo(positions(ahead));
-        assertThat(answer.previous().index()).as("nothing is sent twice").isGreaterThanOrEqualTo(common.size());
+        assertThat(positions(requester.log.all())).isEqualTo(positions(ahead));
+        assertThat(response.previous().index()).as("nothing is sent twice").isGreaterThanOrEqualTo(common.size());
     }
 
-    /** Epochs of the one log are even behind the common part, those of the other odd. */
+    /** After the common prefix, one log has only even epochs and the other only odd ones. */
     private static void grow(List<LogEntry> log, Random random, int parity, int count) {
         long epoch = log.isEmpty() ? 2 : log.get(log.size() - 1).epoch() / 2 * 2 + 2 + parity;
         for (int i = 0; i < count; i++) {
@@ -197,24 +206,25 @@ class CatchUpTest {
         return log.get(log.size() - 1).position();
     }
 
-    private static LogFetch ask(Solo node, long number) {
-        return (LogFetch) Solo.sent(node.handle(new ReplicationEvent.FetchNeeded(Solo.TWO.node(), number)))
+    private static LogFetch sendFetch(TestReplica node, long number) {
+        return (LogFetch)
+                TestReplica.sent(node.handle(new ReplicationEvent.FetchNeeded(TestReplica.TWO.node(), number)))
+                        .get(0);
+    }
+
+    private static LogEntries respond(TestReplica node, LogFetch fetch) {
+        return (LogEntries) TestReplica.sent(node.handle(new ReplicationEvent.FetchReceived(TestReplica.TWO, fetch)))
                 .get(0);
     }
 
-    private static LogEntries answer(Solo node, LogFetch fetch) {
-        return (LogEntries) Solo.sent(node.handle(new ReplicationEvent.FetchReceived(Solo.TWO, fetch)))
-                .get(0);
-    }
-
-    private static List<ReplicationEffect> take(
-            Solo node, long epoch, LogPosition previous, LogPosition last, LogEntry... entries) {
+    private static List<ReplicationEffect> receive(
+            TestReplica node, long epoch, LogPosition previous, LogPosition last, LogEntry... entries) {
         return node.handle(
                 new ReplicationEvent.EntriesFetched(new LogEntries(9, epoch, last, previous, List.of(entries))));
     }
 
     private static List<Long> acks(List<ReplicationEffect> effects) {
-        return Solo.sent(effects).stream()
+        return TestReplica.sent(effects).stream()
                 .filter(ReplicationAck.class::isInstance)
                 .map(message -> ((ReplicationAck) message).index())
                 .toList();

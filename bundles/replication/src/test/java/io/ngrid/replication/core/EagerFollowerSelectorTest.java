@@ -1,8 +1,8 @@
 package io.ngrid.replication.core;
 
-import static io.ngrid.replication.core.Solo.THREE;
-import static io.ngrid.replication.core.Solo.TWO;
-import static io.ngrid.replication.core.Solo.requests;
+import static io.ngrid.replication.core.TestReplica.THREE;
+import static io.ngrid.replication.core.TestReplica.TWO;
+import static io.ngrid.replication.core.TestReplica.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.spi.Member;
@@ -13,14 +13,14 @@ import io.ngrid.spi.replication.ReplicationEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which follower gets an entry at once [R4]. */
+/** Tests which followers are sent entries immediately [R4]. */
 class EagerFollowerSelectorTest {
     private static final long MILLI = 1_000_000L;
     private static final int SMALL = 100;
 
-    private final Solo leader = new Solo(1);
+    private final TestReplica leader = new TestReplica(1);
 
-    /** Node-2 has had an entry first, some time after the election. */
+    /** Sets up a leader that has selected node-2, some time after its election. */
     EagerFollowerSelectorTest() {
         leader.connect(TWO, THREE);
         leader.lead(2);
@@ -56,7 +56,7 @@ class EagerFollowerSelectorTest {
     }
 
     @Test
-    void theOneThatIsNotNeededGetsSeveralEntriesTogether() {
+    void batchesEntriesForUnselectedFollower() {
         List<ReplicationEffect> first = commit();
         assertThat(sizes(first, TWO)).containsExactly(1);
         assertThat(sizes(first, THREE)).isEmpty();
@@ -68,13 +68,13 @@ class EagerFollowerSelectorTest {
     }
 
     @Test
-    void manyBytesDoNotWait() {
+    void doesNotDelayLargeBatch() {
         commit();
         assertThat(sizes(leader.propose(64 << 10), THREE)).containsExactly(1, 1);
     }
 
     @Test
-    void allGetEverythingWhenTheChosenOneIsLate() {
+    void sendsToAllWhenSelectedFollowerIsOverdue() {
         leader.propose(SMALL);
         leader.flush();
         assertThat(leader.core.nextTickNanos() - leader.now).isEqualTo(MILLI);
@@ -87,7 +87,7 @@ class EagerFollowerSelectorTest {
     }
 
     @Test
-    void whoeverIsLateAgainAndAgainIsChosenNoMore() {
+    void replacesFollowerThatIsRepeatedlyOverdue() {
         for (int i = 0; i < 3; i++) {
             assertThat(sizes(leader.propose(SMALL), THREE)).isEmpty();
             leader.flush();
@@ -102,7 +102,7 @@ class EagerFollowerSelectorTest {
     }
 
     @Test
-    void theNodeWhoseCallersWriteIsChosenIfItIsFastEnough() {
+    void prefersBusiestNodeIfFastEnough() {
         leader.handle(new ReplicationEvent.BusiestNodeChanged(THREE));
         commitFirstBy(THREE, 2);
         commitFirstBy(TWO, 6);
@@ -113,23 +113,23 @@ class EagerFollowerSelectorTest {
     }
 
     @Test
-    void theChosenOneIsToldWhatTheLeadersDiskHasAndReadsWaitForWhatItMayAnswer() {
+    void announcesFlushedIndexAndIncludesItInReadIndex() {
         leader.propose(SMALL);
         long index = leader.log.last().index();
         assertThat(leader.flush())
                 .containsExactly(new ReplicationEffect.Send(
-                        TWO.node(), new ReplicationAck(2, Solo.SELF.storage(), true, index, 0)));
+                        TWO.node(), new ReplicationAck(2, TestReplica.SELF.storage(), true, index, 0)));
         leader.handle(new ReplicationEvent.ReadRequested(1, 5));
         assertThat(leader.handle(new ReplicationEvent.Echoed(TWO, 5)))
                 .containsExactly(new ReplicationEffect.ReadConfirmed(1, index));
     }
 
     @Test
-    void aFollowerAnswersItselfOnlyIfItsAcknowledgementSaysSo() {
+    void followerCommitsLocallyOnlyIfItsAckReportsIt() {
         commit();
         long index = leader.log.last().index();
         assertThat(leader.core.isKnownTo(TWO, index))
-                .as("as of an older version")
+                .as("ack from an older version")
                 .isFalse();
         ReplicationAck ack = new ReplicationAck(2, TWO.storage(), true, index, index);
         leader.handle(new ReplicationEvent.Acked(TWO, ack));
@@ -139,15 +139,15 @@ class EagerFollowerSelectorTest {
     }
 
     @Test
-    void whoeverIsToLeadNextGetsEverythingAtOnce() {
+    void sendsImmediatelyToTransferTarget() {
         commit();
         assertThat(sizes(leader.handle(new ReplicationEvent.PrepareTransfer(THREE.node())), THREE))
                 .containsExactly(1);
     }
 
     @Test
-    void aNewLeaderSparesNobody() {
-        Solo other = new Solo(1);
+    void newLeaderDoesNotBatch() {
+        TestReplica other = new TestReplica(1);
         other.connect(TWO, THREE);
         other.lead(2);
         other.flush();

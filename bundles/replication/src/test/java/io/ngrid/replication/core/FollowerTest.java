@@ -1,8 +1,8 @@
 package io.ngrid.replication.core;
 
-import static io.ngrid.replication.core.Solo.at;
-import static io.ngrid.replication.core.Solo.entry;
-import static io.ngrid.replication.core.Solo.sent;
+import static io.ngrid.replication.core.TestReplica.at;
+import static io.ngrid.replication.core.TestReplica.entry;
+import static io.ngrid.replication.core.TestReplica.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,19 +15,19 @@ import io.ngrid.spi.replication.ReplicationEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a follower stores, acknowledges and refuses. */
+/** Tests what a follower stores, acknowledges and rejects. */
 class FollowerTest {
     private static ReplicationAck accepted(long epoch, long index) {
-        return new ReplicationAck(epoch, Solo.SELF.storage(), true, index, 0);
+        return new ReplicationAck(epoch, TestReplica.SELF.storage(), true, index, 0);
     }
 
     private static ReplicationAck rejected(long epoch, long hint, long previousIndex) {
-        return new ReplicationAck(epoch, Solo.SELF.storage(), false, hint, previousIndex);
+        return new ReplicationAck(epoch, TestReplica.SELF.storage(), false, hint, previousIndex);
     }
 
     @Test
-    void entriesAreAcknowledgedWhenTheyAreOnDiskAndNotBefore() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+    void acknowledgesOnlyAfterFlush() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         List<ReplicationEffect> effects = node.request(2, at(1, 1), 0, entry(2, 2), entry(3, 2));
         assertThat(effects).containsExactly(new ReplicationEffect.Append(1, node.log.entries(2, 1000)));
         assertThat(sent(node.flush())).containsExactly(accepted(2, 3));
@@ -35,26 +35,26 @@ class FollowerTest {
     }
 
     @Test
-    void anAcknowledgementNeverNamesTheUnverifiedEndOfTheLog() {
-        Solo node = new Solo(1, 2, 2, 2).follow(3, Solo.TWO);
+    void neverAcknowledgesUnverifiedTail() {
+        TestReplica node = new TestReplica(1, 2, 2, 2).follow(3, TestReplica.TWO);
         assertThat(sent(node.request(3, at(1, 1), 0))).containsExactly(accepted(3, 1));
         assertThat(sent(node.request(3, at(2, 3), 0))).containsExactly(accepted(3, 3));
     }
 
     @Test
-    void whatAnEarlierEpochVerifiedIsNotVerifiedInTheNext() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+    void verificationDoesNotCarryOverToNextEpoch() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         node.request(2, at(1, 1), 0, entry(2, 2), entry(3, 2));
-        node.follow(3, Solo.THREE);
-        assertThat(sent(node.flush())).as("acknowledged to nobody").isEmpty();
-        node.handle(new ReplicationEvent.LeaderCommit(Solo.THREE, 3, 3, 3));
+        node.follow(3, TestReplica.THREE);
+        assertThat(sent(node.flush())).as("no ack is sent").isEmpty();
+        node.handle(new ReplicationEvent.LeaderCommit(TestReplica.THREE, 3, 3, 3));
         assertThat(node.core.view().commitIndex()).isZero();
         assertThat(node.core.view().releaseIndex()).isZero();
     }
 
     @Test
-    void aConflictingTailIsCutBeforeWhatReplacesItAndBothAreOnDiskBeforeTheAcknowledgement() {
-        Solo node = new Solo(1, 2, 2, 2).follow(3, Solo.TWO);
+    void truncatesAppendsAndFlushesBeforeAcknowledging() {
+        TestReplica node = new TestReplica(1, 2, 2, 2).follow(3, TestReplica.TWO);
         List<ReplicationEffect> effects = node.request(3, at(2, 2), 0, entry(3, 3));
         assertThat(effects)
                 .containsExactly(
@@ -67,19 +67,19 @@ class FollowerTest {
     }
 
     @Test
-    void aCutTakesBackWhatWasOnDisk() {
-        Solo node = new Solo(1, 2, 2, 2).follow(3, Solo.TWO);
+    void truncationLowersFlushedIndex() {
+        TestReplica node = new TestReplica(1, 2, 2, 2).follow(3, TestReplica.TWO);
         node.request(3, at(2, 2), 0, entry(3, 3), entry(4, 3));
         assertThat(sent(node.request(3, at(3, 4), 0)))
-                .as("cut, and not on disk again")
+                .as("the replacement is not flushed yet")
                 .containsExactly(accepted(3, 2));
     }
 
     @Test
-    void aFlushOfEntriesThatAreCutMeanwhileAcknowledgesNothingOfThem() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+    void doesNotAcknowledgeEntriesTruncatedDuringFlush() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         node.request(2, at(1, 1), 0, entry(2, 2), entry(3, 2), entry(4, 2));
-        node.follow(3, Solo.TWO);
+        node.follow(3, TestReplica.TWO);
         node.request(3, at(2, 2), 0, entry(3, 3), entry(4, 3));
         assertThat(sent(node.handle(new ReplicationEvent.Flushed(node.log.flush(1)))))
                 .containsExactly(accepted(3, 2));
@@ -87,30 +87,33 @@ class FollowerTest {
     }
 
     @Test
-    void aRejectionHintsAtTheFirstIndexOfTheConflictingEpoch() {
-        Solo node = new Solo(1, 2, 3, 3, 3, 3).follow(5, Solo.TWO);
+    void rejectionHintsAtStartOfConflictingEpoch() {
+        TestReplica node = new TestReplica(1, 2, 3, 3, 3, 3).follow(5, TestReplica.TWO);
         assertThat(sent(node.request(5, at(4, 6), 0))).containsExactly(rejected(5, 3, 6));
         assertThat(sent(node.request(5, at(4, 3), 0))).containsExactly(rejected(5, 3, 3));
-        assertThat(sent(node.request(5, at(4, 9), 0))).as("behind the end").containsExactly(rejected(5, 7, 9));
+        assertThat(sent(node.request(5, at(4, 9), 0)))
+                .as("past the end of the log")
+                .containsExactly(rejected(5, 7, 9));
         assertThat(node.log.last()).isEqualTo(at(3, 6));
     }
 
     @Test
-    void aRejectionNeverHintsAtOrBelowTheCommitIndex() {
-        Solo node = new Solo(4, 1 << 20, 8 << 20, Solo.entries(1, 2, 2, 2, 2, 2)).follow(5, Solo.TWO);
+    void rejectionHintStaysAboveCommitIndex() {
+        TestReplica node =
+                new TestReplica(4, 1 << 20, 8 << 20, TestReplica.entries(1, 2, 2, 2, 2, 2)).follow(5, TestReplica.TWO);
         assertThat(sent(node.request(5, at(4, 6), 0))).containsExactly(rejected(5, 5, 6));
     }
 
     @Test
-    void anOlderEpochIsRejectedWithTheNewerOne() {
-        Solo node = new Solo(1).follow(4, Solo.TWO);
+    void rejectsStaleEpochWithCurrentOne() {
+        TestReplica node = new TestReplica(1).follow(4, TestReplica.TWO);
         assertThat(sent(node.request(3, at(1, 1), 0, entry(2, 3)))).containsExactly(rejected(4, 2, 1));
         assertThat(node.log.last()).isEqualTo(at(1, 1));
     }
 
     @Test
-    void aRequestOfAnEpochThatTheNodeWasNotToldOfIsRefused() {
-        Solo node = new Solo(1).follow(4, Solo.TWO);
+    void throwsOnRequestFromUnknownEpoch() {
+        TestReplica node = new TestReplica(1).follow(4, TestReplica.TWO);
         assertThatThrownBy(() -> node.request(5, at(1, 1), 0))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("epoch 5")
@@ -118,8 +121,9 @@ class FollowerTest {
     }
 
     @Test
-    void nothingAtOrBelowTheCommitIndexIsEverCut() {
-        Solo node = new Solo(3, 1 << 20, 8 << 20, Solo.entries(1, 2, 2, 2)).follow(3, Solo.TWO);
+    void neverTruncatesCommittedEntries() {
+        TestReplica node =
+                new TestReplica(3, 1 << 20, 8 << 20, TestReplica.entries(1, 2, 2, 2)).follow(3, TestReplica.TWO);
         assertThatThrownBy(() -> node.request(3, at(2, 2), 0, entry(3, 3)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("from 3")
@@ -130,25 +134,26 @@ class FollowerTest {
     }
 
     @Test
-    void twoLeadersOfOneEpochAreRefused() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
-        assertThatThrownBy(() -> node.follow(2, Solo.THREE)).hasMessageContaining("two leaders: node-2 and node-3");
+    void throwsOnSecondLeaderInEpoch() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
+        assertThatThrownBy(() -> node.follow(2, TestReplica.THREE))
+                .hasMessageContaining("two leaders: node-2 and node-3");
     }
 
     @Test
     void H28_duplicatedReorderedAndOverlappingRequestsAreIdempotent() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         node.request(2, at(1, 1), 0, entry(2, 2), entry(3, 2), entry(4, 2), entry(5, 2));
         node.flush();
         List<LogEntry> log = node.log.all();
         for (int repeat = 0; repeat < 2; repeat++) {
             assertThat(node.request(2, at(2, 2), 0, entry(3, 2)))
-                    .as("an old, short one")
+                    .as("an old, shorter request")
                     .hasSize(1);
             assertThat(node.request(2, at(1, 1), 0, entry(2, 2), entry(3, 2))).hasSize(1);
             assertThat(node.request(2, at(1, 1), 0)).hasSize(1);
         }
-        assertThat(node.log.all()).as("nothing that matches is cut").isEqualTo(log);
+        assertThat(node.log.all()).as("matching entries are not truncated").isEqualTo(log);
         List<ReplicationEffect> overlapping = node.request(2, at(2, 3), 0, entry(4, 2), entry(5, 2), entry(6, 2));
         assertThat(overlapping).hasSize(1);
         assertThat(((ReplicationEffect.Append) overlapping.get(0)).entries())
@@ -158,70 +163,77 @@ class FollowerTest {
     }
 
     @Test
-    void theCommitIndexIsObeyedOnlyAsFarAsTheEpochHasVerified() {
-        Solo node = new Solo(1, 2, 2, 2).follow(3, Solo.TWO);
-        node.handle(new ReplicationEvent.LeaderCommit(Solo.TWO, 3, 4, 4));
+    void commitsOnlyUpToVerifiedIndex() {
+        TestReplica node = new TestReplica(1, 2, 2, 2).follow(3, TestReplica.TWO);
+        node.handle(new ReplicationEvent.LeaderCommit(TestReplica.TWO, 3, 4, 4));
         assertThat(node.core.view().commitIndex()).isZero();
         node.request(3, at(2, 2), 4);
         assertThat(node.core.view().commitIndex()).isEqualTo(2);
-        node.handle(new ReplicationEvent.LeaderCommit(Solo.TWO, 2, 4, 4));
-        assertThat(node.core.view().commitIndex()).as("another epoch's").isEqualTo(2);
+        node.handle(new ReplicationEvent.LeaderCommit(TestReplica.TWO, 2, 4, 4));
+        assertThat(node.core.view().commitIndex())
+                .as("commit index from another epoch")
+                .isEqualTo(2);
         assertThat(node.core.view().releaseIndex()).isZero();
         node.request(3, at(2, 3), 2);
-        assertThat(node.handle(new ReplicationEvent.LeaderCommit(Solo.TWO, 3, 3, 3)))
+        assertThat(node.handle(new ReplicationEvent.LeaderCommit(TestReplica.TWO, 3, 3, 3)))
                 .containsExactly(new ReplicationEffect.Committed(3), new ReplicationEffect.Releasable(3));
     }
 
     @Test
-    void whatIsOnTheLeadersDiskTooIsCommittedAndMayBeAnswered() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+    void commitsLocallyWhenLeaderHasFlushedToo() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         node.request(2, at(1, 1), 0, entry(2, 2), entry(3, 2));
-        assertThat(node.accept(Solo.TWO, 2, 2)).as("not on this disk").isEmpty();
+        assertThat(node.accept(TestReplica.TWO, 2, 2)).as("not flushed locally").isEmpty();
         assertThat(node.flush())
                 .containsExactly(
                         new ReplicationEffect.Send(
-                                Solo.TWO.node(), new ReplicationAck(2, Solo.SELF.storage(), true, 3, 2)),
+                                TestReplica.TWO.node(), new ReplicationAck(2, TestReplica.SELF.storage(), true, 3, 2)),
                         new ReplicationEffect.Committed(2),
                         new ReplicationEffect.Answerable(2));
-        assertThat(node.accept(Solo.TWO, 2, 3))
+        assertThat(node.accept(TestReplica.TWO, 2, 3))
                 .containsExactly(new ReplicationEffect.Committed(3), new ReplicationEffect.Answerable(3));
     }
 
     @Test
-    void whatTheLogHasCompactedIsNotLookedUpForThat() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+    void localCommitSkipsCompactedEntries() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         node.request(2, at(1, 1), 0, entry(2, 2), entry(3, 2), entry(4, 2), entry(5, 2), entry(6, 2));
         node.flush();
         node.request(2, at(2, 6), 6);
         node.log.compact(4);
-        assertThat(node.accept(Solo.TWO, 2, 2)).as("it comes late").isEmpty();
-        assertThat(node.accept(Solo.TWO, 2, 6)).containsExactly(new ReplicationEffect.Answerable(6));
+        assertThat(node.accept(TestReplica.TWO, 2, 2))
+                .as("a stale notification")
+                .isEmpty();
+        assertThat(node.accept(TestReplica.TWO, 2, 6)).containsExactly(new ReplicationEffect.Answerable(6));
     }
 
     @Test
-    void neitherAnotherNodesDiskNorAnEarlierEpochsEntryCountsForThat() {
-        Solo node = new Solo(1, 2).follow(3, Solo.TWO);
+    void localCommitIgnoresOtherNodesAndEarlierEpochs() {
+        TestReplica node = new TestReplica(1, 2).follow(3, TestReplica.TWO);
         node.request(3, at(2, 2), 0);
-        assertThat(node.accept(Solo.TWO, 3, 2)).as("an entry of epoch 2").isEmpty();
+        assertThat(node.accept(TestReplica.TWO, 3, 2)).as("an entry of epoch 2").isEmpty();
         node.request(3, at(2, 2), 0, entry(3, 3));
         node.flush();
-        assertThat(node.accept(Solo.THREE, 3, 3)).as("node-3 does not lead").isEmpty();
-        assertThat(node.accept(Solo.TWO, 2, 3)).as("of another epoch").isEmpty();
-        assertThat(node.accept(Solo.TWO, 3, 3)).isNotEmpty();
+        assertThat(node.accept(TestReplica.THREE, 3, 3))
+                .as("node-3 does not lead")
+                .isEmpty();
+        assertThat(node.accept(TestReplica.TWO, 2, 3)).as("from another epoch").isEmpty();
+        assertThat(node.accept(TestReplica.TWO, 3, 3)).isNotEmpty();
     }
 
     @Test
-    void whatMayBeReleasedIsOnDiskHere() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+    void releaseIndexNeverExceedsFlushedIndex() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         node.request(2, at(1, 1), 3, entry(2, 2), entry(3, 2));
-        node.handle(new ReplicationEvent.LeaderCommit(Solo.TWO, 2, 3, 3));
+        node.handle(new ReplicationEvent.LeaderCommit(TestReplica.TWO, 2, 3, 3));
         assertThat(node.core.view().commitIndex()).isEqualTo(3);
         assertThat(node.core.view().releaseIndex()).isEqualTo(1);
     }
 
     @Test
-    void aRequestBelowACompactedLogMatchesWhatWasCommitted() {
-        Solo node = new Solo(4, 1 << 20, 8 << 20, Solo.entries(1, 2, 2, 2, 2)).follow(3, Solo.TWO);
+    void requestBelowCompactedPrefixMatches() {
+        TestReplica node =
+                new TestReplica(4, 1 << 20, 8 << 20, TestReplica.entries(1, 2, 2, 2, 2)).follow(3, TestReplica.TWO);
         node.log.compact(4);
         assertThat(sent(node.request(3, at(1, 1), 0, entry(2, 2), entry(3, 2), entry(4, 2), entry(5, 2))))
                 .containsExactly(accepted(3, 5));
@@ -229,8 +241,8 @@ class FollowerTest {
     }
 
     @Test
-    void requestsWithGapsOrFallingTimesAreRefused() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+    void rejectsGapsAndDecreasingTimes() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         assertThatThrownBy(() -> node.request(2, at(1, 1), 0, entry(3, 2))).hasMessageContaining("2:3 follows 1:1");
         assertThatThrownBy(() -> node.request(2, at(1, 1), 0, entry(2, 3))).hasMessageContaining("epoch 2");
         LogEntry earlier = new LogEntry(3, 2, 19, EntryKind.COMMAND, new byte[0]);
@@ -239,27 +251,34 @@ class FollowerTest {
     }
 
     @Test
-    void aDriverThatDoesNotCarryEffectsOutIsNoticed() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+    void detectsDriverThatSkipsEffects() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         node.core.handle(
                 new ReplicationEvent.Requested(
-                        Solo.TWO, new io.ngrid.spi.message.ReplicationRequest(2, at(1, 1), 0, List.of(entry(2, 2)))),
+                        TestReplica.TWO,
+                        new io.ngrid.spi.message.ReplicationRequest(2, at(1, 1), 0, List.of(entry(2, 2)))),
                 0);
         assertThatThrownBy(node::tick).isInstanceOf(IllegalStateException.class).hasMessageContaining("ends at 1:1");
-        assertThatThrownBy(() -> new Solo(1).handle(new ReplicationEvent.Flushed(1)))
+        assertThatThrownBy(() -> new TestReplica(1).handle(new ReplicationEvent.Flushed(1)))
                 .hasMessageContaining("ticket 1");
     }
 
-    /** With durability os power cuts can take committed entries from the others; the rest must not be built on others. */
+    /**
+     * With durability os, power failures can erase committed entries on other nodes. This node must not extend its log
+     * from theirs.
+     */
     @Test
-    void entriesThatConflictWithWhatWasCompactedAreNotAcknowledged() {
-        for (LogEntry[] others : List.of(
+    void rejectsEntriesConflictingWithCompactedPrefix() {
+        for (LogEntry[] conflicting : List.of(
                 new LogEntry[] {entry(3, 3)}, new LogEntry[] {entry(3, 2), entry(4, 3), entry(5, 3), entry(6, 3)})) {
-            Solo node = new Solo(4, 1 << 20, 8 << 20, Solo.entries(1, 2, 2, 2, 2)).follow(3, Solo.TWO);
+            TestReplica node =
+                    new TestReplica(4, 1 << 20, 8 << 20, TestReplica.entries(1, 2, 2, 2, 2)).follow(3, TestReplica.TWO);
             node.log.compact(4);
-            assertThatThrownBy(() -> node.request(3, at(2, 2), 0, others)).isInstanceOf(LostEntriesException.class);
+            assertThatThrownBy(() -> node.request(3, at(2, 2), 0, conflicting))
+                    .isInstanceOf(LostEntriesException.class);
         }
-        Solo node = new Solo(4, 1 << 20, 8 << 20, Solo.entries(1, 2, 2, 2, 2)).follow(3, Solo.TWO);
+        TestReplica node =
+                new TestReplica(4, 1 << 20, 8 << 20, TestReplica.entries(1, 2, 2, 2, 2)).follow(3, TestReplica.TWO);
         node.log.compact(4);
         assertThatThrownBy(() -> node.request(3, at(3, 3), 0)).isInstanceOf(LostEntriesException.class);
     }

@@ -14,7 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/** Formation in every order of starts, connections, deliveries and crashes: one cluster, and always one. */
+/** Formation yields exactly one cluster under any order of starts, connections, deliveries and crashes. */
 class FormationScheduleTest {
     private static final int STEPS = 200;
 
@@ -31,7 +31,7 @@ class FormationScheduleTest {
             sim.makeNodesBusy();
         }
         run(sim, random, STEPS, () -> false);
-        startTheRest(sim);
+        startStoppedNodes(sim);
         sim.settle();
         for (FormationSim.Node node : sim.nodes) {
             assertThat(node.entry)
@@ -44,7 +44,7 @@ class FormationScheduleTest {
     }
 
     @Property(tries = 2000, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
-    void H23_oneNodeThatLosesItsDiskAtAnyMomentNeverMakesASecondCluster(@ForAll long seed) {
+    void H23_wipedNodeNeverFormsSecondCluster(@ForAll long seed) {
         assertTimeoutPreemptively(Duration.ofMinutes(1), () -> loseOneDisk(seed));
     }
 
@@ -54,16 +54,16 @@ class FormationScheduleTest {
         sim.makeNodesBusy();
         FormationSim.Node wiped = sim.nodes.get(random.nextInt(sim.nodes.size()));
         for (int wipes = random.nextInt(4); wipes >= 0; wipes--) {
-            boolean whenItHasFormed = random.nextBoolean(); // while the others may not have heard of it
-            run(sim, random, random.nextInt(STEPS), () -> whenItHasFormed && wiped.entry != null);
+            boolean stopOnceFormed = random.nextBoolean(); // the others may not have received the entry yet
+            run(sim, random, random.nextInt(STEPS), () -> stopOnceFormed && wiped.entry != null);
             sim.crash(wiped);
             sim.wipe(wiped);
             if (random.nextBoolean()) {
-                sim.start(wiped); // before anybody else notices
+                sim.start(wiped); // before any peer notices
             }
         }
         run(sim, random, STEPS, () -> false);
-        startTheRest(sim);
+        startStoppedNodes(sim);
         sim.settle();
         for (FormationSim.Node node : sim.nodes) {
             if (node != wiped) {
@@ -72,7 +72,7 @@ class FormationScheduleTest {
                         .isNotNull();
             } else if (node.entry == null) {
                 assertThat(node.excluded)
-                        .as("%s is told", node)
+                        .as("exclusion reason of %s", node)
                         .contains(node.id().value());
             }
         }
@@ -87,27 +87,27 @@ class FormationScheduleTest {
         Random random = new Random(seed);
         int count = 2 + random.nextInt(4);
         boolean byQuorum = random.nextBoolean();
-        int odd = 1 + random.nextInt(count);
+        int misconfigured = 1 + random.nextInt(count);
         FormationSim sim = new FormationSim(random);
         for (int i = 1; i <= count; i++) {
             List<PeerAddress> peers = new ArrayList<>();
             for (int j = 1; j <= count; j++) {
                 peers.add(FormationSim.address(j));
             }
-            if (!byQuorum && i == odd) {
-                peers.remove(i % count); // one of the others
+            if (!byQuorum && i == misconfigured) {
+                peers.remove(i % count); // removes another node
             }
-            sim.add(i, peers, byQuorum && i == odd ? 1 : 0);
+            sim.add(i, peers, byQuorum && i == misconfigured ? 1 : 0);
         }
         run(sim, random, STEPS, () -> false);
-        startTheRest(sim);
+        startStoppedNodes(sim);
         sim.settle();
         if (byQuorum || count > 2) {
             for (FormationSim.Node node : sim.nodes) {
                 assertThat(node.entry).as("entry of %s", node).isNull();
                 assertThat(node.core.reason()).as("reason of %s", node).isNotEmpty();
             }
-            assertThat(sim.node(odd).core.reason()).contains("must be equal");
+            assertThat(sim.node(misconfigured).core.reason()).contains("must be equal");
         }
     }
 
@@ -137,7 +137,7 @@ class FormationScheduleTest {
         }
     }
 
-    private static void startTheRest(FormationSim sim) {
+    private static void startStoppedNodes(FormationSim sim) {
         sim.crashAfterEffects(-1);
         sim.nodes.stream().filter(node -> !node.up).forEach(sim::start);
     }

@@ -29,9 +29,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formation cores with a disk each, connections that a handshake opens, and crashes between any two effects. What the
- * transport tells a node waits in its inbox, as on the event loop; what a node sends leaves over the connection of that
- * moment, of which the node may not know yet.
+ * Simulates formation cores with a disk each, connections opened by a handshake, and crashes between any two effects.
+ * Transport events wait in a node's inbox, as on the event loop. Messages leave on the current connection, even if the
+ * sender has not processed its Connected event yet.
  */
 final class FormationSim {
     static final long RETRY = 500_000_000L;
@@ -41,16 +41,16 @@ final class FormationSim {
     long now;
     private final Map<Set<Node>, Link> links = new HashMap<>();
     private long nextUuid;
-    /** Effects until a crash; negative for never. */
+    /** The number of effects until the next crash, or negative for none. */
     private int crashAfter = -1;
-    /** Whether nodes look into their inboxes only when told to {@link #work}. */
+    /** Whether nodes process their inboxes only in {@link #work}. */
     private boolean busy;
 
     FormationSim(Random random) {
         this.random = random;
     }
 
-    /** Nodes 1 to count, each with all addresses but its own, and W. */
+    /** Creates nodes 1 to {@code count}, each configured with all other addresses and the given replication quorum. */
     static FormationSim of(int count, int replicationQuorum, Random random) {
         FormationSim sim = new FormationSim(random);
         for (int i = 1; i <= count; i++) {
@@ -96,12 +96,12 @@ final class FormationSim {
         nodes.forEach(this::start);
     }
 
-    /** From now on the transports are ahead of the nodes. */
+    /** Makes nodes lag behind their transports from now on. */
     void makeNodesBusy() {
         busy = true;
     }
 
-    /** A node handles the next of its inbox. */
+    /** Processes the next event in a node's inbox. */
     void work(Node node) {
         FormationEvent event = node.inbox.poll();
         if (event != null) {
@@ -109,7 +109,7 @@ final class FormationSim {
         }
     }
 
-    private void tell(Node node, FormationEvent event) {
+    private void enqueue(Node node, FormationEvent event) {
         node.inbox.add(event);
         while (!busy && !node.inbox.isEmpty()) {
             work(node);
@@ -128,7 +128,7 @@ final class FormationSim {
         node.storage = new StorageId(new UUID(1, ++nextUuid));
     }
 
-    /** The next effects of any node are carried out up to a number, then that node crashes. */
+    /** Crashes whichever node is running after the given number of further effects. */
     void crashAfterEffects(int effects) {
         crashAfter = effects;
     }
@@ -153,9 +153,9 @@ final class FormationSim {
         links.put(Set.of(a, b), new Link(a, b));
         Peer peerA = a.peer();
         Peer peerB = b.peer();
-        tell(a, new FormationEvent.Connected(peerB));
+        enqueue(a, new FormationEvent.Connected(peerB));
         if (connected(a, b)) {
-            tell(b, new FormationEvent.Connected(peerA));
+            enqueue(b, new FormationEvent.Connected(peerA));
         }
         resolve(a, b);
         resolve(b, a);
@@ -164,7 +164,7 @@ final class FormationSim {
     private void resolve(Node node, Node at) {
         PeerAddress address = address(at.number);
         if (node.up && at.up && node.peers.contains(address)) {
-            tell(node, new FormationEvent.Resolved(address, at.member()));
+            enqueue(node, new FormationEvent.Resolved(address, at.member()));
         }
     }
 
@@ -174,7 +174,7 @@ final class FormationSim {
         }
     }
 
-    /** What was on the way may still arrive, up to any message; then both hear that the connection is gone. */
+    /** Delivers a random prefix of the messages in flight, then notifies both nodes of the disconnect. */
     void disconnect(Node a, Node b) {
         if (a == b || !connected(a, b)) {
             return;
@@ -184,15 +184,15 @@ final class FormationSim {
         while (more-- > 0 && links.get(Set.of(a, b)) == link && deliver(link, random.nextBoolean() ? a : b)) {}
         if (links.remove(Set.of(a, b), link)) {
             if (a.up) {
-                tell(a, new FormationEvent.Disconnected(link.memberOf(b)));
+                enqueue(a, new FormationEvent.Disconnected(link.memberOf(b)));
             }
             if (b.up) {
-                tell(b, new FormationEvent.Disconnected(link.memberOf(a)));
+                enqueue(b, new FormationEvent.Disconnected(link.memberOf(a)));
             }
         }
     }
 
-    /** Delivers the next message to a node over a connection; returns whether there was one. */
+    /** Delivers the next message on a connection, and returns whether there was one. */
     boolean deliver(Node a, Node to) {
         return a != to && connected(a, to) && deliver(links.get(Set.of(a, to)), to);
     }
@@ -202,11 +202,11 @@ final class FormationSim {
         if (notice == null || !to.up) {
             return false;
         }
-        tell(to, new FormationEvent.Received(link.memberOf(link.other(to)), notice));
+        enqueue(to, new FormationEvent.Received(link.memberOf(link.other(to)), notice));
         return true;
     }
 
-    /** Connects, delivers and ticks without faults until nothing changes for long. */
+    /** Connects, delivers and ticks without faults for long enough to converge. */
     void settle() {
         crashAfter = -1;
         busy = false;
@@ -217,12 +217,12 @@ final class FormationSim {
         }
         for (int i = 0; i < 12; i++) {
             connectAll();
-            boolean moved = true;
-            while (moved) {
-                moved = false;
+            boolean progressed = true;
+            while (progressed) {
+                progressed = false;
                 for (Link link : List.copyOf(links.values())) {
-                    moved |= links.containsValue(link) && deliver(link, link.a);
-                    moved |= links.containsValue(link) && deliver(link, link.b);
+                    progressed |= links.containsValue(link) && deliver(link, link.a);
+                    progressed |= links.containsValue(link) && deliver(link, link.b);
                 }
             }
             tick(RETRY);
@@ -259,9 +259,7 @@ final class FormationSim {
     private void perform(Node node, FormationEffect effect) {
         if (effect instanceof FormationEffect.Send send) {
             if (send.notice().entry() != null) {
-                assertThat(node.entry)
-                        .as("%s sends what it holds durably", node)
-                        .isNotNull();
+                assertThat(node.entry).as("%s sends only a durable entry", node).isNotNull();
             }
             for (Link link : links.values()) {
                 if (link.has(node) && link.other(node).id().equals(send.to())) {
@@ -273,14 +271,14 @@ final class FormationSim {
             node.entry = adopt.entry();
             assertThat(Configuration.decode(adopt.entry().payload()).isVoter(node.member()))
                     .isTrue();
-            oneCluster();
+            assertAtMostOneCluster();
         } else if (effect instanceof FormationEffect.Excluded excluded) {
             assertThat(node.entry).isNull();
             node.excluded = excluded.reason();
         }
     }
 
-    private void oneCluster() {
+    private void assertAtMostOneCluster() {
         Set<ClusterId> clusters = new HashSet<>();
         nodes.stream().filter(node -> node.entry != null).forEach(node -> clusters.add(node.cluster()));
         assertThat(clusters).as("one cluster at any time").hasSizeLessThanOrEqualTo(1);

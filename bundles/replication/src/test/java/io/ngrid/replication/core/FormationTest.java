@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Formation [M1], rule by rule. */
+/** Tests each rule of cluster formation [M1]. */
 class FormationTest {
     private static final List<PeerAddress> ALL =
             List.of(FormationSim.address(1), FormationSim.address(2), FormationSim.address(3));
@@ -51,7 +51,7 @@ class FormationTest {
     }
 
     @Test
-    void aNodeWithoutPeersFormsAClusterOfOneAtOnce() {
+    void nodeWithoutPeersFormsImmediately() {
         FormationSim sim = new FormationSim(new Random(1));
         sim.start(sim.add(1, List.of(), 0));
         assertThat(Configuration.decode(sim.node(1).entry.payload()).voters())
@@ -60,7 +60,7 @@ class FormationTest {
     }
 
     @Test
-    void aNodeWhoseOnlyAddressIsItsOwnFormsAClusterOfOne() {
+    void nodeListingOnlyItselfFormsSingleNodeCluster() {
         FormationSim sim = new FormationSim(new Random(1));
         sim.start(sim.add(1, List.of(FormationSim.address(1)), 0));
         assertThat(sim.node(1).entry).isNull();
@@ -69,7 +69,7 @@ class FormationTest {
     }
 
     @Test
-    void aMajorityIsNotEnough() {
+    void majorityIsNotEnough() {
         FormationSim sim = fresh(3, 0);
         sim.start(sim.node(3));
         sim.start(sim.node(2));
@@ -82,7 +82,7 @@ class FormationTest {
     }
 
     @Test
-    void theFormerHasTheEntryOnDiskBeforeAnybodySeesIt() {
+    void persistsEntryBeforeSendingIt() {
         FormationCore core = highestOfTwo();
         Member one = SimCluster.member(1);
         List<FormationEffect> effects = core.handle(
@@ -95,7 +95,7 @@ class FormationTest {
         assertThat(((FormationEffect.Send) effects.get(1)).notice().entry()).isEqualTo(entry);
     }
 
-    /** node-2 of a list of two, connected to node-1, which has not shown its list yet. */
+    /** Returns node-2 of a two-node list, connected to node-1, which has not sent its list yet. */
     private static FormationCore highestOfTwo() {
         FormationCore core = new FormationCore(
                 new FormationOptions(
@@ -104,7 +104,7 @@ class FormationTest {
                 0);
         core.handle(new FormationEvent.Connected(peer(SimCluster.member(1), null)), 0);
         core.handle(new FormationEvent.Resolved(FormationSim.address(1), SimCluster.member(1)), 0);
-        assertThat(core.reason()).isEqualTo("waiting to hear the lists of [node-1]");
+        assertThat(core.reason()).isEqualTo("waiting for the peer lists of [node-1]");
         return core;
     }
 
@@ -117,25 +117,25 @@ class FormationTest {
     }
 
     @Test
-    void whatWasShownOverAnEarlierConnectionDoesNotCount() {
+    void ignoresNoticeFromEarlierConnection() {
         FormationCore core = highestOfTwo();
         Member one = SimCluster.member(1);
         core.handle(new FormationEvent.Disconnected(one), 0);
         FormationNotice notice = toTwo(List.of(one.node(), SimCluster.member(2).node()));
         assertThat(core.handle(new FormationEvent.Received(one, notice), 0)).isEmpty();
         core.handle(new FormationEvent.Connected(peer(one, null)), 0);
-        assertThat(core.reason()).isEqualTo("waiting to hear the lists of [node-1]");
+        assertThat(core.reason()).isEqualTo("waiting for the peer lists of [node-1]");
     }
 
     @Test
-    void theStorageSeenLastIsTheVoter() {
+    void latestStorageBecomesVoter() {
         FormationCore core = highestOfTwo();
         Member wiped = new Member(SimCluster.member(1).node(), new StorageId(new UUID(0, 77)));
         core.handle(new FormationEvent.Connected(peer(wiped, null)), 0);
         FormationNotice notice =
                 toTwo(List.of(wiped.node(), SimCluster.member(2).node()));
         assertThat(core.handle(new FormationEvent.Received(SimCluster.member(1), notice), 0))
-                .as("the old one")
+                .as("notice from the old storage")
                 .isEmpty();
         FormationEffect.Adopt adopt = (FormationEffect.Adopt)
                 core.handle(new FormationEvent.Received(wiped, notice), 0).get(0);
@@ -143,7 +143,7 @@ class FormationTest {
     }
 
     @Test
-    void aNoticeOfAnEarlierStorageDoesNotCount() {
+    void ignoresNoticeFromEarlierStorage() {
         FormationSim sim = fresh(3, 0);
         FormationSim.Node three = sim.node(3);
         sim.start(three);
@@ -168,7 +168,7 @@ class FormationTest {
     }
 
     @Test
-    void aNodeThatLacksTheEntryAsksAMemberAgainAndAgainAndIsAnswered() {
+    void freshNodePollsMemberForEntry() {
         FormationSim sim = fresh(2, 0);
         sim.startAll();
         sim.settle();
@@ -177,31 +177,31 @@ class FormationTest {
         Member two = sim.node(2).member();
         FormationCore member = new FormationCore(
                 new FormationOptions(two, List.of(), 0, 2, entry, FormationSim.RETRY), new Random(1), 0);
-        FormationCore lacksIt = new FormationCore(
+        FormationCore freshNode = new FormationCore(
                 new FormationOptions(one, List.of(FormationSim.address(2)), 0, 2, null, FormationSim.RETRY),
                 new Random(1),
                 0);
-        lacksIt.handle(new FormationEvent.Connected(peer(two, sim.node(2).cluster())), 0);
-        FormationEffect.Send answer =
+        freshNode.handle(new FormationEvent.Connected(peer(two, sim.node(2).cluster())), 0);
+        FormationEffect.Send response =
                 new FormationEffect.Send(one.node(), new FormationNotice(one.storage(), List.of(two.node()), 0, entry));
         assertThat(member.handle(new FormationEvent.Connected(peer(one, null)), 0))
-                .containsExactly(answer);
+                .containsExactly(response);
         for (long now = FormationSim.RETRY; now < 5 * FormationSim.RETRY; now += FormationSim.RETRY) {
-            assertThat(lacksIt.nextTickNanos()).isEqualTo(now);
-            FormationEffect.Send ask = (FormationEffect.Send)
-                    lacksIt.handle(new FormationEvent.Tick(), now).get(0);
-            assertThat(ask.to()).isEqualTo(two.node());
-            assertThat(member.handle(new FormationEvent.Received(one, ask.notice()), now))
-                    .containsExactly(answer);
+            assertThat(freshNode.nextTickNanos()).isEqualTo(now);
+            FormationEffect.Send request = (FormationEffect.Send)
+                    freshNode.handle(new FormationEvent.Tick(), now).get(0);
+            assertThat(request.to()).isEqualTo(two.node());
+            assertThat(member.handle(new FormationEvent.Received(one, request.notice()), now))
+                    .containsExactly(response);
             assertThat(member.nextTickNanos()).as("a member only answers").isEqualTo(Long.MAX_VALUE);
         }
-        lacksIt.handle(new FormationEvent.Received(two, answer.notice()), 0);
-        assertThat(lacksIt.nextTickNanos()).as("it has it").isEqualTo(Long.MAX_VALUE);
-        assertThat(lacksIt.reason()).isEmpty();
+        freshNode.handle(new FormationEvent.Received(two, response.notice()), 0);
+        assertThat(freshNode.nextTickNanos()).as("it has the entry").isEqualTo(Long.MAX_VALUE);
+        assertThat(freshNode.reason()).isEmpty();
     }
 
     @Test
-    void aNoticeForAStorageThatWasWipedSaysNothingToTheNewOne() {
+    void ignoresNoticeAddressedToWipedStorage() {
         FormationCore wiped = highestOfTwo();
         Member one = SimCluster.member(1);
         StorageId before = new StorageId(new UUID(0, 77));
@@ -214,17 +214,17 @@ class FormationTest {
                 0));
         FormationNotice formed = new FormationNotice(before, both, 0, entry);
         assertThat(wiped.handle(new FormationEvent.Received(one, formed), 0)).isEmpty();
-        assertThat(wiped.reason()).isEqualTo("waiting to hear the lists of [node-1]");
+        assertThat(wiped.reason()).isEqualTo("waiting for the peer lists of [node-1]");
         assertThat(wiped.handle(new FormationEvent.Received(one, toTwo(both)), 0))
                 .first()
                 .isInstanceOf(FormationEffect.Adopt.class);
     }
 
     @Test
-    void aClusterFormsAtTheHighestLevelThatAllItsVotersKnow() {
+    void formsAtHighestCommonFeatureLevel() {
         for (int known = 0; known <= 3; known++) {
             Member one = SimCluster.member(1);
-            FormationCore two = highestOfTwo(); // knows level 2
+            FormationCore two = highestOfTwo(); // supports level 2
             two.handle(
                     new FormationEvent.Connected(
                             new Peer(new NodeInfo(one.node(), "host", 7400), one.storage(), null, known)),
@@ -238,17 +238,17 @@ class FormationTest {
     }
 
     @Test
-    void whoeverShowsAClusterForbidsForming() {
+    void peerInClusterPreventsFormation() {
         FormationCore core = highestOfTwo();
         core.handle(new FormationEvent.Connected(peer(SimCluster.member(9), new ClusterId(new UUID(5, 5)))), 0);
         Member one = SimCluster.member(1);
         FormationNotice notice = toTwo(List.of(one.node(), SimCluster.member(2).node()));
         assertThat(core.handle(new FormationEvent.Received(one, notice), 0)).isEmpty();
-        assertThat(core.reason()).contains("node-9 belongs to cluster").contains("waits to be let in");
+        assertThat(core.reason()).contains("node-9 belongs to cluster").contains("is waiting to be admitted");
     }
 
     @Test
-    void differingListsAreNamed() {
+    void reportsDifferingLists() {
         FormationSim sim = new FormationSim(new Random(1));
         sim.add(1, ALL, 0);
         sim.add(2, ALL.subList(0, 2), 0);
@@ -262,7 +262,7 @@ class FormationTest {
     }
 
     @Test
-    void differingQuorumsAreNamed() {
+    void reportsDifferingQuorums() {
         FormationSim sim = new FormationSim(new Random(1));
         sim.add(1, ALL, 3);
         sim.add(2, ALL, 0);
@@ -275,7 +275,7 @@ class FormationTest {
     }
 
     @Test
-    void aQuorumGreaterThanTheListIsNamed() {
+    void reportsQuorumLargerThanList() {
         FormationSim sim = fresh(2, 3);
         sim.startAll();
         sim.settle();
@@ -284,7 +284,7 @@ class FormationTest {
     }
 
     @Test
-    void twoNodesWithOneIdAreNamed() {
+    void reportsDuplicateNodeId() {
         FormationSim sim = fresh(3, 0);
         FormationSim.Node three = sim.node(3);
         sim.start(three);
@@ -307,7 +307,7 @@ class FormationTest {
     }
 
     @Test
-    void H22_aVoterKilledBeforeItAdoptsGetsTheEntryWhenItReturns() {
+    void H22_voterKilledBeforeAdoptingGetsEntryOnReturn() {
         FormationSim sim = fresh(3, 0);
         sim.startAll();
         sim.connectAll();
@@ -317,17 +317,17 @@ class FormationTest {
         }
         assertThat(sim.node(3).entry).isNotNull();
         sim.crash(sim.node(1));
-        sim.node(1).entry = null; // it came not that far
+        sim.node(1).entry = null; // it crashed before adopting the entry
         sim.settle();
         assertThat(sim.node(2).entry).isNotNull();
-        sim.crash(sim.node(3)); // not even the former is needed
+        sim.crash(sim.node(3)); // the forming node is not needed either
         sim.start(sim.node(1));
         sim.settle();
         assertThat(sim.node(1).cluster()).isEqualTo(sim.node(2).cluster());
     }
 
     @Test
-    void H23_aWipedHighestNodeNeverFormsAgainstItsClusterAndIsTold() {
+    void H23_wipedHighestNodeIsExcludedInsteadOfForming() {
         FormationSim sim = fresh(3, 0);
         sim.startAll();
         sim.settle();
@@ -343,9 +343,9 @@ class FormationTest {
         assertThat(sim.node(1).cluster()).isEqualTo(cluster);
     }
 
-    /** As when each node of a list was a cluster of one before, and one still is when the others start anew. */
+    /** Happens when the nodes were single-node clusters, and one still is when the others restart with empty disks. */
     @Test
-    void aNodeIsShutOutOnlyWhileTheOneIsThereThatSaidSo() {
+    void exclusionEndsWhenExcludingNodeDisconnects() {
         FormationSim sim = fresh(3, 0);
         FormationSim.Node alone = sim.add(3, List.of(), 0);
         sim.wipe(alone);
@@ -369,7 +369,7 @@ class FormationTest {
     }
 
     @Test
-    void aNodeThatWasNotNamedIsTold() {
+    void excludesUnlistedNode() {
         FormationSim sim = fresh(2, 0);
         sim.startAll();
         sim.settle();
@@ -380,7 +380,7 @@ class FormationTest {
     }
 
     @Test
-    void H46_aNodeMayAnswerAtAnotherAddressThanBefore() {
+    void H46_acceptsNodeAtNewAddress() {
         FormationCore core = highestOfTwo();
         Member one = SimCluster.member(1);
         core.handle(new FormationEvent.Disconnected(one), 0);
@@ -392,7 +392,7 @@ class FormationTest {
     }
 
     @Test
-    void aLostNoticeIsRepeated() {
+    void retransmitsLostNotice() {
         FormationCore core = highestOfTwo();
         assertThat(core.nextTickNanos()).isEqualTo(FormationSim.RETRY);
         List<FormationEffect> effects = core.handle(new FormationEvent.Tick(), FormationSim.RETRY);
@@ -401,7 +401,7 @@ class FormationTest {
     }
 
     @Test
-    void anythingButAFormationEntryIsRefused() {
+    void rejectsEntryThatIsNotFormationEntry() {
         FormationCore core = highestOfTwo();
         LogEntry entry = new LogEntry(2, 1, 0, EntryKind.CONFIGURATION, new byte[0]);
         assertThatThrownBy(() -> core.handle(

@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Schedules that once lost data somewhere, with all that the cores decide in them; {@link Truth} watches. */
+/**
+ * Replays schedules known to have lost data in replication protocols, and compares every effect with a recorded trace.
+ * {@link InvariantChecker} checks the invariants.
+ */
 class GoldenTraceTest {
     @TestFactory
     Stream<DynamicTest> traces() {
@@ -17,7 +20,7 @@ class GoldenTraceTest {
                 .map(trace -> DynamicTest.dynamicTest(trace.name(), () -> trace.verify(new Script()::step)));
     }
 
-    /** Steps name nodes by their numbers; {@code deliver 1 3 up-to 2} leaves entries behind index 2 on the way. */
+    /** Steps refer to nodes by number. {@code deliver 1 3 up-to 2} leaves the entries after index 2 in flight. */
     private static final class Script {
         private final List<String> lines = new ArrayList<>();
         private SimCluster cluster = new SimCluster(1, 0);
@@ -40,7 +43,7 @@ class GoldenTraceTest {
                 case "heal" -> cluster.heal(numbers[0], numbers[1]);
                 case "crash" -> {
                     cluster.crash(numbers[0]);
-                    cluster.wires.clear();
+                    cluster.inFlight.clear();
                 }
                 case "restart" -> cluster.restart(numbers[0]);
                 case "degrade" -> cluster.node(numbers[0]).degrade();
@@ -50,17 +53,17 @@ class GoldenTraceTest {
             return List.copyOf(lines);
         }
 
-        private static boolean isUpTo(SimCluster.Wire wire, String[] words) {
+        private static boolean isUpTo(SimCluster.Envelope wire, String[] words) {
             return words.length < 5 || ScenarioTest.entriesOnlyUpTo(wire, Long.parseLong(words[4]));
         }
 
         private SimCluster cluster(int voters) {
-            SimCluster made = new SimCluster(voters, 0, 1, 8 << 20); // one entry a request
-            made.listener = lines::add;
-            return made;
+            SimCluster created = new SimCluster(voters, 0, 1, 8 << 20); // one entry per request
+            created.listener = lines::add;
+            return created;
         }
 
-        /** The first one, by all of them. */
+        /** Elects the first node with the votes of all listed nodes. */
         private void elect(int[] numbers) {
             List<SimNode> voters =
                     Arrays.stream(numbers).mapToObj(cluster::node).toList();
@@ -69,7 +72,7 @@ class GoldenTraceTest {
 
         private void show(SimNode node) {
             List<String> log = node.log.all().stream()
-                    .map(entry -> entry.position() + (node.log.holds(entry.position()) ? "" : " not on disk"))
+                    .map(entry -> entry.position() + (node.log.isOnDisk(entry.position()) ? "" : " not on disk"))
                     .toList();
             lines.add("  " + node + (node.up ? "" : " down") + " log " + log + " commit " + node.commitIndex);
         }

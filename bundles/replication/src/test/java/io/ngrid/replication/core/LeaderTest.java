@@ -1,9 +1,9 @@
 package io.ngrid.replication.core;
 
-import static io.ngrid.replication.core.Solo.THREE;
-import static io.ngrid.replication.core.Solo.TWO;
-import static io.ngrid.replication.core.Solo.at;
-import static io.ngrid.replication.core.Solo.requests;
+import static io.ngrid.replication.core.TestReplica.THREE;
+import static io.ngrid.replication.core.TestReplica.TWO;
+import static io.ngrid.replication.core.TestReplica.at;
+import static io.ngrid.replication.core.TestReplica.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,17 +19,17 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What a leader appends, sends, counts and repeats. */
+/** Tests how a leader appends, replicates, commits and retries. */
 class LeaderTest {
-    private static final int SMALL = 100; // payload whose entry counts 164 bytes
+    private static final int SMALL = 100; // gives an entry of 164 bytes
 
     private static ReplicationRequest empty(long epoch, long previousEpoch, long previousIndex, long commitIndex) {
         return new ReplicationRequest(epoch, at(previousEpoch, previousIndex), commitIndex, List.of());
     }
 
-    /** Leads epoch 2, has the no-op at 2, and streams to node-2. */
-    private static Solo streaming(int maxBatchBytes, long maxInFlightBytes) {
-        Solo leader = new Solo(0, maxBatchBytes, maxInFlightBytes, Solo.entries(1));
+    /** Returns a leader of epoch 2 with its no-op at index 2, streaming to node-2. */
+    private static TestReplica streaming(int maxBatchBytes, long maxInFlightBytes) {
+        TestReplica leader = new TestReplica(0, maxBatchBytes, maxInFlightBytes, TestReplica.entries(1));
         leader.connect(TWO);
         leader.lead(2);
         leader.flush();
@@ -39,8 +39,8 @@ class LeaderTest {
     }
 
     @Test
-    void itAppendsANoOpFirstAndAsksEachVoterWhereItsLogMatches() {
-        Solo leader = new Solo(1);
+    void appendsNoOpAndProbesVoters() {
+        TestReplica leader = new TestReplica(1);
         leader.connect(TWO);
         List<ReplicationEffect> effects = leader.lead(2);
         LogEntry noOp = leader.log.entry(2);
@@ -54,8 +54,8 @@ class LeaderTest {
     }
 
     @Test
-    void itSendsBeforeItsOwnDiskHasTheEntry() {
-        Solo leader = streaming(1 << 20, 8 << 20);
+    void replicatesBeforeLocalFlush() {
+        TestReplica leader = streaming(1 << 20, 8 << 20);
         List<ReplicationEffect> effects = leader.propose(SMALL, SMALL);
         LogEntry[] entries = {leader.log.entry(3), leader.log.entry(4)};
         assertThat(effects)
@@ -66,8 +66,8 @@ class LeaderTest {
     }
 
     @Test
-    void theFollowersDiskAloneCommitsNothingAndNeitherDoesTheLeadersAlone() {
-        Solo leader = streaming(1 << 20, 8 << 20);
+    void commitRequiresFlushOnLeaderAndFollower() {
+        TestReplica leader = streaming(1 << 20, 8 << 20);
         leader.connect(THREE);
         leader.propose(SMALL);
         assertThat(leader.accept(TWO, 2, 3)).isEmpty();
@@ -83,8 +83,8 @@ class LeaderTest {
 
     /** [C1] */
     @Test
-    void H38_theLogIsKeptForWhoIsConnectedOrBeingSentASnapshot() {
-        Solo leader = streaming(1 << 20, 8 << 20);
+    void H38_retainsLogForConnectedFollowersAndSnapshotRecipients() {
+        TestReplica leader = streaming(1 << 20, 8 << 20);
         leader.connect(THREE);
         leader.propose(SMALL);
         leader.flush();
@@ -105,8 +105,8 @@ class LeaderTest {
     }
 
     @Test
-    void requestsAreBoundedByBatchAndAllInFlightByTheWindow() {
-        Solo leader = streaming(2 * 164, 5 * 164);
+    void respectsBatchAndInFlightLimits() {
+        TestReplica leader = streaming(2 * 164, 5 * 164);
         List<ReplicationRequest> sent =
                 requests(leader.propose(SMALL, SMALL, SMALL, SMALL, SMALL, SMALL, SMALL, SMALL), TWO);
         assertThat(sent).extracting(request -> request.entries().size()).containsExactly(2, 2, 1);
@@ -118,8 +118,8 @@ class LeaderTest {
     }
 
     @Test
-    void anEntryGreaterThanTheWindowTravelsAlone() {
-        Solo leader = streaming(200, 400);
+    void sendsOversizedEntryAlone() {
+        TestReplica leader = streaming(200, 400);
         assertThat(requests(leader.propose(SMALL, 1000, SMALL), TWO))
                 .extracting(request -> request.entries().size())
                 .containsExactly(1);
@@ -132,24 +132,26 @@ class LeaderTest {
     }
 
     @Test
-    void aLossIsShownByARejectionAndRepairedFromItsHint() {
-        Solo leader = streaming(164, 8 << 20);
+    void resendsFromHintAfterLostRequest() {
+        TestReplica leader = streaming(164, 8 << 20);
         assertThat(requests(leader.propose(SMALL, SMALL, SMALL), TWO)).hasSize(3);
         assertThat(requests(leader.reject(TWO, 2, 3, 3), TWO)).containsExactly(empty(2, 2, 2, 2));
-        assertThat(leader.reject(TWO, 2, 3, 4)).as("the next of the same loss").isEmpty();
+        assertThat(leader.reject(TWO, 2, 3, 4))
+                .as("second rejection for the same loss")
+                .isEmpty();
         assertThat(requests(leader.accept(TWO, 2, 2), TWO)).hasSize(3);
     }
 
     @Test
-    void whatStaysUnansweredIsAskedForAndNotSentAgain() {
-        Solo leader = streaming(164, 8 << 20);
+    void retriesWithEmptyRequest() {
+        TestReplica leader = streaming(164, 8 << 20);
         leader.propose(SMALL, SMALL);
-        assertThat(leader.core.nextTickNanos()).isEqualTo(Solo.RETRY);
-        leader.now = Solo.RETRY - 1;
+        assertThat(leader.core.nextTickNanos()).isEqualTo(TestReplica.RETRY);
+        leader.now = TestReplica.RETRY - 1;
         assertThat(leader.tick()).isEmpty();
-        leader.now = Solo.RETRY;
+        leader.now = TestReplica.RETRY;
         assertThat(leader.tick()).containsExactly(new ReplicationEffect.Send(TWO.node(), empty(2, 2, 4, 2)));
-        assertThat(leader.core.nextTickNanos()).isEqualTo(2 * Solo.RETRY);
+        assertThat(leader.core.nextTickNanos()).isEqualTo(2 * TestReplica.RETRY);
         leader.accept(TWO, 2, 4);
         assertThat(leader.core.nextTickNanos())
                 .as("an idle leader has nothing to do")
@@ -157,8 +159,8 @@ class LeaderTest {
     }
 
     @Test
-    void aNewConnectionIsProbedFromWhereTheFollowerIsKnownToBe() {
-        Solo leader = streaming(164, 8 << 20);
+    void probesFromMatchIndexAfterReconnect() {
+        TestReplica leader = streaming(164, 8 << 20);
         leader.propose(SMALL, SMALL);
         leader.handle(new ReplicationEvent.Disconnected(TWO));
         assertThat(leader.core.nextTickNanos()).isEqualTo(Long.MAX_VALUE);
@@ -168,8 +170,8 @@ class LeaderTest {
     }
 
     @Test
-    void rejectionsLeadDownToWhereTheLogsMatch() {
-        Solo leader = new Solo(1, 2, 2, 4, 4);
+    void backtracksUntilLogsMatch() {
+        TestReplica leader = new TestReplica(1, 2, 2, 4, 4);
         leader.connect(TWO);
         leader.lead(6);
         assertThat(requests(leader.reject(TWO, 6, 3, 5), TWO)).containsExactly(empty(6, 2, 2, 0));
@@ -178,25 +180,27 @@ class LeaderTest {
     }
 
     @Test
-    void aFollowerThatLacksWhatTheLogNoLongerHasNeedsASnapshot() {
-        Solo leader = new Solo(4, 1 << 20, 8 << 20, Solo.entries(1, 2, 2, 2, 2, 2));
+    void requestsSnapshotWhenEntriesAreCompacted() {
+        TestReplica leader = new TestReplica(4, 1 << 20, 8 << 20, TestReplica.entries(1, 2, 2, 2, 2, 2));
         leader.log.compact(4);
         leader.connect(TWO);
         leader.lead(3);
         assertThat(requests(leader.reject(TWO, 3, 2, 6), TWO))
-                .as("first what it has")
+                .as("probes the oldest retained entry first")
                 .containsExactly(empty(3, 2, 4, 4));
         assertThat(leader.reject(TWO, 3, 2, 4)).contains(new ReplicationEffect.SnapshotNeeded(TWO));
         assertThat(leader.core.nextTickNanos()).isEqualTo(Long.MAX_VALUE);
         assertThat(leader.propose(SMALL)).as("nothing is sent").hasSize(1);
         leader.handle(new ReplicationEvent.Disconnected(TWO));
-        assertThat(requests(leader.connect(TWO), TWO)).as("once a connection").hasSize(1);
+        assertThat(requests(leader.connect(TWO), TWO))
+                .as("one probe per connection")
+                .hasSize(1);
     }
 
-    /** One that is DEGRADED stays connected and never answers. */
+    /** A DEGRADED node stays connected but never responds. */
     @Test
-    void H38_nothingIsKeptForAConnectedVoterThatHasAnsweredNothingInThisEpoch() {
-        Solo leader = new Solo(1);
+    void H38_retainsNothingForVoterThatNeverResponds() {
+        TestReplica leader = new TestReplica(1);
         leader.connect(TWO, THREE);
         leader.lead(2);
         for (int round = 0; round < 10; round++) {
@@ -205,13 +209,13 @@ class LeaderTest {
             long last = leader.log.last().index();
             leader.accept(TWO, 2, last);
             assertThat(leader.core.room())
-                    .as("who has said nothing is not waited for")
+                    .as("a silent voter does not throttle")
                     .isPositive();
             if (round == 0) {
                 assertThat(leader.core.view().releaseIndex())
-                        .as("within its patience")
+                        .as("before the timeout")
                         .isZero();
-                leader.now += Solo.PATIENCE;
+                leader.now += TestReplica.LAG_TIMEOUT;
                 leader.tick();
             }
             assertThat(leader.core.view().releaseIndex()).isEqualTo(last);
@@ -222,13 +226,15 @@ class LeaderTest {
         leader.propose(SMALL);
         leader.flush();
         leader.accept(TWO, 2, last + 1);
-        assertThat(leader.core.view().releaseIndex()).as("now it counts").isEqualTo(last);
+        assertThat(leader.core.view().releaseIndex())
+                .as("entries are retained once it responds")
+                .isEqualTo(last);
     }
 
-    /** Its rejection came late: behind what it has taken since. */
+    /** The rejection was stale, and the follower has since accepted more entries. */
     @Test
-    void anAcknowledgementThatReachesTheLogEndsBeingBehind() {
-        Solo leader = new Solo(4, 1 << 20, 8 << 20, Solo.entries(1, 2, 2, 2, 2, 2));
+    void ackWithinLogLeavesSnapshotMode() {
+        TestReplica leader = new TestReplica(4, 1 << 20, 8 << 20, TestReplica.entries(1, 2, 2, 2, 2, 2));
         leader.log.compact(4);
         leader.connect(TWO);
         leader.lead(3);
@@ -238,8 +244,8 @@ class LeaderTest {
     }
 
     @Test
-    void H15_onlyVotersOfTheLogCountWhoeverIsConnected() {
-        Solo leader = new Solo(1);
+    void H15_countsOnlyConfiguredVoters() {
+        TestReplica leader = new TestReplica(1);
         Member stranger = SimCluster.member(9);
         Member wiped = new Member(THREE.node(), new StorageId(new UUID(0, 99)));
         leader.connect(TWO, stranger, wiped);
@@ -262,7 +268,7 @@ class LeaderTest {
 
     @Test
     void acknowledgementsOfAnotherEpochAreDropped() {
-        Solo leader = new Solo(1);
+        TestReplica leader = new TestReplica(1);
         leader.lead(2);
         leader.propose(SMALL);
         leader.flush();
@@ -275,10 +281,13 @@ class LeaderTest {
         assertThat(leader.accept(TWO, 4, 4)).contains(new ReplicationEffect.Committed(4));
     }
 
-    /** Found by simulated seed 60060: it had installed a snapshot, and was taken for as far behind as before. */
+    /**
+     * Regression from simulation seed 60060: a follower that had installed a snapshot was assumed to be at its old
+     * position.
+     */
     @Test
-    void aFollowerThatComesBackIsAskedWhereItIsBeforeItIsTakenToBeBehind() {
-        Solo leader = streaming(1 << 20, 8 << 20);
+    void probesReconnectedFollowerBeforeRequestingSnapshot() {
+        TestReplica leader = streaming(1 << 20, 8 << 20);
         leader.propose(SMALL, SMALL, SMALL);
         leader.flush();
         leader.handle(new ReplicationEvent.Disconnected(TWO));
@@ -289,22 +298,25 @@ class LeaderTest {
         assertThat(requests(leader.accept(TWO, 2, 3), TWO).get(0).entries()).hasSize(2);
     }
 
-    /** Found by simulated seed 428: the retry came first, asked for what the log no longer has, and the leader failed. */
+    /** Regression from simulation seed 428: a retry referred to compacted entries and crashed the leader. */
     @Test
-    void aRetryToAFollowerThatTheLogHasGoneOnWithoutBeginsWhereTheLogDoes() {
-        Solo leader = streaming(1, 1);
+    void retryAfterCompactionStartsAtFirstIndex() {
+        TestReplica leader = streaming(1, 1);
         leader.propose(SMALL, SMALL, SMALL);
         leader.flush();
         leader.log.compact(4);
-        leader.now += Solo.RETRY;
+        leader.now += TestReplica.RETRY;
         assertThat(requests(leader.tick(), TWO)).containsExactly(empty(2, 2, 4, 2));
         assertThat(leader.reject(TWO, 2, 3, 4)).contains(new ReplicationEffect.SnapshotNeeded(TWO));
     }
 
-    /** With durability {@code os} a power cut may take what was acknowledged: it was asked for that again and again. */
+    /**
+     * With durability {@code os}, a power failure can lose acknowledged entries. The leader used to probe for them
+     * forever.
+     */
     @Test
-    void aFollowerThatHasLostWhatItAcknowledgedGetsItAgain() {
-        Solo leader = streaming(1 << 20, 8 << 20);
+    void resendsEntriesLostAfterAcknowledgement() {
+        TestReplica leader = streaming(1 << 20, 8 << 20);
         leader.propose(SMALL, SMALL, SMALL);
         leader.flush();
         leader.accept(TWO, 2, 5);
@@ -317,14 +329,14 @@ class LeaderTest {
     }
 
     @Test
-    void anAcknowledgementBehindTheLeadersLogIsRefused() {
-        Solo leader = streaming(164, 8 << 20);
+    void throwsOnAckBeyondEndOfLog() {
+        TestReplica leader = streaming(164, 8 << 20);
         assertThatThrownBy(() -> leader.accept(TWO, 2, 3)).hasMessageContaining("acknowledges 3");
     }
 
     @Test
-    void itLeadsAnEpochOnceAndOnlyForward() {
-        Solo leader = new Solo(1);
+    void leadsEachEpochOnceInIncreasingOrder() {
+        TestReplica leader = new TestReplica(1);
         leader.lead(3);
         assertThatThrownBy(() -> leader.lead(3)).hasMessageContaining("having led epoch 3");
         leader.handle(new ReplicationEvent.Follow(3, null));
@@ -335,8 +347,8 @@ class LeaderTest {
     }
 
     @Test
-    void H10_aFreshLeaderServesReadsAsSoonAsItsNoOpHasCommittedAndNotBefore() {
-        Solo leader = new Solo(3, 1 << 20, 8 << 20, Solo.entries(1, 2, 2, 2));
+    void H10_confirmsReadsExactlyWhenNoOpCommits() {
+        TestReplica leader = new TestReplica(3, 1 << 20, 8 << 20, TestReplica.entries(1, 2, 2, 2));
         leader.connect(TWO);
         leader.lead(3);
         leader.handle(new ReplicationEvent.ReadRequested(7, 1));

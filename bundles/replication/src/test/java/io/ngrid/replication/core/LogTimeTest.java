@@ -1,6 +1,6 @@
 package io.ngrid.replication.core;
 
-import static io.ngrid.replication.core.Solo.at;
+import static io.ngrid.replication.core.TestReplica.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.spi.EntryKind;
@@ -8,11 +8,11 @@ import io.ngrid.spi.LogEntry;
 import io.ngrid.spi.replication.ReplicationEvent;
 import org.junit.jupiter.api.Test;
 
-/** Log time [R6]. */
+/** Tests log time and tick entries [R6]. */
 class LogTimeTest {
     @Test
-    void aLeaderStampsTheLastEntrysTimeAndItsOwnTimeSinceItReceivedThat() {
-        Solo node = new Solo(1).follow(2, Solo.TWO);
+    void leaderStampsLastEntryTimePlusElapsedTime() {
+        TestReplica node = new TestReplica(1).follow(2, TestReplica.TWO);
         node.now = 500;
         node.request(2, at(1, 1), 0, new LogEntry(2, 2, 7_000, EntryKind.COMMAND, new byte[0]));
         node.now = 560;
@@ -25,47 +25,45 @@ class LogTimeTest {
     }
 
     @Test
-    void afterARestartTheTimeSinceThenCounts() {
-        Solo node = new Solo(1, 2);
+    void countsElapsedTimeSinceRestart() {
+        TestReplica node = new TestReplica(1, 2);
         node.now = 30;
         node.lead(3);
         assertThat(node.log.entry(3).time()).isEqualTo(20 + 30);
     }
 
     @Test
-    void aClockThatGoesBackDoesNotTakeLogTimeWithIt() {
-        Solo node = new Solo(1, 2);
+    void logTimeIgnoresClockGoingBackwards() {
+        TestReplica node = new TestReplica(1, 2);
         node.now = -1_000;
         node.lead(3);
         assertThat(node.log.entry(3).time()).isEqualTo(20);
     }
 
     @Test
-    void aCutTailTakesItsTimeWithIt() {
-        Solo node = new Solo(1, 2, 2, 2).follow(3, Solo.TWO);
+    void truncationDiscardsTimeOfRemovedEntries() {
+        TestReplica node = new TestReplica(1, 2, 2, 2).follow(3, TestReplica.TWO);
         node.request(3, at(2, 2), 0, new LogEntry(3, 3, 25, EntryKind.NO_OP, new byte[0]));
         node.lead(4);
         assertThat(node.log.entry(4).time()).isEqualTo(25);
     }
 
-    // ---- ticks
-
-    /** Leads epoch 3; its last entry, at index 3, has log time 20 and came at 0. */
-    private static Solo leading() {
-        Solo node = new Solo(1, 2);
+    /** Returns a leader of epoch 3 whose last entry, at index 3, has log time 20 and was appended at time 0. */
+    private static TestReplica leading() {
+        TestReplica node = new TestReplica(1, 2);
         node.lead(3);
         node.flush();
         return node;
     }
 
-    private static Solo due(Solo node, long logTime) {
+    private static TestReplica withDeadline(TestReplica node, long logTime) {
         assertThat(node.handle(new ReplicationEvent.DeadlineSet(logTime))).isEmpty();
         return node;
     }
 
     @Test
-    void aDeadlineThatIsDueMakesOneTickStampedNotBeforeIt() {
-        Solo node = due(leading(), 120);
+    void appendsOneTickAtOrAfterDeadline() {
+        TestReplica node = withDeadline(leading(), 120);
         assertThat(node.core.nextTickNanos()).isEqualTo(100);
         node.now = 99;
         assertThat(node.tick()).isEmpty();
@@ -77,19 +75,21 @@ class LogTimeTest {
         node.now = 500;
         node.tick();
         assertThat(node.log.last().index())
-                .as("one, until the state has applied it")
+                .as("only one tick until it is applied")
                 .isEqualTo(4);
-        due(node, 200);
+        withDeadline(node, 200);
         node.tick();
         assertThat(node.log.entry(5).time()).isEqualTo(520);
     }
 
     @Test
-    void whatIsWrittenAnywayNeedsNoTick() {
-        Solo node = due(leading(), 120);
+    void regularWriteMakesTickUnnecessary() {
+        TestReplica node = withDeadline(leading(), 120);
         node.now = 50;
         node.propose(1);
-        assertThat(node.core.nextTickNanos()).as("that one is too early").isEqualTo(100);
+        assertThat(node.core.nextTickNanos())
+                .as("that write precedes the deadline")
+                .isEqualTo(100);
         node.now = 100;
         node.propose(1);
         assertThat(node.core.nextTickNanos()).isEqualTo(Long.MAX_VALUE);
@@ -100,21 +100,23 @@ class LogTimeTest {
 
     @Test
     void onlyTheLeaderTicks() {
-        Solo node = due(new Solo(1, 2).follow(3, Solo.TWO), 120);
+        TestReplica node = withDeadline(new TestReplica(1, 2).follow(3, TestReplica.TWO), 120);
         node.now = 1_000;
         assertThat(node.core.nextTickNanos()).isEqualTo(Long.MAX_VALUE);
         assertThat(node.tick()).isEmpty();
         node.lead(4);
-        assertThat(node.log.entry(3).time()).as("its no-op does").isEqualTo(1_020);
+        assertThat(node.log.entry(3).time())
+                .as("the no-op reaches the deadline")
+                .isEqualTo(1_020);
         assertThat(node.core.nextTickNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
-    void C3_withoutADeadlineNothingIsEverWritten() {
-        Solo node = leading();
+    void C3_writesNothingWithoutDeadline() {
+        TestReplica node = leading();
         node.now = Long.MAX_VALUE / 2;
         assertThat(node.core.nextTickNanos()).isEqualTo(Long.MAX_VALUE);
-        due(node, Long.MAX_VALUE);
+        withDeadline(node, Long.MAX_VALUE);
         node.tick();
         assertThat(node.log.last().index()).isEqualTo(3);
     }

@@ -9,7 +9,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** A log in memory whose changes are visible at once and on disk when flushed; a crash loses a suffix of the rest. */
+/**
+ * An in-memory log whose changes are visible immediately and durable once flushed. A crash loses a suffix of the
+ * unflushed changes.
+ */
 final class ModelLog implements LogReader {
     private final List<LogEntry> visible = new ArrayList<>();
     private final List<LogEntry> disk = new ArrayList<>();
@@ -74,8 +77,8 @@ final class ModelLog implements LogReader {
         return List.copyOf(visible);
     }
 
-    /** Whether an entry of that position is on disk. */
-    boolean holds(LogPosition position) {
+    /** Returns whether the entry at the given position is on disk. */
+    boolean isOnDisk(LogPosition position) {
         return position.index() <= disk.size()
                 && disk.get((int) position.index() - 1).position().equals(position);
     }
@@ -93,11 +96,11 @@ final class ModelLog implements LogReader {
         staged.add(new Change(ticket, fromIndex, List.of()));
     }
 
-    /** Carries out so many changes; returns the last one's ticket. */
+    /** Flushes up to the given number of changes and returns the last flushed ticket. */
     long flush(int changes) {
         for (int i = 0; i < changes && !staged.isEmpty(); i++) {
             Change change = staged.removeFirst();
-            carryOut(change, change.entries.size());
+            writeToDisk(change, change.entries.size());
             flushedTicket = change.ticket;
         }
         return flushedTicket;
@@ -108,12 +111,12 @@ final class ModelLog implements LogReader {
     }
 
     void crash(RandomGenerator random) {
-        int whole = random.nextInt(staged.size() + 1);
-        flush(whole);
+        int complete = random.nextInt(staged.size() + 1);
+        flush(complete);
         if (!staged.isEmpty()) {
             Change torn = staged.getFirst();
             if (torn.fromIndex == 0) {
-                carryOut(torn, random.nextInt(torn.entries.size() + 1));
+                writeToDisk(torn, random.nextInt(torn.entries.size() + 1));
             }
         }
         staged.clear();
@@ -126,7 +129,7 @@ final class ModelLog implements LogReader {
         firstIndex = upTo + 1;
     }
 
-    private void carryOut(Change change, int entries) {
+    private void writeToDisk(Change change, int entries) {
         if (change.fromIndex > 0) {
             disk.subList((int) change.fromIndex - 1, disk.size()).clear();
         } else {

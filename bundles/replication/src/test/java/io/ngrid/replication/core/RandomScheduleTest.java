@@ -15,7 +15,7 @@ import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random schedules: {@link Truth} checks every step, and everything converges when the faults stop. */
+/** Runs random schedules. {@link InvariantChecker} checks every step, and the cluster must converge once the faults stop. */
 class RandomScheduleTest {
     private static final int STEPS = 1500;
 
@@ -24,10 +24,13 @@ class RandomScheduleTest {
         assertTimeoutPreemptively(Duration.ofMinutes(1), () -> run(seed));
     }
 
-    /** Voters took over a log in the epoch in which they had acknowledged what they cut; its leader never learnt of it. */
+    /**
+     * Regression: voters adopted a fetched log and truncated entries they had acknowledged in the same epoch, unknown
+     * to its leader.
+     */
     @ParameterizedTest
     @ValueSource(longs = {-4335454647637000696L, 7118052103437924775L, -6239625646103608704L, -7495346448140285272L})
-    void foundBySeed(long seed) {
+    void regressionSeeds(long seed) {
         run(seed);
     }
 
@@ -94,26 +97,29 @@ class RandomScheduleTest {
         }
     }
 
-    /** Any message on the way, mostly an old one; lost, delivered, or delivered and kept for another time. */
+    /** Picks a message in flight, usually an old one, and drops, delivers or duplicates it. */
     private static void deliverAny(SimCluster cluster, Random random) {
-        if (!cluster.wires.isEmpty()) {
-            int index = random.nextInt(random.nextBoolean() ? 1 : cluster.wires.size());
+        if (!cluster.inFlight.isEmpty()) {
+            int index = random.nextInt(random.nextBoolean() ? 1 : cluster.inFlight.size());
             int fate = random.nextInt(20);
-            SimCluster.Wire wire = fate == 0 ? cluster.wires.get(index) : cluster.wires.remove(index);
+            SimCluster.Envelope wire = fate == 0 ? cluster.inFlight.get(index) : cluster.inFlight.remove(index);
             if (fate != 1) {
                 cluster.deliver(wire);
             }
         }
     }
 
-    /** Now and then, and then by any legal voters; mostly when nobody that leads hears a quorum, by those that hear it. */
+    /**
+     * Usually elects only when no leader reaches a quorum, using reachable voters. Occasionally elects with any
+     * eligible voters.
+     */
     private static void electAny(SimCluster cluster, SimNode candidate, Random random) {
-        boolean wild = random.nextInt(20) == 0;
-        if (candidate.leading || !candidate.up || !wild && cluster.isLed()) {
+        boolean unprovoked = random.nextInt(20) == 0;
+        if (candidate.leading || !candidate.up || !unprovoked && cluster.hasActiveLeader()) {
             return;
         }
         List<SimNode> supporters = cluster.supporters(candidate);
-        if (!wild) {
+        if (!unprovoked) {
             supporters.removeIf(voter -> voter != candidate && !cluster.isConnected(candidate, voter));
         }
         if (supporters.size() >= cluster.quorums.election()) {
@@ -129,30 +135,33 @@ class RandomScheduleTest {
     }
 
     private static void converge(SimCluster cluster, Random random) {
-        cluster.wires.clear();
+        cluster.inFlight.clear();
         cluster.nodes().stream().filter(node -> !node.up).forEach(cluster::restart);
         cluster.heal();
         SimNode leader = cluster.nodes().stream()
-                .filter(cluster::mayLead)
+                .filter(cluster::isElectable)
                 .reduce((a, b) -> b)
-                .orElseThrow(() -> new AssertionError("nobody can be elected"));
+                .orElseThrow(() -> new AssertionError("no node can be elected"));
         cluster.elect(leader, cluster.supporters(leader).subList(0, cluster.quorums.election()));
         leader.propose("last");
         long read = leader.read();
-        cluster.wires.removeIf(wire -> random.nextBoolean());
+        cluster.inFlight.removeIf(wire -> random.nextBoolean());
         for (int i = 0; i < 10; i++) {
             leader.heartbeat();
             cluster.settle();
             cluster.elapse(SimCluster.RETRY_NANOS);
         }
         assertThat(leader.confirmed).contains(read);
-        assertThat(cluster.truth.committedIndex()).isEqualTo(leader.log.last().index());
+        assertThat(cluster.invariants.committedIndex())
+                .isEqualTo(leader.log.last().index());
         assertThat(leader.answerableIndex).isEqualTo(leader.log.last().index());
-        assertThat(leader.deadline).as("[R6] a tick when it was due").isEqualTo(Long.MAX_VALUE);
+        assertThat(leader.deadline).as("[R6] a tick was appended when due").isEqualTo(Long.MAX_VALUE);
         long end = leader.log.last().index();
         cluster.elapse(100 * SimCluster.RETRY_NANOS);
         cluster.settle();
-        assertThat(leader.log.last().index()).as("[C3] nothing more").isEqualTo(end);
+        assertThat(leader.log.last().index())
+                .as("[C3] an idle leader appends nothing")
+                .isEqualTo(end);
         for (SimNode node : cluster.nodes()) {
             assertThat(node.log.all()).as("log of %s", node).isEqualTo(leader.log.all());
             assertThat(node.commitIndex).as("commit index of %s", node).isEqualTo(leader.commitIndex);

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Schedules that once lost data somewhere, step by step; {@link Truth} watches. */
+/** Step-by-step schedules known to have lost data in replication protocols. {@link InvariantChecker} checks the invariants. */
 class ScenarioTest {
-    static boolean entriesOnlyUpTo(SimCluster.Wire wire, long index) {
+    static boolean entriesOnlyUpTo(SimCluster.Envelope wire, long index) {
         return !(wire.message() instanceof ReplicationRequest request)
                 || request.previous().index() + request.entries().size() <= index;
     }
@@ -32,7 +32,7 @@ class ScenarioTest {
     }
 
     @Test
-    void aClusterOfOneCommitsByItsOwnDisk() {
+    void singleNodeCommitsOnLocalFlush() {
         SimCluster cluster = new SimCluster(1, 0);
         cluster.elect(1);
         assertThat(cluster.node(1).commitIndex).isZero();
@@ -43,20 +43,20 @@ class ScenarioTest {
         assertThat(cluster.node(1).confirmed).containsExactly(read);
     }
 
-    /** Raft, figure 8: an entry of an older epoch on a majority is not committed by that. */
+    /** Figure 8 of the Raft paper: an entry from an older epoch is not committed just because a majority stores it. */
     @Test
-    void figure8_anEntryOfAnOlderEpochIsNotCommittedByCountingItsCopies() {
+    void figure8_olderEpochEntryIsNotCommittedByCountingReplicas() {
         SimCluster cluster = new SimCluster(5, 0, 1, 8 << 20);
         cluster.elect(1); // epoch 2, index 2 on nodes 1 and 2
         cluster.deliver(wire -> wire.between(1, 2));
         cluster.flush(1, 2);
         cluster.crash(1);
-        cluster.wires.clear();
+        cluster.inFlight.clear();
 
         cluster.elect(cluster.node(5), List.of(cluster.node(5), cluster.node(3), cluster.node(4))); // epoch 3
         cluster.flush(5); // another entry at index 2, on node 5 only
         cluster.crash(5);
-        cluster.wires.clear();
+        cluster.inFlight.clear();
 
         cluster.restart(1);
         cluster.elect(cluster.node(1), List.of(cluster.node(1), cluster.node(2), cluster.node(3))); // epoch 4
@@ -65,12 +65,12 @@ class ScenarioTest {
         cluster.deliver(wire -> (wire.between(1, 3) || wire.between(1, 2)) && entriesOnlyUpTo(wire, 2));
         cluster.flush(1);
         long onDisk = cluster.nodes().stream()
-                .filter(node -> node.log.holds(new LogPosition(2, 2)))
+                .filter(node -> node.log.isOnDisk(new LogPosition(2, 2)))
                 .count();
         assertThat(onDisk).as("index 2 of epoch 2 is on a majority").isEqualTo(3);
         assertThat(cluster.node(1).commitIndex).as("and not committed").isZero();
         cluster.crash(1);
-        cluster.wires.clear();
+        cluster.inFlight.clear();
 
         cluster.restart(5);
         cluster.elect(5); // by nodes whose log ends in epoch 2
@@ -84,24 +84,24 @@ class ScenarioTest {
                 .isEqualTo(cluster.node(5).log.last().index());
     }
 
-    /** The other end of figure 8: with an entry of the new epoch on a majority, the older one is safe. */
+    /** The other outcome of figure 8: once a majority stores an entry of the new epoch, the older entry is safe. */
     @Test
-    void figure8_theNoOpOfTheNewEpochCommitsWhatLiesBeforeIt() {
+    void figure8_noOpCommitsEarlierEntries() {
         SimCluster cluster = new SimCluster(5, 0);
         cluster.elect(1);
         cluster.deliver(wire -> wire.between(1, 2));
         cluster.flush(1, 2);
         cluster.crash(1);
-        cluster.wires.clear();
+        cluster.inFlight.clear();
         cluster.elect(2);
         cluster.settle();
         assertThat(cluster.node(2).commitIndex).isEqualTo(3);
-        assertThat(cluster.truth.committedIndex()).isEqualTo(3);
+        assertThat(cluster.invariants.committedIndex()).isEqualTo(3);
     }
 
-    /** A follower with a longer, dead tail acknowledges only what the new leader has verified. */
+    /** A follower with a longer, uncommitted tail acknowledges only what the new leader has verified. */
     @Test
-    void anAckForAnUnverifiedTailIsNeverCounted() {
+    void unverifiedTailIsNeverCounted() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.isolate(1);
         cluster.elect(cluster.node(1), List.of(cluster.node(1), cluster.node(2)));
@@ -111,7 +111,7 @@ class ScenarioTest {
         cluster.elect(cluster.node(3), List.of(cluster.node(3), cluster.node(2)));
         cluster.node(3).propose("alive");
         cluster.flush(3); // epoch 3 up to index 3, on node 3 alone
-        cluster.wires.clear();
+        cluster.inFlight.clear();
         cluster.cut(2, 3);
         cluster.heal(1, 3);
         cluster.deliver(wire -> entriesOnlyUpTo(wire, 1));
@@ -120,14 +120,14 @@ class ScenarioTest {
         cluster.deliver(wire -> true);
         assertThat(cluster.node(1).log.last()).isEqualTo(new LogPosition(3, 3));
         assertThat(cluster.node(3).commitIndex)
-                .as("cut and replaced, not yet on disk")
+                .as("truncated and replaced, but not flushed")
                 .isZero();
         cluster.settle();
         assertThat(cluster.node(3).commitIndex).isEqualTo(3);
     }
 
     @Test
-    void H03_aLoneNodeOfThreeAcknowledgesNothing() {
+    void H03_minorityAcknowledgesNothing() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.elect(3);
         cluster.settle();
@@ -147,7 +147,7 @@ class ScenarioTest {
     }
 
     @Test
-    void withMoreDisksPromisedThanNeededToCommitALostNodeStopsAnswersOnly() {
+    void largerReplicationQuorumDelaysAcksButNotCommits() {
         SimCluster cluster = new SimCluster(3, 3);
         cluster.elect(3);
         cluster.settle();
@@ -165,7 +165,7 @@ class ScenarioTest {
     }
 
     @Test
-    void H06_everyNodeCommitsInTheOrderOfTheLogAcrossALeaderChange() {
+    void H06_commitsInLogOrderAcrossLeaderChange() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.elect(3);
         for (int i = 0; i < 50; i++) {
@@ -192,21 +192,23 @@ class ScenarioTest {
     }
 
     @Test
-    void H10_aNewLeaderIsWritableAsSoonAsAQuorumHasItsNoOp() {
+    void H10_newLeaderIsWritableOnceNoOpCommits() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.elect(3);
         cluster.node(3).propose("a");
         cluster.settle();
         cluster.crash(3);
         cluster.elect(2);
-        assertThat(cluster.node(2).commitIndex).as("of the epoch before").isLessThan(4);
+        assertThat(cluster.node(2).commitIndex)
+                .as("commit index from the previous epoch")
+                .isLessThan(4);
         cluster.settle();
         assertThat(cluster.node(2).core.view().noOpIndex()).isEqualTo(4);
         assertThat(cluster.node(2).commitIndex).isEqualTo(4);
     }
 
     @Test
-    void H22_aVoterKilledRightAfterFormationCatchesUpInAnIdleCluster() {
+    void H22_voterKilledAfterFormationCatchesUpInIdleCluster() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.crash(1);
         cluster.elect(3);
@@ -223,7 +225,7 @@ class ScenarioTest {
     }
 
     @Test
-    void H25_theLongerDeadTailOfAnOldLeaderIsCutWhenItReturns() {
+    void H25_truncatesUncommittedTailOfReturningLeader() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.elect(3);
         cluster.node(3).propose("kept");
@@ -246,7 +248,7 @@ class ScenarioTest {
     }
 
     @Test
-    void H35_aLeaderThatIsNoneAnyMoreConfirmsNoRead() {
+    void H35_deposedLeaderConfirmsNoRead() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.elect(3);
         cluster.settle();
@@ -269,11 +271,11 @@ class ScenarioTest {
     }
 
     @Test
-    void aReadIsConfirmedOnlyByAnEchoOfARoundThatBeganAfterIt() {
+    void readRequiresHeartbeatRoundStartedAfterIt() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.elect(3);
         cluster.settle();
-        cluster.node(3).heartbeat(); // on the way while the read arrives
+        cluster.node(3).heartbeat(); // in flight when the read arrives
         long read = cluster.node(3).read();
         cluster.settle();
         assertThat(cluster.node(3).confirmed).isEmpty();
@@ -283,20 +285,20 @@ class ScenarioTest {
     }
 
     @Test
-    void H46_aVoterThatReturnsIsKnownByItsIdentityWhateverItsAddress() {
+    void H46_identifiesVoterByIdNotAddress() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.elect(3);
         cluster.settle();
         cluster.crash(1);
         cluster.node(3).propose("while away");
         cluster.settle();
-        cluster.restart(1); // Connected names node ID and storage ID, and nothing else
+        cluster.restart(1); // the Connected event carries only the node ID and storage ID
         cluster.settle();
         assertThat(cluster.node(1).log.all()).isEqualTo(cluster.node(3).log.all());
     }
 
     @Test
-    void aFollowerFarBehindCatchesUpFromTheLogWithinTheBounds() {
+    void laggingFollowerCatchesUpWithinInFlightLimit() {
         SimCluster cluster = new SimCluster(3, 0, 1000, 3000);
         cluster.elect(3);
         cluster.settle();
@@ -306,11 +308,11 @@ class ScenarioTest {
         }
         cluster.settle();
         cluster.restart(1);
-        while (!cluster.wires.isEmpty()) {
+        while (!cluster.inFlight.isEmpty()) {
             long inFlight = cluster.node(3).core.view().progress().get(0).inFlightBytes();
             assertThat(inFlight).isLessThanOrEqualTo(3000);
-            cluster.deliver(cluster.wires.remove(0));
-            if (cluster.wires.isEmpty()) {
+            cluster.deliver(cluster.inFlight.remove(0));
+            if (cluster.inFlight.isEmpty()) {
                 cluster.flush(1);
             }
         }
@@ -318,12 +320,12 @@ class ScenarioTest {
     }
 
     @Test
-    void anIdleClusterHasNothingToSend() {
+    void idleClusterSendsNothing() {
         SimCluster cluster = new SimCluster(3, 0);
         cluster.elect(3);
         cluster.settle();
         cluster.elapse(100 * SimCluster.SECOND);
-        assertThat(cluster.wires).isEmpty();
+        assertThat(cluster.inFlight).isEmpty();
         assertThat(cluster.nodes())
                 .extracting(node -> node.core.nextTickNanos())
                 .containsOnly(Long.MAX_VALUE);

@@ -23,20 +23,22 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** A cluster of replication cores in one thread: virtual time, a network that tests steer, elections by an oracle. */
+/**
+ * A single-threaded cluster of replication cores with virtual time, a test-controlled network and scripted elections.
+ */
 final class SimCluster {
     static final long RETRY_NANOS = 1_000_000_000L;
     static final long SECOND = 1_000_000_000L;
 
     final Quorums quorums;
-    final Truth truth;
-    final List<Wire> wires = new ArrayList<>();
+    final InvariantChecker invariants;
+    final List<Envelope> inFlight = new ArrayList<>();
     final int maxBatchBytes;
     final long maxInFlightBytes;
-    /** Hears of what happens, for traces. */
+    /** Receives one line per effect, for golden traces. */
     Consumer<String> listener = line -> {};
 
-    long now = -5; // monotonic time may be anything
+    long now = -5; // monotonic time can be negative
     private final Map<NodeId, SimNode> nodes = new TreeMap<>();
     private final Set<Set<NodeId>> cut = new HashSet<>();
 
@@ -50,7 +52,7 @@ final class SimCluster {
         Configuration configuration = configuration(voters, replicationQuorum);
         LogEntry first = new LogEntry(1, 1, 0, EntryKind.CONFIGURATION, configuration.encode());
         quorums = configuration.quorums();
-        truth = new Truth(nodes.values(), quorums, first);
+        invariants = new InvariantChecker(nodes.values(), quorums, first);
         for (Member voter : configuration.voters()) {
             nodes.put(voter.node(), new SimNode(voter, configuration, first, this));
         }
@@ -87,12 +89,12 @@ final class SimCluster {
 
     // ---- elections
 
-    /** Whether E voters that are up would elect a node [E1]. */
-    boolean mayLead(SimNode candidate) {
+    /** Returns whether an election quorum of running voters would vote for the node [E1]. */
+    boolean isElectable(SimNode candidate) {
         return candidate.up && supporters(candidate).size() >= quorums.election();
     }
 
-    /** Elects a node by the E first voters that may vote for it. */
+    /** Elects a node with the votes of the first eligible voters. */
     void elect(int number) {
         SimNode candidate = node(number);
         List<SimNode> voters = supporters(candidate);
@@ -112,7 +114,7 @@ final class SimCluster {
         candidate.lead(epoch);
     }
 
-    /** The candidate first, then those up whose log is not newer. */
+    /** Returns the candidate, followed by the running nodes whose log is not more up to date. */
     List<SimNode> supporters(SimNode candidate) {
         List<SimNode> supporters = new ArrayList<>(List.of(candidate));
         for (SimNode node : nodes()) {
@@ -127,7 +129,7 @@ final class SimCluster {
 
     void post(Member from, NodeId to, Object message) {
         if (isConnected(from.node(), to)) {
-            wires.add(new Wire(from, to, message));
+            inFlight.add(new Envelope(from, to, message));
         }
     }
 
@@ -139,8 +141,8 @@ final class SimCluster {
         return isConnected(a.member.node(), b.member.node());
     }
 
-    /** Whether a leader hears E voters, so that nobody has a reason to stand. */
-    boolean isLed() {
+    /** Returns whether some leader reaches an election quorum, so that no node would start an election. */
+    boolean hasActiveLeader() {
         return nodes().stream()
                 .filter(node -> node.up && node.leading)
                 .anyMatch(leader -> nodes().stream()
@@ -149,25 +151,25 @@ final class SimCluster {
                         >= quorums.election());
     }
 
-    void deliver(Wire wire) {
+    void deliver(Envelope wire) {
         SimNode to = nodes.get(wire.to);
         if (to.up) {
             to.receive(wire.from, wire.message);
         }
     }
 
-    /** Delivers all messages and what they lead to, in their order, without a flush. */
+    /** Delivers all messages in order, including those they trigger, without flushing. */
     void deliverAll() {
-        while (!wires.isEmpty()) {
-            deliver(wires.remove(0));
+        while (!inFlight.isEmpty()) {
+            deliver(inFlight.remove(0));
         }
     }
 
-    /** Delivers only what is chosen, and what of that kind it leads to; the rest stays on the way. */
-    void deliver(Predicate<Wire> chosen) {
-        for (int i = 0; i < wires.size(); ) {
-            if (chosen.test(wires.get(i))) {
-                deliver(wires.remove(i));
+    /** Delivers the matching messages, including matching ones they trigger. The others stay in flight. */
+    void deliver(Predicate<Envelope> filter) {
+        for (int i = 0; i < inFlight.size(); ) {
+            if (filter.test(inFlight.get(i))) {
+                deliver(inFlight.remove(i));
                 i = 0;
             } else {
                 i++;
@@ -185,14 +187,14 @@ final class SimCluster {
         nodes().stream().filter(node -> node.up).forEach(node -> node.flush(Integer.MAX_VALUE));
     }
 
-    /** Delivers and flushes until nothing moves. */
+    /** Delivers and flushes until the cluster is quiescent. */
     void settle() {
-        boolean moved = true;
-        while (moved) {
-            moved = !wires.isEmpty();
+        boolean progressed = true;
+        while (progressed) {
+            progressed = !inFlight.isEmpty();
             deliverAll();
             for (SimNode node : nodes()) {
-                moved |= node.up && !node.degraded && node.log.stagedChanges() > 0;
+                progressed |= node.up && !node.degraded && node.log.stagedChanges() > 0;
             }
             flushAll();
         }
@@ -204,13 +206,13 @@ final class SimCluster {
 
     void cut(SimNode a, SimNode b) {
         if (cut.add(Set.of(a.member.node(), b.member.node()))) {
-            tellDisconnected(a, b);
+            notifyDisconnected(a, b);
         }
     }
 
     void heal(SimNode a, SimNode b) {
         if (a != b && cut.remove(Set.of(a.member.node(), b.member.node()))) {
-            tellConnected(a, b);
+            notifyConnected(a, b);
         }
     }
 
@@ -232,14 +234,14 @@ final class SimCluster {
         nodes().stream().filter(node -> node != alone).forEach(node -> cut(alone, node));
     }
 
-    private void tellDisconnected(SimNode a, SimNode b) {
+    private void notifyDisconnected(SimNode a, SimNode b) {
         if (a.up && b.up) {
             a.handle(new ReplicationEvent.Disconnected(b.member));
             b.handle(new ReplicationEvent.Disconnected(a.member));
         }
     }
 
-    private void tellConnected(SimNode a, SimNode b) {
+    private void notifyConnected(SimNode a, SimNode b) {
         if (a.up && b.up && isConnected(a.member.node(), b.member.node())) {
             a.handle(new ReplicationEvent.Connected(b.member));
             b.handle(new ReplicationEvent.Connected(a.member));
@@ -267,7 +269,7 @@ final class SimCluster {
 
     void restart(SimNode node) {
         node.restart();
-        nodes().stream().filter(other -> other != node).forEach(other -> tellConnected(node, other));
+        nodes().stream().filter(other -> other != node).forEach(other -> notifyConnected(node, other));
     }
 
     void elapse(long nanos) {
@@ -277,14 +279,14 @@ final class SimCluster {
                 .forEach(node -> node.handle(new ReplicationEvent.Tick()));
     }
 
-    record Wire(Member from, NodeId to, Object message) {
+    record Envelope(Member from, NodeId to, Object message) {
         boolean between(int a, int b) {
             Set<String> pair = Set.of("node-" + a, "node-" + b);
             return pair.contains(from.node().value()) && pair.contains(to.value());
         }
     }
 
-    record Beat(long epoch, long commitIndex, long releaseIndex, long round) {}
+    record Heartbeat(long epoch, long commitIndex, long releaseIndex, long round) {}
 
     record Echo(long epoch, long round) {}
 }

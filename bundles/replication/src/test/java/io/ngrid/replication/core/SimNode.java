@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a {@link SimCluster}: the core, a model of its log, and what the node layer does around them. */
+/** One node of a {@link SimCluster}: the core, a model log and a minimal version of the node layer. */
 final class SimNode {
     private static final byte[] DUE = "due".getBytes(StandardCharsets.UTF_8);
 
@@ -71,7 +71,7 @@ final class SimNode {
     void lead(long newEpoch) {
         epoch = newEpoch;
         leading = true;
-        cluster.truth.leads(this);
+        cluster.invariants.onLeader(this);
         handle(new ReplicationEvent.Lead(newEpoch));
     }
 
@@ -81,7 +81,7 @@ final class SimNode {
         handle(new ReplicationEvent.Follow(newEpoch, leader));
     }
 
-    /** Its disk has failed: it steps down, and no fsync returns any more [D1]. */
+    /** Simulates a disk failure: the node steps down and no further fsync completes [D1]. */
     void degrade() {
         degraded = true;
         follow(epoch, null);
@@ -93,7 +93,7 @@ final class SimNode {
 
     long read() {
         long read = ++nextRead;
-        cluster.truth.readRequested(this, read);
+        cluster.invariants.readRequested(this, read);
         handle(new ReplicationEvent.ReadRequested(read, round + 1));
         return read;
     }
@@ -104,16 +104,16 @@ final class SimNode {
         cluster.nodes().stream()
                 .filter(other -> other != this)
                 .forEach(other -> cluster.post(
-                        member, other.member.node(), new SimCluster.Beat(epoch, commitIndex, release, round)));
+                        member, other.member.node(), new SimCluster.Heartbeat(epoch, commitIndex, release, round)));
     }
 
-    /** [E4] A node that does not lead would close the gap to a better log. */
-    void fetch(SimNode better) {
+    /** [E4] Starts a fetch from a node with a more up-to-date log. */
+    void fetch(SimNode source) {
         fetchEpoch = epoch;
-        handle(new ReplicationEvent.FetchNeeded(better.member.node(), ++fetchNumber));
+        handle(new ReplicationEvent.FetchNeeded(source.member.node(), ++fetchNumber));
     }
 
-    /** What the election core makes sure of before entries are taken over. */
+    /** Applies the checks that the election core makes before fetched entries are adopted. */
     private void fetched(LogEntries entries) {
         if (!leading
                 && entries.number() == fetchNumber
@@ -121,9 +121,9 @@ final class SimNode {
                 && !entries.entries().isEmpty()
                 && entries.last().compareTo(log.last()) > 0) {
             fetchNumber++;
-            long promised = entries.previous().equals(log.last()) ? epoch : epoch + 1;
-            if (Math.max(promised, entries.epoch()) > epoch) {
-                follow(Math.max(promised, entries.epoch()), null);
+            long requiredEpoch = entries.previous().equals(log.last()) ? epoch : epoch + 1;
+            if (Math.max(requiredEpoch, entries.epoch()) > epoch) {
+                follow(Math.max(requiredEpoch, entries.epoch()), null);
             }
             handle(new ReplicationEvent.EntriesFetched(entries));
         }
@@ -132,7 +132,7 @@ final class SimNode {
     void flush(int changes) {
         if (log.stagedChanges() > 0 && !degraded) {
             long ticket = log.flush(changes);
-            cluster.truth.diskChanged();
+            cluster.invariants.diskChanged();
             handle(new ReplicationEvent.Flushed(ticket));
         }
     }
@@ -155,7 +155,7 @@ final class SimNode {
             handle(new ReplicationEvent.FetchReceived(from, fetch));
         } else if (message instanceof LogEntries entries) {
             fetched(entries);
-        } else if (message instanceof SimCluster.Beat beat && beat.epoch() >= epoch) {
+        } else if (message instanceof SimCluster.Heartbeat beat && beat.epoch() >= epoch) {
             if (beat.epoch() > epoch) {
                 follow(beat.epoch(), from.node());
             }
@@ -170,7 +170,7 @@ final class SimNode {
         up = false;
         leading = false;
         log.crash(random);
-        cluster.truth.diskChanged();
+        cluster.invariants.diskChanged();
     }
 
     void restart() {
@@ -190,7 +190,10 @@ final class SimNode {
         return effects;
     }
 
-    /** The state is a deadline: a command {@code due} sets it a second after its own time, and log time that reaches it ends it. */
+    /**
+     * Applies committed entries. The state is one deadline: the command {@code due} sets it a second ahead, and it
+     * expires when log time reaches it.
+     */
     private void apply() {
         long before = deadline;
         while (appliedIndex < commitIndex) {
@@ -209,12 +212,12 @@ final class SimNode {
 
     private void perform(ReplicationEffect effect) {
         cluster.listener.accept(TraceText.of(this, effect));
-        Truth truth = cluster.truth;
+        InvariantChecker truth = cluster.invariants;
         if (effect instanceof ReplicationEffect.Append append) {
             log.append(append.ticket(), append.entries());
-            truth.appended(this, append.entries());
+            truth.onAppended(this, append.entries());
         } else if (effect instanceof ReplicationEffect.Truncate truncate) {
-            truth.truncated(this, truncate.fromIndex());
+            truth.onTruncated(this, truncate.fromIndex());
             log.truncate(truncate.ticket(), truncate.fromIndex());
         } else if (effect instanceof ReplicationEffect.Send send) {
             cluster.post(member, send.to(), send.message());

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a core decides, as a line of a trace. */
+/** Formats an effect as a line of a golden trace. */
 final class TraceText {
     private TraceText() {}
 
@@ -20,8 +20,8 @@ final class TraceText {
     private static String of(ReplicationEffect effect) {
         if (effect instanceof ReplicationEffect.Append append) {
             return "appends " + entries(append.entries());
-        } else if (effect instanceof ReplicationEffect.Truncate cut) {
-            return "cuts its log from " + cut.fromIndex();
+        } else if (effect instanceof ReplicationEffect.Truncate truncate) {
+            return "cuts its log from " + truncate.fromIndex();
         } else if (effect instanceof ReplicationEffect.Send send) {
             return "-> " + send.to() + ": " + message(send.message());
         } else if (effect instanceof ReplicationEffect.Committed committed) {
@@ -51,9 +51,9 @@ final class TraceText {
     }
 
     private static String entry(LogEntry entry) {
-        String what = entry.kind() == EntryKind.COMMAND
+        String content = entry.kind() == EntryKind.COMMAND
                 ? new String(entry.payload(), StandardCharsets.UTF_8)
                 : entry.kind().toString();
-        return entry.position() + "=" + what;
+        return entry.position() + "=" + content;
     }
 }

@@ -1,8 +1,8 @@
 package io.ngrid.replication.core;
 
-import static io.ngrid.replication.core.Solo.PATIENCE;
-import static io.ngrid.replication.core.Solo.THREE;
-import static io.ngrid.replication.core.Solo.TWO;
+import static io.ngrid.replication.core.TestReplica.LAG_TIMEOUT;
+import static io.ngrid.replication.core.TestReplica.THREE;
+import static io.ngrid.replication.core.TestReplica.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ngrid.spi.Configuration;
@@ -15,18 +15,20 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** [M3] A leader, node-1, changes voters and W: each quorum is needed before and after. */
+/**
+ * [M3] Node-1, the leader, changes the voters and W. Both the old and the new quorums are required during the change.
+ */
 class VoterChangeTest {
     private static final Member FOUR = SimCluster.member(4);
     private static final Member FIVE = SimCluster.member(5);
     private static final Configuration BEFORE = SimCluster.configuration(3, 0).atLevel(2);
     private static final long JOINT = 4;
 
-    private final Solo leader = new Solo(1);
+    private final TestReplica leader = new TestReplica(1);
 
-    /** It leads epoch 2 with a no-op at 2, and the feature level at 3. */
+    /** Node-1 leads epoch 2, with its no-op at index 2 and the feature level entry at index 3. */
     @BeforeEach
-    void leads() {
+    void becomeLeader() {
         leader.connect(TWO, THREE, FOUR, FIVE);
         leader.lead(2);
         propose(BEFORE);
@@ -40,77 +42,79 @@ class VoterChangeTest {
                 new ReplicationEvent.Proposed(List.of(new Proposal(EntryKind.CONFIGURATION, configuration.encode()))));
     }
 
-    private Configuration begin(int quorum, Member... voters) {
+    private Configuration beginChange(int quorum, Member... voters) {
         Configuration joint = BEFORE.changedTo(new VoterSet(List.of(voters), quorum), null);
         propose(joint);
         leader.flush();
         return joint;
     }
 
-    private Configuration present() {
+    private Configuration configuration() {
         return leader.core.view().configuration();
     }
 
     @Test
-    void anEntryIsCommittedByBothSetsAndThenTheNewOneIsAlone() {
-        Configuration joint = begin(0, Solo.SELF, FOUR, FIVE);
+    void jointEntryNeedsBothSetsThenOnlyNewSetCounts() {
+        Configuration joint = beginChange(0, TestReplica.SELF, FOUR, FIVE);
         leader.accept(TWO, 2, JOINT);
         leader.accept(THREE, 2, JOINT);
-        assertThat(leader.core.view().commitIndex()).as("the new ones lack it").isEqualTo(3);
-        assertThat(present()).isEqualTo(joint);
+        assertThat(leader.core.view().commitIndex())
+                .as("the new voters lack the entry")
+                .isEqualTo(3);
+        assertThat(configuration()).isEqualTo(joint);
 
         leader.accept(FIVE, 2, JOINT);
         assertThat(leader.core.view().commitIndex()).isEqualTo(JOINT);
-        assertThat(present()).isEqualTo(joint.settled());
+        assertThat(configuration()).isEqualTo(joint.settled());
 
         leader.flush();
         leader.accept(TWO, 2, JOINT + 1);
         leader.accept(THREE, 2, JOINT + 1);
         assertThat(leader.core.view().commitIndex())
-                .as("those are learners now")
+                .as("the old voters are learners now")
                 .isEqualTo(JOINT);
         leader.accept(FOUR, 2, JOINT + 1);
         assertThat(leader.core.view().commitIndex()).isEqualTo(JOINT + 1);
     }
 
-    /** What was answered before is on two disks, and is to be on three. */
+    /** Earlier writes were acknowledged with two copies and must now reach three. */
     @Test
-    void aLargerReplicationQuorumCountsWhenEverythingIsOnSoManyDisks() {
-        Configuration joint = begin(3, Solo.SELF, TWO, THREE);
+    void largerReplicationQuorumAppliesOnceLogIsReplicatedToIt() {
+        Configuration joint = beginChange(3, TestReplica.SELF, TWO, THREE);
         leader.accept(TWO, 2, JOINT);
         assertThat(leader.core.view().commitIndex()).isEqualTo(JOINT);
         assertThat(leader.core.view().answerableIndex()).isEqualTo(3);
-        assertThat(present()).isEqualTo(joint);
+        assertThat(configuration()).isEqualTo(joint);
 
         leader.accept(THREE, 2, JOINT);
-        assertThat(present()).isEqualTo(joint.settled());
+        assertThat(configuration()).isEqualTo(joint.settled());
         assertThat(leader.core.view().answerableIndex()).isEqualTo(JOINT);
     }
 
     @Test
-    void aChangeIsTakenBackWhenTooFewOfTheNewVotersFollow() {
-        Configuration joint = begin(3, Solo.SELF, TWO, THREE);
+    void revertsChangeWhenNewVotersDoNotKeepUp() {
+        Configuration joint = beginChange(3, TestReplica.SELF, TWO, THREE);
         leader.accept(TWO, 2, JOINT);
-        leader.now += PATIENCE - 1;
+        leader.now += LAG_TIMEOUT - 1;
         leader.tick();
-        assertThat(present()).isEqualTo(joint);
+        assertThat(configuration()).isEqualTo(joint);
         assertThat(leader.core.nextTickNanos()).isLessThanOrEqualTo(leader.now + 1);
 
         leader.now += 1;
         leader.tick();
-        assertThat(present()).isEqualTo(BEFORE);
+        assertThat(configuration()).isEqualTo(BEFORE);
     }
 
     @Test
-    void theNextLeaderEndsAChangeOnceItsOwnEntryIsCommitted() {
-        Configuration joint = begin(0, Solo.SELF, TWO, FOUR);
+    void nextLeaderCompletesChangeOnceItsNoOpCommits() {
+        Configuration joint = beginChange(0, TestReplica.SELF, TWO, FOUR);
         leader.follow(3, TWO);
         leader.lead(4);
         leader.flush();
-        assertThat(present()).isEqualTo(joint);
+        assertThat(configuration()).isEqualTo(joint);
         leader.accept(TWO, 4, JOINT);
-        assertThat(present()).as("nothing of this epoch is committed").isEqualTo(joint);
+        assertThat(configuration()).as("nothing of this epoch is committed").isEqualTo(joint);
         leader.accept(TWO, 4, JOINT + 1);
-        assertThat(present()).isEqualTo(joint.settled());
+        assertThat(configuration()).isEqualTo(joint.settled());
     }
 }

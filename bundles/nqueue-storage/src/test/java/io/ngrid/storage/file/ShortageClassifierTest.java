@@ -18,13 +18,13 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Errors are made up here; {@link DiskContractTest} has real ones. */
-class ShortagesTest {
+/** Uses synthetic errors; {@link DiskContractTest} covers real ones. */
+class ShortageClassifierTest {
     @TempDir
     Path root;
 
     @Test
-    void aShortageNamesTheFileTheCauseAndTheRemedy() {
+    void shortageReportsFileCauseAndRemedy() {
         IOException error = new FileSystemException("f", null, "Too many open files");
 
         IOException classified = new ShortageClassifier(root).ofOpen(error, root.resolve("f"));
@@ -37,7 +37,7 @@ class ShortagesTest {
     }
 
     @Test
-    void noSpaceBesideFreeBlocksMeansInodesOnlyWhenAFileIsCreated() {
+    void noSpaceWithFreeBlocksMeansInodesOnlyOnCreate() {
         ShortageClassifier shortages = new ShortageClassifier(root);
         IOException error = new IOException("No space left on device");
 
@@ -46,7 +46,7 @@ class ShortagesTest {
     }
 
     @Test
-    void otherErrorsStayAsTheyAre() {
+    void leavesOtherErrorsUnchanged() {
         ShortageClassifier shortages = new ShortageClassifier(root);
         for (IOException error : List.of(
                 new IOException("Input/output error"), new NoSuchFileException("f"), new AccessDeniedException("f"))) {
@@ -57,7 +57,7 @@ class ShortagesTest {
     }
 
     @Test
-    void onlyAShortageMayBeRetried() {
+    void onlyShortagesAreRetriable() {
         MemoryDisk disk = new MemoryDisk(1);
         IOException shortage = new ShortageClassifier(root).classify(new IOException("Disk quota exceeded"), root);
 
@@ -67,7 +67,7 @@ class ShortagesTest {
     }
 
     @Test
-    void anFsyncThatFailsForLackOfSpaceIsFatal() throws IOException {
+    void fsyncFailureOnFullDiskIsFatal() throws IOException {
         MemoryDisk disk = new MemoryDisk(1);
         disk.onForce(path -> {
             throw new ShortageClassifier(root).classify(new IOException("No space left on device"), root);

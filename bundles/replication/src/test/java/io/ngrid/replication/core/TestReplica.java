@@ -16,25 +16,25 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** One core, node-1 of three, with a log; the test plays the others. */
-final class Solo {
+/** A single core with its log, as node-1 of three. The test plays the other nodes. */
+final class TestReplica {
     static final Member SELF = SimCluster.member(1);
     static final Member TWO = SimCluster.member(2);
     static final Member THREE = SimCluster.member(3);
     static final long RETRY = SimCluster.RETRY_NANOS;
     static final long LAG = 6_400;
-    static final long PATIENCE = 5 * RETRY;
+    static final long LAG_TIMEOUT = 5 * RETRY;
 
     final ModelLog log;
     final ReplicationCore core;
     long now;
 
-    /** A log whose entries have these epochs, the first one being that of the formation. */
-    Solo(long... epochs) {
+    /** Creates a node whose log entries have the given epochs, starting with the formation entry. */
+    TestReplica(long... epochs) {
         this(0, 1 << 20, 8 << 20, entries(epochs));
     }
 
-    Solo(long applied, int maxBatchBytes, long maxInFlightBytes, List<LogEntry> entries) {
+    TestReplica(long applied, int maxBatchBytes, long maxInFlightBytes, List<LogEntry> entries) {
         log = new ModelLog(entries);
         long last = log.last().index();
         core = new ReplicationCore(
@@ -49,7 +49,7 @@ final class Solo {
                         maxInFlightBytes,
                         4 << 20,
                         LAG,
-                        PATIENCE,
+                        LAG_TIMEOUT,
                         RETRY),
                 log,
                 now);
@@ -68,7 +68,7 @@ final class Solo {
                 8 << 20,
                 4 << 20,
                 LAG,
-                PATIENCE,
+                LAG_TIMEOUT,
                 RETRY);
     }
 
@@ -103,7 +103,7 @@ final class Solo {
         return effects;
     }
 
-    Solo follow(long epoch, Member leader) {
+    TestReplica follow(long epoch, Member leader) {
         handle(new ReplicationEvent.Follow(epoch, leader.node()));
         return this;
     }
@@ -150,7 +150,7 @@ final class Solo {
         return handle(new ReplicationEvent.Tick());
     }
 
-    /** The messages among effects. */
+    /** Returns the messages sent by the given effects. */
     static List<Message> sent(List<ReplicationEffect> effects) {
         return effects.stream()
                 .filter(ReplicationEffect.Send.class::isInstance)

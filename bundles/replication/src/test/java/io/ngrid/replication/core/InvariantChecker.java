@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** What an all-seeing observer knows of a cluster, and the rules that must hold after every step. */
-final class Truth {
+/** A global observer of a simulated cluster that checks the safety invariants after every step. */
+final class InvariantChecker {
     private final Collection<SimNode> nodes;
     private final Quorums quorums;
-    private final Map<LogPosition, Known> entries = new HashMap<>();
+    private final Map<LogPosition, KnownEntry> entries = new HashMap<>();
     private final List<LogPosition> committed = new ArrayList<>();
     private final Map<String, Long> reads = new HashMap<>();
     private LogPosition answered = LogPosition.ZERO;
     private long confirmedReads;
 
-    Truth(Collection<SimNode> nodes, Quorums quorums, LogEntry first) {
+    InvariantChecker(Collection<SimNode> nodes, Quorums quorums, LogEntry first) {
         this.nodes = nodes;
         this.quorums = quorums;
-        entries.put(first.position(), new Known(first, 0));
+        entries.put(first.position(), new KnownEntry(first, 0));
     }
 
     long committedIndex() {
@@ -42,8 +42,8 @@ final class Truth {
         return confirmedReads;
     }
 
-    /** Leader completeness: what was ever committed is in every later leader's log. */
-    void leads(SimNode node) {
+    /** Leader completeness: every committed entry is in the log of every later leader. */
+    void onLeader(SimNode node) {
         for (LogPosition position : committed) {
             assertThat(node.log.last().index())
                     .as("leader %s has all committed entries", node)
@@ -54,20 +54,20 @@ final class Truth {
         }
     }
 
-    /** Log matching [R3]: a position determines the entry and the one before it; times never fall [R6]. */
-    void appended(SimNode node, List<LogEntry> appended) {
+    /** Log matching [R3]: a position determines the entry and its predecessor. Log time never decreases [R6]. */
+    void onAppended(SimNode node, List<LogEntry> appended) {
         for (LogEntry entry : appended) {
             LogEntry before = node.log.entry(entry.index() - 1);
             assertThat(entry.time()).as("log time of %s at %s", entry, node).isGreaterThanOrEqualTo(before.time());
             if (entry.kind() == EntryKind.TICK && node.leading) {
                 assertThat(entry.time()).as("[R6] tick %s at %s", entry, node).isGreaterThanOrEqualTo(node.deadline);
-                assertThat(before.time()).as("[R6] tick %s is of use", entry).isLessThan(node.deadline);
+                assertThat(before.time()).as("[R6] tick %s is needed", entry).isLessThan(node.deadline);
             }
-            Known known = entries.computeIfAbsent(entry.position(), p -> {
+            KnownEntry known = entries.computeIfAbsent(entry.position(), p -> {
                 assertThat(node.leading)
                         .as("%s at %s comes from a leader", entry, node)
                         .isTrue();
-                return new Known(entry, before.epoch());
+                return new KnownEntry(entry, before.epoch());
             });
             assertThat(before.epoch())
                     .as("log matching at %s of %s", entry, node)
@@ -77,16 +77,19 @@ final class Truth {
         }
     }
 
-    void truncated(SimNode node, long fromIndex) {
-        assertThat(fromIndex).as("cut of %s", node).isGreaterThan(node.commitIndex);
+    void onTruncated(SimNode node, long fromIndex) {
+        assertThat(fromIndex).as("truncation on %s", node).isGreaterThan(node.commitIndex);
     }
 
-    /** Commit [R2]: prefixes agree, and who is the first to know, or leads, counts C disks up to an entry of its epoch. */
+    /**
+     * Commit [R2]: committed prefixes agree. A leader, or the first node to commit an index, needs C flushed copies of
+     * an entry of its own epoch at or after it.
+     */
     void committed(SimNode node, long index) {
         assertThat(index).as("commit index of %s rises", node).isGreaterThan(node.commitIndex);
         assertThat(index).isLessThanOrEqualTo(node.log.last().index());
         if (node.leading || index > committed.size()) {
-            assertThat(bestHeldBy(quorums.commit(), node, index))
+            assertThat(isFlushedOnQuorum(quorums.commit(), node, index))
                     .as("%s commits %d on C disks", node, index)
                     .isTrue();
         }
@@ -101,7 +104,7 @@ final class Truth {
     }
 
     void answerable(SimNode node, long index) {
-        assertThat(bestHeldBy(quorums.replication(), node, index))
+        assertThat(isFlushedOnQuorum(quorums.replication(), node, index))
                 .as("%s may answer %d: on W disks", node, index)
                 .isTrue();
         assertThat(index).isLessThanOrEqualTo(committed.size());
@@ -110,7 +113,10 @@ final class Truth {
         }
     }
 
-    /** [C1] Committed, on this node's disk, and if it leads on that of every voter that is connected and knows no later epoch. */
+    /**
+     * [C1] A releasable entry is committed and flushed locally. On a leader, it is also flushed on every connected
+     * voter that is not in a later epoch.
+     */
     void releasable(SimNode node, long index, Predicate<SimNode> connected) {
         if (index == 0) {
             return;
@@ -120,31 +126,31 @@ final class Truth {
         assertThat(nodes)
                 .filteredOn(
                         other -> other == node || node.leading && other.epoch <= node.epoch && connected.test(other))
-                .as("disks with what %s may release", node)
-                .allMatch(other -> other.log.holds(position));
+                .as("disks that hold the entry %s may release", node)
+                .allMatch(other -> other.log.isOnDisk(position));
     }
 
     void readRequested(SimNode node, long read) {
         reads.put(node + "/" + read, (long) committed.size());
     }
 
-    /** Linearizable by index [L1]: all that was committed when the read arrived is in the state that answers it. */
+    /** Linearizability [L1]: the read index covers everything that was committed when the read arrived. */
     void readConfirmed(SimNode node, long read, long index) {
         assertThat(index).as("read %d at %s", read, node).isGreaterThanOrEqualTo(reads.remove(node + "/" + read));
         assertThat(index).isLessThanOrEqualTo(node.log.last().index());
         confirmedReads++;
     }
 
-    /** What was answered stays on W disks. */
+    /** Durability: acknowledged entries stay on W disks. */
     void diskChanged() {
         if (answered.index() > 0) {
             assertThat(disksWith(answered))
-                    .as("disks with answered %s", answered)
+                    .as("disks that hold acknowledged entry %s", answered)
                     .isGreaterThanOrEqualTo(quorums.replication());
         }
     }
 
-    private boolean bestHeldBy(int count, SimNode leader, long fromIndex) {
+    private boolean isFlushedOnQuorum(int count, SimNode leader, long fromIndex) {
         for (long i = leader.log.last().index(); i >= fromIndex; i--) {
             LogEntry entry = leader.log.entry(i);
             if (entry.epoch() == leader.epoch && disksWith(entry.position()) >= count) {
@@ -155,8 +161,8 @@ final class Truth {
     }
 
     private long disksWith(LogPosition position) {
-        return nodes.stream().filter(node -> node.log.holds(position)).count();
+        return nodes.stream().filter(node -> node.log.isOnDisk(position)).count();
     }
 
-    private record Known(LogEntry entry, long epochBefore) {}
+    private record KnownEntry(LogEntry entry, long epochBefore) {}
 }

@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
  * Writes staged changes to the log with one fsync per batch, and seals the log when it is idle. If the disk is full,
  * entries stay pending [D3]. Log-writer thread only, unless a method is marked otherwise.
  */
-final class LogFlusher {
+final class BatchFlusher {
     private static final long SEAL_AFTER_NANOS = 1_000_000_000L;
     private static final long STALL_RETRY_NANOS = 500_000_000L;
-    private static final Logger LOG = LoggerFactory.getLogger(LogFlusher.class);
+    private static final Logger LOG = LoggerFactory.getLogger(BatchFlusher.class);
 
     /** An entry to write, with the ticket of the change it belongs to. */
     record PendingEntry(long ticket, Slot slot) {}
@@ -52,13 +52,13 @@ final class LogFlusher {
     private volatile boolean stalled;
     private volatile @Nullable Shortage shortage;
     private volatile long endPosition;
-    private volatile FlushStats figures = new FlushStats(0, 0, 0, 0, 0);
+    private volatile FlushStats stats = new FlushStats(0, 0, 0, 0, 0);
 
     /**
      * @param root the disk's location, used in messages
      * @param releaseReserve frees reserved space when the disk is full; returns false if there is none
      */
-    LogFlusher(String root, LogFiles files, LogWriter writer, BooleanSupplier releaseReserve) {
+    BatchFlusher(String root, LogFiles files, LogWriter writer, BooleanSupplier releaseReserve) {
         this.root = root;
         this.files = files;
         this.writer = writer;
@@ -90,8 +90,8 @@ final class LogFlusher {
     }
 
     /** Thread-safe. */
-    FlushStats figures() {
-        return figures;
+    FlushStats stats() {
+        return stats;
     }
 
     /** Returns whether entries are waiting for disk space. Thread-safe. */
@@ -201,8 +201,8 @@ final class LogFlusher {
         long startNanos = System.nanoTime();
         writer.force();
         long elapsedNanos = System.nanoTime() - startNanos;
-        FlushStats f = figures;
-        figures = new FlushStats(
+        FlushStats f = stats;
+        stats = new FlushStats(
                 f.forces() + 1,
                 f.entries() + written,
                 f.bytes() + writer.position() - before,
