@@ -173,8 +173,8 @@ final class VirtualNetwork {
     }
 
     /**
-     * Elections and replication must tolerate loss and reordering. Storage histories are exempt: a late one looks like a
-     * rollback [M8].
+     * Elections and replication must tolerate loss and reordering. Storage histories are exempt: a late one looks like
+     * a rollback [M8].
      */
     static boolean mayBeLost(Message message) {
         return !(message instanceof ClientRequest
